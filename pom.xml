@@ -82,7 +82,7 @@
 
     <!-- Folders, as a regular expression, that the profile "error-prone" looks at. A new module or package comes here
          on its first day. -->
-    <error-prone.new>labs/raft-log|labs/key-value-server|dev/assay/simulator/history|grader/questions|dev/assay/grader/mutate</error-prone.new>
+    <error-prone.new>labs/raft-log|labs/key-value-server|dev/assay/simulator/history|grader/questions|dev/assay/grader/mutate|dev/assay/grader/coverage</error-prone.new>
   </properties>
 
   <dependencyManagement>

@@ -4,6 +4,8 @@ import dev.assay.grader.admit.Admission;
 import dev.assay.grader.admit.AdmissionCheck;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.compile.IncrementalCompiler;
+import dev.assay.grader.coverage.Coverage;
 import dev.assay.grader.design.DesignReview;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
@@ -26,7 +28,7 @@ import java.util.stream.Collectors;
  */
 public final class SolutionExaminer {
     private final Lab lab;
-    private final Compiler compiler;
+    private final IncrementalCompiler compiler;
     private final Function<ExaminationRequest, ExaminationResult> examine;
     private final Compiler.Contract contract;
     private final AdmissionCheck gate;
@@ -39,12 +41,34 @@ public final class SolutionExaminer {
     public SolutionExaminer(
             Installation stage, Lab lab, Compiler compiler, Function<ExaminationRequest, ExaminationResult> examine) {
         this.lab = lab;
-        this.compiler = compiler;
         this.examine = examine;
         List<Path> classPath = List.of(lab.contractJar(), stage.kitJar());
         this.contract = new Compiler.Contract(
                 classPath, lab.manifest().studentPackage(), lab.manifest().entry(), lab.manifest().solution());
         this.gate = new AdmissionCheck(classPath, stage.simulatorJar(), lab.manifest().entry());
+        this.compiler = new IncrementalCompiler(compiler, contract);
+    }
+
+    private SolutionExaminer(SolutionExaminer other, Function<ExaminationRequest, ExaminationResult> examine) {
+        this.lab = other.lab;
+        this.compiler = other.compiler;
+        this.contract = other.contract;
+        this.gate = other.gate;
+        this.examine = examine;
+    }
+
+    /**
+     * Measures what each test reaches of a program, which takes as long as examining it.
+     *
+     * @param paper as for {@link #examine}
+     */
+    public Coverage coverage(SubmittedSources program, UnaryOperator<ExaminationRequest> paper) {
+        return new Coverage(paper.apply(ExaminationRequest.of(lab, classes(program))), examine);
+    }
+
+    /** An examiner of changed versions of a program that runs only those tests which reach a change. */
+    public SolutionExaminer using(Coverage coverage) {
+        return new SolutionExaminer(this, coverage::examine);
     }
 
     /**
@@ -54,7 +78,25 @@ public final class SolutionExaminer {
      * @throws java.io.UncheckedIOException if the compiler cannot be run
      */
     public SolutionResult examine(SubmittedSources program, UnaryOperator<ExaminationRequest> paper) {
-        return switch (compiler.compile(program, contract)) {
+        return examine(prepare(program), paper);
+    }
+
+    /** The same for a program that is examined more than once. */
+    public SolutionResult examine(PreparedSolution program, UnaryOperator<ExaminationRequest> paper) {
+        return switch (program) {
+            case SolutionResult.Unfit unfit -> unfit;
+            case PreparedSolution.Fit fit ->
+                examine(fit.compiled(), paper.apply(ExaminationRequest.of(lab, fit.admitted())));
+        };
+    }
+
+    /**
+     * Compiles and admits a program.
+     *
+     * @throws java.io.UncheckedIOException if the compiler cannot be run
+     */
+    public PreparedSolution prepare(SubmittedSources program) {
+        return switch (compiler.compile(program)) {
             case Compiled.Diagnostics none ->
                 new SolutionResult.Unfit("does not compile\n"
                         + none.diagnostics().stream()
@@ -68,8 +110,7 @@ public final class SolutionExaminer {
                                 + refused.refusals().stream()
                                         .map(one -> "%s:%d: %s".formatted(one.file(), one.line(), one.message()))
                                         .collect(Collectors.joining("\n")));
-                    case Admission.Admitted fit ->
-                        examine(classes, paper.apply(ExaminationRequest.of(lab, fit.classes())));
+                    case Admission.Admitted fit -> new PreparedSolution.Fit(classes, fit.classes());
                 };
         };
     }
@@ -93,9 +134,6 @@ public final class SolutionExaminer {
 
     /** The admitted classes of a program, for tests that ask for a reference; none if it is unfit. */
     public SortedMap<String, byte[]> classes(SubmittedSources program) {
-        return compiler.compile(program, contract) instanceof Compiled.Classes classes
-                        && gate.admit(classes) instanceof Admission.Admitted fit
-                ? fit.classes()
-                : new TreeMap<>();
+        return prepare(program) instanceof PreparedSolution.Fit fit ? fit.admitted() : new TreeMap<>();
     }
 }

@@ -22,7 +22,7 @@ public sealed interface SolutionResult {
      *
      * @param why which of the two, and in the lines that follow the reasons with file and line
      */
-    record Unfit(String why) implements SolutionResult {}
+    record Unfit(String why) implements SolutionResult, PreparedSolution {}
 
     /**
      * There is no verdict, through no fault of the program's.

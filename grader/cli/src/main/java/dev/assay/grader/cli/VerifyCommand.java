@@ -3,7 +3,6 @@ package dev.assay.grader.cli;
 import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.DiscoveryFailed;
-import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.isolate.SandboxStatus;
 import dev.assay.grader.lab.Installation;
@@ -88,6 +87,10 @@ final class VerifyCommand implements Callable<Integer> {
             + "fail, or solutions/LAB/mutants.txt has to say why nobody can see a difference.")
     private boolean mutants;
 
+    @Option(names = "--mutant", paramLabel = "TEXT", description = "Only the reference and those mutants whose line, as "
+            + "--mutants shows it, contains this text: Server.java:57: for example. May be given several times.")
+    private List<String> onlyMutants = List.of();
+
     @Option(
             names = "--seed-factor",
             paramLabel = "N",
@@ -98,8 +101,10 @@ final class VerifyCommand implements Callable<Integer> {
     @Option(
             names = "--root-seed",
             paramLabel = "N",
-            description = "Derive all schedules from this number instead of the usual one.")
-    private Long rootSeed;
+            split = ",",
+            description = "Derive all schedules from this number instead of the usual one. With several, everything "
+                    + "has to hold under each.")
+    private List<Long> rootSeeds = List.of();
 
     @Option(
             names = "--write-manifest",
@@ -135,11 +140,15 @@ final class VerifyCommand implements Callable<Integer> {
                     spec.commandLine(),
                     "--require-level is %d; it must be from 0 to %d".formatted(requiredLevel, SandboxStatus.HIGHEST));
         }
-        if (mutants && (rootSeed != null || seedFactor > 1)) {
+        if (!onlyMutants.isEmpty()) {
+            mutants = true;
+            only = only.isEmpty() ? List.of("reference") : only;
+        }
+        if (mutants && (!rootSeeds.isEmpty() || seedFactor > 1)) {
             throw new ParameterException(
                     spec.commandLine(), "--mutants meet the usual schedules; leave out --root-seed and --seed-factor");
         }
-        if (rootSeed != null && course.hasKey()) {
+        if (!rootSeeds.isEmpty() && course.hasKey()) {
             throw new ParameterException(
                     spec.commandLine(), "--root-seed and a course key both say where schedules come from; choose one");
         }
@@ -151,8 +160,10 @@ final class VerifyCommand implements Callable<Integer> {
         List<String> chosen = LabNames.writtenHere(spec, program, labIds);
         ProgressLine line = new ProgressLine(terminal, verbose);
         AotCaches caches = AotCaches.in(program.cache(), line::announce);
-        // The few children that examine a whole lab live long: making a cache takes longer than they would save.
-        Examiner examiner = Examiner.on(program, only.isEmpty() ? AotCaches.none() : caches, line::announce);
+        boolean isLong = !writeManifest && (only.isEmpty() || mutants || seedFactor > 1);
+        Examiner examiner = isLong
+                ? Examiner.forLongRuns(program, line::announce)
+                : Examiner.on(program, writeManifest ? AotCaches.none() : caches, line::announce).keepingChildren();
         Optional<String> tooLow = requiredLevel == 0 ? Optional.empty() : examiner.posture().shortOf(requiredLevel);
         if (tooLow.isPresent()) {
             line.announce("nothing is verified: " + tooLow.get());
@@ -162,9 +173,8 @@ final class VerifyCommand implements Callable<Integer> {
             return write(program, chosen, examiner);
         }
         try (Compiler compiler = new Compiler(caches)) {
-            List<VerifyReport> reports =
-                    verify(new Verifier(program, compiler, examiner.keepingChildren()), shelf, chosen, line);
-            if (only.isEmpty() && rootSeed == null && !course.hasKey() && !course.hasOverrides()) {
+            List<VerifyReport> reports = verify(new Verifier(program, compiler, examiner), shelf, chosen, line);
+            if (only.isEmpty() && rootSeeds.isEmpty() && !course.hasKey() && !course.hasOverrides()) {
                 for (VerifyReport report : reports) {
                     write(program, report);
                 }
@@ -196,11 +206,10 @@ final class VerifyCommand implements Callable<Integer> {
 
     private List<VerifyReport> verify(Verifier verifier, LabFolders shelf, List<String> chosen, ProgressLine line) {
         List<Lab> labs = chosen.stream().map(shelf::lab).map(course::on).toList();
-        VerifyOptions options =
-                VerifyOptions.QUICK.withOnly(only).withSeed(
-                        rootSeed == null ? ExaminationRequest.STANDARD_ROOT_SEED : rootSeed, seedFactor);
+        VerifyOptions options = VerifyOptions.QUICK.withOnly(only).withSeeds(
+                rootSeeds.isEmpty() ? VerifyOptions.QUICK.rootSeeds() : rootSeeds, seedFactor);
         options = matrix ? options.withMatrix() : options;
-        VerifyOptions wanted = mutants ? options.withMutants() : options;
+        VerifyOptions wanted = mutants ? options.withMutants(onlyMutants) : options;
         List<VerifyReport> reports = new ArrayList<>();
         try {
             for (Lab lab : labs) {

@@ -156,6 +156,7 @@ class HouseTest {
         noClasses().that().resideInAnyPackage(LINE.stream().map(HouseTest::room).toArray(String[]::new))
                 .should().dependOnClassesThat()
                 .resideInAnyPackage(
+                        room("coverage"),
                         room("verify"), room("mutate"), room("skeleton"), room("handout"), room("publish"),
                         room("course"), room("questions"), room("cli"))
                 .check(GRADER);
@@ -216,8 +217,9 @@ class HouseTest {
     @Test
     @DisplayName("only the command line speaks to people")
     void voices() {
-        // The compiler's process has a standard output too; it is how it answers us.
+        // The compiler's process has a standard output too; it is how it answers us. So does a probe in a child.
         noClasses().that().resideOutsideOfPackage(room("cli")).and().doNotHaveSimpleName("CompilerMain")
+                .and().doNotHaveSimpleName("BlockProbe")
                 .should(GeneralCodingRules.ACCESS_STANDARD_STREAMS)
                 .check(GRADER);
     }

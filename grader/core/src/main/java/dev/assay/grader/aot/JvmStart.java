@@ -14,6 +14,21 @@ import java.util.stream.Collectors;
  * @param main the main class
  */
 public record JvmStart(List<String> flags, List<Path> classPath, String main) {
+    /**
+     * Flags, to follow all others, for a JVM that works for many seconds. The optimising compiler is on, at ten times its
+     * usual thresholds: it is to spend no time on a solution's classes, which are dropped after each test.
+     */
+    public static final List<String> LONG_RUN = List.of(
+            "-XX:TieredStopAtLevel=4",
+            "-XX:Tier4InvocationThreshold=50000",
+            "-XX:Tier4MinInvocationThreshold=6000",
+            "-XX:Tier4CompileThreshold=150000",
+            "-XX:Tier4BackEdgeThreshold=400000",
+            // Unloading classes discards optimised code that has seen them, so it should happen seldom.
+            "-XX:MetaspaceSize=192m",
+            "-Xms192m",
+            "-Xmn64m");
+
     /** Copies the lists. */
     public JvmStart {
         flags = List.copyOf(flags);

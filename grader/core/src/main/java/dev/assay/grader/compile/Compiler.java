@@ -13,6 +13,7 @@ import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -112,13 +113,19 @@ public final class Compiler implements AutoCloseable {
      * @throws UncheckedIOException if the process cannot be started, or has died twice for no reason that it could
      *     state: our own trouble, not the submission's
      */
-    public synchronized Compiled compile(SubmittedSources submission, Contract contract) {
+    public Compiled compile(SubmittedSources submission, Contract contract) {
+        return compile(submission, contract, Map.of());
+    }
+
+    /** The same for some files of a program, whose other classes are compiled already: these, by binary name. */
+    synchronized Compiled compile(SubmittedSources submission, Contract contract, Map<String, byte[]> compiled) {
         CompilerProtocol.Order order = new CompilerProtocol.Order(
                 contract.classPath().stream().map(jar -> jar.toAbsolutePath().toString()).toList(),
                 contract.studentPackage(),
                 contract.entry(),
                 contract.solution(),
-                submission.files());
+                submission.files(),
+                compiled);
         for (boolean isSecondTry = false; ; isSecondTry = true) {
             try {
                 if (worker == null) {

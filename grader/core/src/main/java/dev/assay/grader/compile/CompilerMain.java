@@ -150,12 +150,12 @@ final class CompilerMain {
         JavacMessages messages = new JavacMessages(order);
         DiagnosticCollector<JavaFileObject> said = new DiagnosticCollector<>();
         try (StandardJavaFileManager standard = javac.getStandardFileManager(said, Locale.ENGLISH, null);
-                MemoryFiles files = new MemoryFiles(standard, order.classPath())) {
+                MemoryFiles files = new MemoryFiles(standard, order.classPath(), order.compiled())) {
             List<MemoryFiles.Source> sources =
                     order.files().stream().map(MemoryFiles.Source::new).toList();
             JavacTask task = (JavacTask) javac.getTask(
                     // Null would be standard error.
-                    new PrintWriter(Writer.nullWriter()), files, said, OPTIONS, null, sources);
+                    new PrintWriter(Writer.nullWriter()), files, said, options(order), null, sources);
             task.setLocale(Locale.ENGLISH);
             List<CompilerProtocol.ClassFile> classes = List.of();
             Predicate<String> isClass = name -> task.getElements().getTypeElement(name) != null;
@@ -175,7 +175,7 @@ final class CompilerMain {
                     return new Attempt(errors(found), isTooDeep ? Set.of() : SpareSources.in(units, order.entry()));
                 }
                 task.analyze();
-                if (hasNoErrors(said)) {
+                if (hasNoErrors(said) && order.compiled().isEmpty()) {
                     found.addAll(EntryRule.flaws(task, units, order));
                 }
                 if (found.isEmpty() && hasNoErrors(said)) {
@@ -204,6 +204,15 @@ final class CompilerMain {
             }
             return new Attempt(new CompilerProtocol.Answer(CompilerProtocol.End.CLASSES, sorted(found), classes), Set.of());
         }
+    }
+
+    /** Reading all modules of the JDK costs as much as compiling a file. Parts that fail are compiled again, whole. */
+    private static List<String> options(CompilerProtocol.Order order) {
+        List<String> options = new ArrayList<>(OPTIONS);
+        if (!order.compiled().isEmpty()) {
+            options.add("--limit-modules=java.base");
+        }
+        return options;
     }
 
     private static boolean hasNoErrors(DiagnosticCollector<JavaFileObject> said) {

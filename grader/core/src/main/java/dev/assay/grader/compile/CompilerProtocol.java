@@ -13,8 +13,10 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -25,14 +27,19 @@ final class CompilerProtocol {
 
     private CompilerProtocol() {}
 
-    /** What to compile, and what must be in it. */
+    /**
+     * What to compile, and what must be in it.
+     *
+     * @param compiled class files of the program's other sources, by binary name; empty if the files are all of it
+     */
     record Order(
-            List<String> classPath, String studentPackage, String entry, String solution, List<SourceFile> files) {
+            List<String> classPath, String studentPackage, String entry, String solution, List<SourceFile> files,
+            Map<String, byte[]> compiled) {
         /** The same without these paths. */
         Order without(Set<String> paths) {
             List<SourceFile> others =
                     files.stream().filter(file -> !paths.contains(file.path())).toList();
-            return new Order(classPath, studentPackage, entry, solution, others);
+            return new Order(classPath, studentPackage, entry, solution, others, compiled);
         }
     }
 
@@ -72,6 +79,12 @@ final class CompilerProtocol {
             writeText(data, file.path());
             writeText(data, file.text());
         }
+        data.writeInt(order.compiled().size());
+        for (Map.Entry<String, byte[]> one : order.compiled().entrySet()) {
+            writeText(data, one.getKey());
+            data.writeInt(one.getValue().length);
+            data.write(one.getValue());
+        }
         send(out, frame);
     }
 
@@ -92,7 +105,11 @@ final class CompilerProtocol {
         for (int left = data.readInt(); left > 0; left--) {
             files.add(new SourceFile(readText(data), readText(data), ""));
         }
-        return Optional.of(new Order(classPath, studentPackage, entry, solution, files));
+        Map<String, byte[]> compiled = new TreeMap<>();
+        for (int left = data.readInt(); left > 0; left--) {
+            compiled.put(readText(data), readBytes(data));
+        }
+        return Optional.of(new Order(classPath, studentPackage, entry, solution, files, compiled));
     }
 
     static void write(OutputStream out, Answer answer) throws IOException {

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What the compiler process does while its cache is made: compiles a source with a bit of everything that submissions
@@ -24,7 +25,8 @@ final class CompilerTraining {
                 PACKAGE,
                 PACKAGE + ".Entry",
                 PACKAGE + ".Solution",
-                List.of(SourceFile.of(PACKAGE + "/Entry.java", source())));
+                List.of(SourceFile.of(PACKAGE + "/Entry.java", source())),
+                Map.of());
         CompilerProtocol.write(process.getOutputStream(), order);
         CompilerProtocol.Answer answer = CompilerProtocol.readAnswer(new BufferedInputStream(process.getInputStream()));
         if (answer.end() != CompilerProtocol.End.CLASSES) {

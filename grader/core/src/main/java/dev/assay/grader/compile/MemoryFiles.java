@@ -1,15 +1,18 @@
 package dev.assay.grader.compile;
 
 import dev.assay.grader.intake.SourceFile;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import javax.tools.FileObject;
 import javax.tools.ForwardingJavaFileManager;
@@ -24,9 +27,13 @@ import javax.tools.StandardLocation;
  */
 final class MemoryFiles extends ForwardingJavaFileManager<StandardJavaFileManager> {
     private final List<Output> outputs = new ArrayList<>();
+    private final Map<String, byte[]> compiled;
 
-    MemoryFiles(StandardJavaFileManager standard, List<String> classPath) throws IOException {
+    /** @param compiled further class files on the class path, by binary name */
+    MemoryFiles(StandardJavaFileManager standard, List<String> classPath, Map<String, byte[]> compiled)
+            throws IOException {
         super(standard);
+        this.compiled = compiled;
         standard.setLocation(StandardLocation.CLASS_PATH, classPath.stream().map(File::new).toList());
         standard.setLocation(StandardLocation.SOURCE_PATH, List.of());
     }
@@ -57,10 +64,24 @@ final class MemoryFiles extends ForwardingJavaFileManager<StandardJavaFileManage
     public Iterable<JavaFileObject> list(Location location, String packageName, Set<JavaFileObject.Kind> kinds,
             boolean recurse) throws IOException {
         // Jars of a lab may hold sources for the IDE; those are not to be compiled.
-        Set<JavaFileObject.Kind> wanted = kinds.contains(JavaFileObject.Kind.CLASS)
-                ? Set.of(JavaFileObject.Kind.CLASS)
-                : Set.of();
-        return wanted.isEmpty() ? List.of() : super.list(location, packageName, wanted, recurse);
+        if (!kinds.contains(JavaFileObject.Kind.CLASS)) {
+            return List.of();
+        }
+        List<JavaFileObject> found = new ArrayList<>();
+        super.list(location, packageName, Set.of(JavaFileObject.Kind.CLASS), recurse).forEach(found::add);
+        if (location == StandardLocation.CLASS_PATH) {
+            compiled.forEach((name, bytes) -> {
+                if (name.startsWith(packageName + ".") && (recurse || name.lastIndexOf('.') == packageName.length())) {
+                    found.add(new Input(name, bytes));
+                }
+            });
+        }
+        return found;
+    }
+
+    @Override
+    public String inferBinaryName(Location location, JavaFileObject file) {
+        return file instanceof Input input ? input.className : super.inferBinaryName(location, file);
     }
 
     @Override
@@ -99,6 +120,22 @@ final class MemoryFiles extends ForwardingJavaFileManager<StandardJavaFileManage
         @Override
         public CharSequence getCharContent(boolean ignoreEncodingErrors) {
             return file.text();
+        }
+    }
+
+    private static final class Input extends SimpleJavaFileObject {
+        private final String className;
+        private final byte[] bytes;
+
+        Input(String className, byte[] bytes) {
+            super(uri("class", className), Kind.CLASS);
+            this.className = className;
+            this.bytes = bytes;
+        }
+
+        @Override
+        public InputStream openInputStream() {
+            return new ByteArrayInputStream(bytes);
         }
     }
 

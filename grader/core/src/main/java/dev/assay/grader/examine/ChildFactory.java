@@ -26,13 +26,16 @@ final class ChildFactory implements ChildProcess.Source {
 
     private final Installation stage;
     private final AotCaches caches;
+    private final List<String> tuning;
     private final Consumer<String> announce;
     private final SandboxDetection walls = SandboxDetection.around(this::files);
     private Library library;
 
-    ChildFactory(Installation stage, AotCaches caches, Consumer<String> announce) {
+    /** @param tuning further flags for the JVM, which may change its speed and nothing else */
+    ChildFactory(Installation stage, AotCaches caches, List<String> tuning, Consumer<String> announce) {
         this.stage = stage;
         this.caches = caches;
+        this.tuning = tuning;
         this.announce = announce;
     }
 
@@ -61,6 +64,7 @@ final class ChildFactory implements ChildProcess.Source {
         Stream.of(lab.contractJar(), lab.publicJar(), lab.hiddenJar()).filter(Files::exists).forEach(classPath::add);
         List<String> flags = new ArrayList<>(JvmChildProcess.FLAGS);
         flags.addAll(copies.flags());
+        flags.addAll(tuning);
         flags.addAll(moreFlags());
         return new JvmStart(flags, classPath, MAIN);
     }

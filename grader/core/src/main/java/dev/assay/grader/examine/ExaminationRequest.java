@@ -47,22 +47,27 @@ public record ExaminationRequest(
                 lab, lab.manifest().tests(), submission, new TreeMap<>(), STANDARD_ROOT_SEED, 1, false);
     }
 
-    /** The same paper with only some of its tests. */
+    /** The same request with only some of its tests. */
     public ExaminationRequest withTests(List<LabManifest.Test> fewer) {
         return new ExaminationRequest(lab, fewer, submission, reference, rootSeed, seedFactor, withTraces);
     }
 
-    /** The same paper with a reference solution for the tests that ask for one. */
+    /** The same request for other admitted classes. */
+    public ExaminationRequest withSubmission(SortedMap<String, byte[]> classes) {
+        return new ExaminationRequest(lab, tests, classes, reference, rootSeed, seedFactor, withTraces);
+    }
+
+    /** The same request with a reference solution for the tests that ask for one. */
     public ExaminationRequest withReference(SortedMap<String, byte[]> classes) {
         return new ExaminationRequest(lab, tests, submission, classes, rootSeed, seedFactor, withTraces);
     }
 
-    /** The same paper with other schedules: another root seed, and so many times as many. */
+    /** The same request with other schedules: another root seed, and so many times as many. */
     public ExaminationRequest withSeed(long otherRootSeed, int otherFactor) {
         return new ExaminationRequest(lab, tests, submission, reference, otherRootSeed, otherFactor, withTraces);
     }
 
-    /** The same paper, and failures are made small and recorded. Neither status nor rule of any test depends on it. */
+    /** The same request, and failures are made small and recorded. Neither status nor rule of any test depends on it. */
     public ExaminationRequest tracing() {
         return new ExaminationRequest(lab, tests, submission, reference, rootSeed, seedFactor, true);
     }

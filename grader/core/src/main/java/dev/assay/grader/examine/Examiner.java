@@ -11,6 +11,7 @@ import dev.assay.exam.protocol.Ready;
 import dev.assay.exam.protocol.ReplayOrder;
 import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.aot.CacheUse;
+import dev.assay.grader.aot.JvmStart;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.isolate.SandboxStatus;
 import dev.assay.grader.lab.Installation;
@@ -56,8 +57,20 @@ public final class Examiner {
      *     {@code making the metered library from this JDK, once}
      */
     public static Examiner on(Installation stage, AotCaches caches, Consumer<String> announce) {
-        int seconds = Integer.getInteger(PATIENCE_PROPERTY, STANDARD_PATIENCE_SECONDS);
-        return new Examiner(new ChildFactory(stage, caches, announce), Duration.ofSeconds(Math.max(1, seconds)));
+        return new Examiner(new ChildFactory(stage, caches, List.of(), announce), statedPatience());
+    }
+
+    /**
+     * An examiner for hundreds of a lab's own solutions. It {@linkplain #keepingChildren keeps its children}, which
+     * start slowly and then run about twice as fast.
+     */
+    public static Examiner forLongRuns(Installation stage, Consumer<String> announce) {
+        return new Examiner(new ChildFactory(stage, AotCaches.none(), JvmStart.LONG_RUN, announce), statedPatience())
+                .keepingChildren();
+    }
+
+    private static Duration statedPatience() {
+        return Duration.ofSeconds(Math.max(1, Integer.getInteger(PATIENCE_PROPERTY, STANDARD_PATIENCE_SECONDS)));
     }
 
     /** The same with the caches of the stage. */

@@ -25,15 +25,18 @@ import java.util.stream.Collectors;
 final class MutantCheck {
     private final Lab lab;
     private final Path checkout;
+    private final List<String> only;
     private final Findings findings;
 
     /**
      * @param checkout where solutions/ lies
+     * @param only texts of which the line of a mutant has to contain one; empty for all mutants
      * @param findings gets mutants that nobody notices, and what is wrong with the list of equivalent ones
      */
-    MutantCheck(Lab lab, Path checkout, Findings findings) {
+    MutantCheck(Lab lab, Path checkout, List<String> only, Findings findings) {
         this.lab = lab;
         this.checkout = checkout;
+        this.only = only;
         this.findings = findings;
     }
 
@@ -75,7 +78,7 @@ final class MutantCheck {
                     in %s why nobody can see a difference
                     %s""".formatted(lab.manifest().id(), equivalent.place(), String.join("\n", news)));
         }
-        if (unknown == 0) {
+        if (unknown == 0 && only.isEmpty()) {
             stale(equivalent, unnoticed, sources);
         }
         return new VerifyReport.MutantCounts(
@@ -93,16 +96,29 @@ final class MutantCheck {
     private List<MutantResult> examine(
             SubmittedSources sources, SolutionExaminer examiner, SortedMap<String, byte[]> reference,
             VerifyProgress progress) {
-        List<Mutant> mutants = Mutants.of(sources);
+        List<Mutant> mutants = chosen(sources);
         AtomicInteger done = new AtomicInteger();
-        try (MutantExamination examination = new MutantExamination(lab, examiner, reference)) {
-            return examination.examine(sources, mutants, MutantExamination.Detail.FIRST_FAILURE, result -> {
-                synchronized (done) {
-                    progress.examined("mutant " + EquivalentMutants.line(result.mutant(), sources),
-                            done.incrementAndGet(), mutants.size());
-                }
-            });
+        return new MutantExamination(lab, examiner, reference).examine(sources, mutants, result -> {
+            String end = result.failures().stream().findFirst().map(failure -> "caught by " + failure.testId())
+                    .orElse(result.isUnnoticed() ? "that passes" : "without a verdict");
+            synchronized (done) {
+                progress.examined("mutant %s: %s".formatted(end, EquivalentMutants.line(result.mutant(), sources)),
+                        done.incrementAndGet(), mutants.size());
+            }
+        });
+    }
+
+    private List<Mutant> chosen(SubmittedSources sources) {
+        List<Mutant> chosen = Mutants.of(sources).stream()
+                .filter(one -> only.isEmpty() || only.stream().anyMatch(EquivalentMutants.line(one, sources)::contains))
+                .toList();
+        for (String text : only) {
+            if (chosen.stream().noneMatch(one -> EquivalentMutants.line(one, sources).contains(text))) {
+                findings.problems.add(
+                        "no mutant has \"%s\" in its line; name a file or a line, as in Server.java:57:".formatted(text));
+            }
         }
+        return chosen;
     }
 
     private void stale(EquivalentMutants stated, List<MutantResult> unnoticed, SubmittedSources sources) {

@@ -1,8 +1,6 @@
 package dev.assay.grader.verify;
 
-import dev.assay.grader.Parallel;
 import dev.assay.grader.SolutionExaminer;
-import dev.assay.grader.SolutionResult;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.DiscoveredTests;
 import dev.assay.grader.examine.DiscoveryFailed;
@@ -18,16 +16,12 @@ import dev.assay.grader.verify.VerifyReport.Role;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Proves labs: reads their solutions, examines them as submissions are examined, and checks that each has done what it
@@ -93,27 +87,9 @@ public final class Verifier {
         SolutionExaminer examiner = new SolutionExaminer(stage, lab, compiler, exam::examine);
         SortedMap<String, byte[]> reference = solutions.reference().map(examiner::classes).orElseGet(TreeMap::new);
 
-        List<VerifyReport.Result> results = new ArrayList<>();
-        Map<String, Set<String>> killers = new TreeMap<>();
-        OutcomeCheck outcomes = new OutcomeCheck(lab, options.isMatrix(), findings.problems);
-        Map<Candidate, SolutionResult> examined =
-                examine(solutions.chosen(), examiner, reference, options, progress);
-        for (Candidate candidate : solutions.chosen()) {
-            switch (examined.get(candidate)) {
-                case SolutionResult.Unfit unfit -> {
-                    findings.problems.add(candidate.place() + ": " + unfit.why());
-                    results.add(new VerifyReport.Result(candidate.role(), candidate.name(), Optional.empty(), false));
-                }
-                case SolutionResult.Unknown unknown ->
-                    findings.troubles.add(candidate.place() + ": " + unknown.why());
-                case SolutionResult.Examined marked -> {
-                    results.add(outcomes.check(candidate, marked.outcomes()));
-                    if (candidate.role() == Role.FLAWED) {
-                        killers.put(candidate.name(), Candidate.notPassed(marked.outcomes()));
-                    }
-                }
-            }
-        }
+        SolutionCheck check = new SolutionCheck(lab, solutions, examiner, reference, options, findings);
+        List<VerifyReport.Result> results = check.run(progress);
+        Map<String, Set<String>> killers = check.killers();
 
         List<Candidate> flawed = solutions.all().stream().filter(one -> one.role() == Role.FLAWED).toList();
         TestCheck tests = new TestCheck(manifest, flawed, findings.problems);
@@ -128,8 +104,8 @@ public final class Verifier {
             tests.idleTests(discovery.map(DiscoveredTests::keeps).orElse(Map.of()), matrix);
         }
         Optional<VerifyReport.MutantCounts> mutants = options.isMutants() && isProven(results)
-                ? solutions.reference().map(sources ->
-                        new MutantCheck(lab, checkout, findings).check(sources, examiner, reference, progress))
+                ? solutions.reference().map(sources -> new MutantCheck(lab, checkout, options.onlyMutants(), findings)
+                        .check(sources, examiner, reference, progress))
                 : Optional.empty();
         return new VerifyReport(
                 manifest.id(), manifest.title(), results, matrix, mutants, findings.uncaught, findings.problems,
@@ -153,30 +129,6 @@ public final class Verifier {
         } catch (IOException e) {
             throw new UncheckedIOException("the solutions of %s cannot be read".formatted(lab.manifest().id()), e);
         }
-    }
-
-    private static Map<Candidate, SolutionResult> examine(
-            List<Candidate> candidates, SolutionExaminer examiner, SortedMap<String, byte[]> reference,
-            VerifyOptions options, VerifyProgress progress) {
-        // The long ones first: then the processors are busy to the end.
-        List<Candidate> sorted = candidates.stream()
-                .sorted(Comparator.comparingInt((Candidate one) -> one.tests().size()).reversed())
-                .toList();
-        AtomicInteger done = new AtomicInteger();
-        List<SolutionResult> results = Parallel.map(sorted, options.atOnce(), candidate -> {
-            SolutionResult result = examiner.examine(candidate.submission(), all -> all.withTests(candidate.tests())
-                    .withReference(reference)
-                    .withSeed(options.rootSeed(), options.seedFactor()));
-            synchronized (done) {
-                progress.examined(candidate.shown(), done.incrementAndGet(), sorted.size());
-            }
-            return result;
-        });
-        Map<Candidate, SolutionResult> byCandidate = new HashMap<>();
-        for (int i = 0; i < sorted.size(); i++) {
-            byCandidate.put(sorted.get(i), results.get(i));
-        }
-        return byCandidate;
     }
 
     /** Whether mutants of the reference say anything: not if it fails itself. */

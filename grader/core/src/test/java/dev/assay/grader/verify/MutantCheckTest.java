@@ -5,25 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.assay.grader.SolutionExaminer;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.compile.TinyLab;
+import dev.assay.grader.coverage.TinyExamination;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
-import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
-import dev.assay.simulator.fuel.Fuel;
+import dev.assay.grader.mutate.Mutants;
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -93,43 +88,16 @@ class MutantCheckTest {
         compiler.close();
     }
 
-    private VerifyReport.MutantCounts check() {
+    private VerifyReport.MutantCounts check(String... only) {
         Installation stage = new Installation(home, Optional.of(checkout));
         SolutionExaminer examiner = new SolutionExaminer(stage, lab, compiler, MutantCheckTest::examine);
-        return new MutantCheck(lab, checkout, findings).check(
+        return new MutantCheck(lab, checkout, List.of(only), findings).check(
                 REFERENCE, examiner, new TreeMap<>(), VerifyProgress.NONE);
     }
 
     /** Test A1 doubles 3, test A2 doubles -3. */
     private static ExaminationResult examine(ExaminationRequest paper) {
-        List<Outcome> outcomes = new ArrayList<>();
-        for (LabManifest.Test test : paper.tests()) {
-            int number = test.id().equals("A1") ? 3 : -3;
-            int result = twice(paper.submission(), number);
-            boolean isRight = result == 2 * number;
-            outcomes.add(new Outcome(
-                    test.id(), isRight ? Outcome.Status.PASSED : Outcome.Status.FAILED, isRight ? "" : "twice",
-                    isRight ? "" : "Twice %d is %d.".formatted(number, result), "", 0, isRight ? -1 : 0, 1, 1, ""));
-        }
-        return new ExaminationResult.Outcomes(outcomes, "", 0, new ExaminationResult.Facts("25", 1, 0, ""));
-    }
-
-    private static int twice(SortedMap<String, byte[]> classes, int number) {
-        try (URLClassLoader contract = new URLClassLoader(
-                new URL[] {home.resolve("labs/tiny/contract.jar").toUri().toURL()}, Fuel.class.getClassLoader())) {
-            byte[] bytes = classes.get("tiny.Solution");
-            Class<?> type = new ClassLoader(contract) {
-                Class<?> define() {
-                    return defineClass("tiny.Solution", bytes, 0, bytes.length);
-                }
-            }.define();
-            Fuel.refill(1_000);
-            return (int) type.getMethod("twice", int.class).invoke(type.getConstructor().newInstance(), number);
-        } catch (InvocationTargetException e) {
-            throw new AssertionError("the mutant has thrown", e.getCause());
-        } catch (ReflectiveOperationException | IOException e) {
-            throw new AssertionError("the mutant cannot be run", e);
-        }
+        return TinyExamination.examine(home, paper, id -> id.equals("A1") ? 3 : -3);
     }
 
     private void state(String text) throws IOException {
@@ -186,6 +154,21 @@ class MutantCheckTest {
                         more; take them out
                         tiny/Solution.java: return 2 * number; | 2 -> 3
                         tiny/Gone.java: x++; | left out"""),
+                findings.problems);
+    }
+
+    @Test
+    void single_lines_can_be_examined_and_the_reasons_of_others_stay() throws IOException {
+        state(UNSEEN);
+        assertEquals(new VerifyReport.MutantCounts(2, 1, 0), check("Solution.java:8:", "2 * number"));
+        assertEquals(List.of(), findings.problems);
+    }
+
+    @Test
+    void a_line_that_has_no_mutant_is_a_problem() {
+        check("Gone.java");
+        assertEquals(
+                List.of("no mutant has \"Gone.java\" in its line; name a file or a line, as in Server.java:57:"),
                 findings.problems);
     }
 

@@ -147,7 +147,8 @@ class VerifierTest {
             Optional<String> unmet = test.needs().stream()
                     .filter(need -> outcomes.stream().anyMatch(one -> one.testId().equals(need) && !one.hasPassed()))
                     .findFirst();
-            boolean fails = classes.contains("fails " + test.id());
+            boolean fails = classes.contains("fails " + test.id())
+                    || classes.contains("fails under %d %s".formatted(paper.rootSeed(), test.id()));
             outcomes.add(unmet.map(need -> Outcome.skipped(test.id(), need)).orElseGet(() -> new Outcome(
                     test.id(), fails ? Outcome.Status.FAILED : Outcome.Status.PASSED, fails ? "M1" : "",
                     fails ? "It broke." : "", "", 0, fails ? 7 : -1, 1, 1, "")));
@@ -367,10 +368,22 @@ class VerifierTest {
 
     @Test
     void other_seeds_are_a_question_to_correct_solutions() {
-        VerifyReport report = verify(VerifyOptions.QUICK.withSeed(7, 10));
+        VerifyReport report = verify(VerifyOptions.QUICK.withSeeds(List.of(7L), 10));
         assertEquals(List.of(), report.problems());
         assertEquals(3, papers.size(), papers.toString());
         assertEquals(3, Collections.frequency(papers, "[P1, A1, A2] x10"));
+    }
+
+    @Test
+    void with_several_root_seeds_a_solution_has_to_hold_under_each() throws IOException {
+        unusual("Unlucky", "under 2 A2");
+        VerifyReport report = verify(VerifyOptions.QUICK.withSeeds(List.of(1L, 2L, 3L), 1));
+        assertEquals(
+                List.of("""
+                        root seed 2: solutions/tiny/unusual/Unlucky.edit: is correct, yet does not pass
+                        A2 (schedule 7): M1 It broke."""),
+                report.problems());
+        assertTrue(report.text().contains("1 of 2 score everything"), report.text());
     }
 
     @Test

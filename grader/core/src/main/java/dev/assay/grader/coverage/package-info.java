@@ -1,0 +1,6 @@
+/**
+ * Which tests can tell a changed program from its original. Tests are deterministic, so one that never reaches changed
+ * code ends as it did for the original, and need not run again. Begin with {@link dev.assay.grader.coverage.Coverage}.
+ * No grade is computed in this way.
+ */
+package dev.assay.grader.coverage;

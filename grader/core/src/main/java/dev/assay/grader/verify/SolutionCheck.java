@@ -1,0 +1,116 @@
+package dev.assay.grader.verify;
+
+import dev.assay.grader.Parallel;
+import dev.assay.grader.PreparedSolution;
+import dev.assay.grader.SolutionExaminer;
+import dev.assay.grader.SolutionResult;
+import dev.assay.grader.examine.ExaminationRequest;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.verify.SolutionReader.Solutions;
+import dev.assay.grader.verify.VerifyReport.Role;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+
+/** Examines the solutions that prove a lab under each root seed, and checks that each does what it is there for. */
+final class SolutionCheck {
+    /** Measuring coverage costs one examination, which is won back from about so many solutions that meet all tests. */
+    private static final int WORTH_COVERAGE = 8;
+
+    private final Lab lab;
+    private final Solutions solutions;
+    private final SolutionExaminer examiner;
+    private final SortedMap<String, byte[]> reference;
+    private final VerifyOptions options;
+    private final Findings findings;
+    private final Map<Candidate, PreparedSolution> prepared = new ConcurrentHashMap<>();
+    private final Map<Candidate, VerifyReport.Result> results = new LinkedHashMap<>();
+    private final Map<String, Set<String>> killers = new TreeMap<>();
+    private int done;
+
+    /**
+     * @param reference the admitted classes of the reference; empty if it is unfit
+     * @param findings gets what does not hold
+     */
+    SolutionCheck(
+            Lab lab, Solutions solutions, SolutionExaminer examiner, SortedMap<String, byte[]> reference,
+            VerifyOptions options, Findings findings) {
+        this.lab = lab;
+        this.solutions = solutions;
+        this.examiner = examiner;
+        this.reference = reference;
+        this.options = options;
+        this.findings = findings;
+    }
+
+    /** How each solution has done: under the first seed under which it did not hold, if there is one. */
+    List<VerifyReport.Result> run(VerifyProgress progress) {
+        for (long seed : options.rootSeeds()) {
+            List<SolutionResult> examined = examine(seed, progress);
+            String where = options.rootSeeds().size() == 1 ? "" : "root seed %d: ".formatted(seed);
+            for (int i = 0; i < examined.size(); i++) {
+                check(solutions.chosen().get(i), examined.get(i), where);
+            }
+        }
+        return List.copyOf(results.values());
+    }
+
+    /** By the name of each flawed solution, the tests that it has met and that caught it under every seed. */
+    Map<String, Set<String>> killers() {
+        return killers;
+    }
+
+    private List<SolutionResult> examine(long seed, VerifyProgress progress) {
+        UnaryOperator<ExaminationRequest> seeded =
+                all -> all.withReference(reference).withSeed(seed, options.seedFactor());
+        long meetAll = solutions.chosen().stream().filter(one -> one.tests().size() > 1).count();
+        SolutionExaminer selective = meetAll < WORTH_COVERAGE || reference.isEmpty()
+                ? examiner
+                : examiner.using(examiner.coverage(solutions.reference().orElseThrow(), seeded));
+        return Parallel.map(solutions.chosen(), options.atOnce(), candidate -> {
+            // The reference runs every test exactly as it does in a grading.
+            SolutionResult result = (candidate.role() == Role.REFERENCE ? examiner : selective)
+                    .examine(prepared(candidate), all -> seeded.apply(all).withTests(candidate.tests()));
+            synchronized (this) {
+                progress.examined(candidate.shown(), ++done, solutions.chosen().size() * options.rootSeeds().size());
+            }
+            return result;
+        });
+    }
+
+    private PreparedSolution prepared(Candidate candidate) {
+        return options.rootSeeds().size() == 1
+                ? examiner.prepare(candidate.submission())
+                : prepared.computeIfAbsent(candidate, one -> examiner.prepare(one.submission()));
+    }
+
+    private void check(Candidate candidate, SolutionResult examined, String where) {
+        switch (examined) {
+            case SolutionResult.Unfit unfit -> results.computeIfAbsent(candidate, one -> {
+                findings.problems.add(one.place() + ": " + unfit.why());
+                return new VerifyReport.Result(one.role(), one.name(), Optional.empty(), false);
+            });
+            case SolutionResult.Unknown unknown ->
+                findings.troubles.add(where + candidate.place() + ": " + unknown.why());
+            case SolutionResult.Examined marked -> {
+                List<String> problems = new ArrayList<>();
+                VerifyReport.Result result =
+                        new OutcomeCheck(lab, options.isMatrix(), problems).check(candidate, marked.outcomes());
+                results.merge(candidate, result, (earlier, later) -> earlier.holds() ? later : earlier);
+                problems.forEach(problem -> findings.problems.add(where + problem));
+                if (candidate.role() == Role.FLAWED) {
+                    Set<String> failed = Candidate.notPassed(marked.outcomes());
+                    killers.computeIfAbsent(candidate.name(), name -> new TreeSet<>(failed)).retainAll(failed);
+                }
+            }
+        }
+    }
+}
