@@ -130,6 +130,18 @@ class DiagramTest {
     }
 
     @Test
+    @DisplayName("colours the cells of entries that differ, committed or not")
+    void differingEntries() {
+        assertTrue(LogCells.isLog("log 1! | 3x9!"));
+        assertEquals(
+                """
+                <g><rect class="end" x="123" y="41" width="17" height="12"></rect>\
+                <rect class="end" x="155" y="41" width="29" height="12"></rect></g>
+                """,
+                LogCells.drawn("log 1! | 3x9!", 100, 50).toString());
+    }
+
+    @Test
     @DisplayName("of a run without events is an empty one")
     void empty() {
         FailedRun run = SampleRuns.doubleVote();

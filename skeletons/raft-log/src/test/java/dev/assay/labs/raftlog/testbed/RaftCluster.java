@@ -392,6 +392,8 @@ public final class RaftCluster {
 
     /** Asks every server for its status after each of its handlers, first of all monitors. */
     private final class Census implements Monitor<RaftMessage> {
+        private final List<Disk> all = List.of(disks);
+
         @Override
         public void handled(int id) {
             RaftStatus status = world.ask(id, RaftNode::status);
@@ -402,7 +404,7 @@ public final class RaftCluster {
                                 + (status == null ? "null" : "no role, or a negative term or commitIndex") + ".");
             }
             statuses[id] = status;
-            world.show(id, ServerState.of(status, disks[id]));
+            world.show(id, ServerState.of(status, disks[id], all));
         }
 
         @Override
