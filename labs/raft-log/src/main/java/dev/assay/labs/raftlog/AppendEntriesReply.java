@@ -3,7 +3,7 @@ package dev.assay.labs.raftlog;
 /**
  * The answer to an {@link AppendEntries}. The last two numbers are hints for a leader that looks for the place where
  * the logs part. Your servers may use them in another way, or not at all: the tests only send them, as they are
- * described here.
+ * described here. Every refusal, that of an older term too, has your own term and the request's {@code prevLogIndex}.
  *
  * @param term the follower's term, after it has handled the request
  * @param success whether the follower's log has the entry before the new ones, and now these too

@@ -1,7 +1,9 @@
 package dev.assay.labs.raftlog;
 
 /**
- * The answer to an {@link InstallSnapshot}.
+ * The answer to an {@link InstallSnapshot}. A snapshot that comes in one piece is answered with its {@code
+ * lastIncludedIndex} and the length of its {@code data}, also by a follower that knew more already and has changed
+ * nothing. Of the answer to a request of an older term the tests look only at {@code term}.
  *
  * @param term the follower's term, after it has handled the request
  * @param lastIncludedIndex that of the request

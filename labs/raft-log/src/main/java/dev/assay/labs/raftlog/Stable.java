@@ -74,7 +74,7 @@ public interface Stable {
      * Replaces the snapshot, and deletes the entries that it stands for. What follows them in the log stays if the log
      * has the snapshot's last entry, with its index and term; otherwise the log is empty afterwards.
      *
-     * @param snapshot a newer one than that on the disk; an older one fails the run
+     * @param snapshot one with a higher index than that on the disk; any other fails the run
      */
     void saveSnapshot(Snapshot snapshot);
 }

@@ -7,6 +7,7 @@ import dev.assay.labs.raftlog.AppendEntries;
 import dev.assay.labs.raftlog.AppendEntriesReply;
 import dev.assay.labs.raftlog.HardState;
 import dev.assay.labs.raftlog.LogEntry;
+import dev.assay.labs.raftlog.PreVote;
 import dev.assay.labs.raftlog.RaftMessage;
 import dev.assay.labs.raftlog.RaftNode;
 import dev.assay.labs.raftlog.RaftSolution;
@@ -17,7 +18,6 @@ import dev.assay.labs.raftlog.testbed.RaftCluster;
 import dev.assay.simulator.Monitor;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
-import dev.assay.simulator.raft.SingleServer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -47,19 +47,21 @@ final class OneServer {
             for (int size : new int[] {3, 4, 5}) {
                 Bench bench = new Bench(solution, size, schedule, new HardState(4, NONE), 1, 2, 2, 4).boot();
                 long term = bench.makeLeader();
+                List<List<AppendEntriesReply>> answers = new ArrayList<>();
                 for (int follower = 1; follower < size; follower++) {
-                    AppendEntries first = next(bench, 0, follower, 0);
+                    answers.add(new ArrayList<>());
+                    AppendEntries first = request(bench, follower, 0);
                     if (first.prevLogIndex() + first.entries().size() <= 4) {
+                        answers.getLast().add(Bench.accepted(first));
                         bench.deliver(follower, Bench.accepted(first)).runFor(SOON_MILLIS);
                         requireCommitted(bench, 0, "no entry of term " + term + " is on another disk than its own");
                     }
                 }
-                int before = bench.server().sentCount();
                 long index = bench.submit("new");
                 for (int follower = 1; follower <= size / 2; follower++) {
-                    AppendEntries request = next(bench, before, follower, index);
                     requireCommitted(bench, 0, "its entry of term " + term + " is not on the disks of a majority");
-                    bench.deliver(follower, Bench.accepted(request)).runFor(SOON_MILLIS);
+                    follow(bench, follower, index, answers.get(follower - 1));
+                    bench.runFor(SOON_MILLIS);
                 }
                 awaitCommitted(bench, index, "its entry of term " + term + " is on the disks of a majority");
                 requireApplied(bench, bench.disk().log().stream().map(entry -> entry.command()).toList());
@@ -74,27 +76,12 @@ final class OneServer {
         }
     }
 
-    /** The next request of S0 to a follower that reaches up to an index; S0 has a second for it. */
-    static AppendEntries next(Bench bench, int since, int follower, long index) {
-        AppendEntries[] found = new AppendEntries[1];
-        bench.cluster().world().runUntil(
-                () -> {
-                    for (SingleServer.Sent<RaftMessage> sent : sent(bench, since)) {
-                        if (sent.to() == follower
-                                && sent.message() instanceof AppendEntries request
-                                && request.prevLogIndex() + request.entries().size() >= index) {
-                            found[0] = request;
-                            return true;
-                        }
-                    }
-                    return false;
-                },
-                1_000);
-        if (found[0] == null) {
-            throw new Violation(
-                    "send", "S0 leads and has not sent S" + follower + " its log up to entry " + index + " after 1 s.");
+    /** A request of S0 to a follower in its present term, counted from 0; S0 has a second to send it. */
+    private static AppendEntries request(Bench bench, int follower, int number) {
+        if (!bench.cluster().world().runUntil(() -> requests(bench, follower).size() > number, 1_000)) {
+            throw new Violation("send", "S0 leads and sends S" + follower + " nothing, which lacks entries.");
         }
-        return found[0];
+        return requests(bench, follower).get(number);
     }
 
     /** All requests of S0 to a follower in its present term. */
@@ -104,11 +91,6 @@ final class OneServer {
                 .map(sent -> (AppendEntries) sent.message())
                 .filter(request -> request.term() == bench.status().term())
                 .toList();
-    }
-
-    private static List<SingleServer.Sent<RaftMessage>> sent(Bench bench, int since) {
-        List<SingleServer.Sent<RaftMessage>> all = bench.server().sent();
-        return all.subList(Math.min(since, all.size()), all.size());
     }
 
     static void requireCommitted(Bench bench, long index, String because) {
@@ -146,6 +128,8 @@ final class OneServer {
         schedules.forEach(schedule -> {
             Bench bench = new Bench(solution, 3, schedule, new HardState(3, NONE), 1, 1, 2, 2).boot();
             refused(bench, 1, Bench.append(3, 3, 3, 4), "entry 3 is of another term");
+            refused(new Bench(solution, 3, schedule, new HardState(3, NONE), 1, 1).boot(),
+                    1, Bench.append(3, 1, 2, 0), "its first entry is of another term");
             requireCommitted(bench, 0, "the request was refused");
             accepted(bench, 1, Bench.append(3, 1, 1, 4));
             bench.runFor(SOON_MILLIS);
@@ -183,6 +167,9 @@ final class OneServer {
                     "answer",
                     "S0 answers " + request + " with " + reply + "; it should refuse it, with term " + term
                             + " and prevLogIndex " + request.prevLogIndex() + ": " + because + ".");
+        }
+        if (reply.matchIndex() != 0) {
+            throw new Violation("answer", "S0 refuses a request, and its answer has a matchIndex other than 0.");
         }
     }
 
@@ -277,19 +264,14 @@ final class OneServer {
     }
 
     /**
-     * Plays a follower that began the term with an empty log, until it has an entry.
+     * Plays a follower until it has an entry. It has no more than it has accepted in this term.
      *
      * @param answers what it has answered in this term; what it answers now is added
      */
     private static void follow(Bench bench, int follower, long index, List<AppendEntriesReply> answers) {
         long has = answers.stream().mapToLong(AppendEntriesReply::matchIndex).max().orElse(0);
         while (has < index && answers.size() < MOST_REQUESTS) {
-            int answered = answers.size();
-            bench.cluster().world().runUntil(() -> requests(bench, follower).size() > answered, 1_000);
-            if (requests(bench, follower).size() == answered) {
-                throw new Violation("send", "S0 leads and sends S" + follower + " nothing, which lacks entries.");
-            }
-            AppendEntries request = requests(bench, follower).get(answered);
+            AppendEntries request = request(bench, follower, answers.size());
             AppendEntriesReply answer = request.prevLogIndex() <= has
                     ? Bench.accepted(request)
                     : new AppendEntriesReply(request.term(), false, request.prevLogIndex(), 0, 0, has + 1);
@@ -310,7 +292,8 @@ final class OneServer {
             title = "Whatever a leader sends keeps others from campaigning, refused or not",
             points = 3,
             schedules = 2,
-            hint = "The election timer asks whether there is a leader, not whether the logs agree.")
+            hint = "The election timer asks whether there is a leader, not whether the logs agree. It runs out"
+                    + " within a second when there is none.")
     void refusalIsContact(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Bench bench = new Bench(solution, 3, schedule, new HardState(3, NONE), 1, 2).boot();
@@ -324,7 +307,22 @@ final class OneServer {
                 accepted(busy, 1, Bench.append(3, beat, beat == 0 ? 0 : 3, 0, 3));
                 requireQuiet(busy, "always has a new entry");
             }
+            busy.deliver(2, new PreVote(4, 20, 3));
+            if (busy.status().term() != 3) {
+                throw new Violation("term", "S0 has taken over the term of a pre-vote, which changes nobody's term.");
+            }
+            campaignsWithoutLeader(new Bench(solution, 3, schedule, new HardState(3, NONE), 1, 3).boot());
         });
+    }
+
+    /** Of so many timeouts one is too long, if one in ten is; the tenth more is for servers that poll a clock. */
+    private static void campaignsWithoutLeader(Bench bench) {
+        long term = bench.makeLeader();
+        bench.deliver(1, new AppendEntriesReply(term + 1, false, request(bench, 1, 0).prevLogIndex(), 0, 0, 3));
+        bench.server().awaitCampaign("losing its office", 1_100);
+        for (int timeout = 0; timeout < 60; timeout++) {
+            bench.server().awaitCampaign("a campaign that nobody answered", 1_100);
+        }
     }
 
     private static void requireQuiet(Bench bench, String how) {

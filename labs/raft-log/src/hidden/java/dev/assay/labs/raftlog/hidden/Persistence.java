@@ -61,9 +61,17 @@ final class Persistence {
                 OneServer.requireLog(bench, "S1 has sent the same request again", 1, 1, 4, 4, 4);
                 bench.runFor(20);
                 OneServer.requireApplied(bench, List.of("t1i1", "t1i2"));
+                votesOnce(new Bench(solution, 3, schedule, new HardState(3, RaftNode.NONE), 1, 3).boot(), effects);
             }
             remembers(new Bench(solution, 3, schedule, new HardState(3, RaftNode.NONE), 1, 3).boot());
         });
+    }
+
+    /** S0 crashes while it answers one candidate, and is asked by another; M2 counts its votes. */
+    private static void votesOnce(Bench bench, int effects) {
+        bench.cluster().world().crashInNextHandler(0, effects);
+        bench.deliver(1, new RequestVote(5, 2, 3));
+        bench.boot().deliver(2, new RequestVote(5, 2, 3)).runFor(20);
     }
 
     /** Terms and votes are promises, too; M2 and M3 know what S0 has said before its crashes. */

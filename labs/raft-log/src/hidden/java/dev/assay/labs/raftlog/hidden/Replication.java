@@ -105,7 +105,7 @@ final class Replication {
             title = "Two of three agree without a follower, one alone never does",
             points = 3,
             schedules = 8,
-            hint = "A majority of the cluster, not of those who answer.",
+            hint = "A majority of the cluster, not of those who answer. In a cluster of one, nobody answers.",
             keeps = "MIT's TestFollowerFailure")
     void followerFailure(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -120,6 +120,13 @@ final class Replication {
             requireNoCommit(cluster, leader, "two of three servers are cut off");
             cluster.network().heal();
             cluster.agree("three servers met again");
+            RaftCluster single = new RaftCluster(solution, 1, schedule).boot();
+            single.world().runUntil(() -> single.leads(0), RaftCluster.PROGRESS_WITHIN_MILLIS);
+            Submitted place = single.submit(0, single.command());
+            if (!place.accepted()
+                    || !single.world().runUntil(() -> single.isApplied(place.index(), 0), IN_PEACE_MILLIS)) {
+                throw new Violation("progress", "A cluster of one server commits nothing, though one is its majority.");
+            }
         });
     }
 

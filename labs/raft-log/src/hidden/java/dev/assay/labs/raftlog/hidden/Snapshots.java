@@ -4,9 +4,12 @@ import dev.assay.exam.Check;
 import dev.assay.exam.Feedback;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
+import dev.assay.labs.raftlog.AppendEntries;
+import dev.assay.labs.raftlog.AppendEntriesReply;
 import dev.assay.labs.raftlog.HardState;
 import dev.assay.labs.raftlog.InstallSnapshot;
 import dev.assay.labs.raftlog.InstallSnapshotReply;
+import dev.assay.labs.raftlog.RaftMessage;
 import dev.assay.labs.raftlog.RaftNode;
 import dev.assay.labs.raftlog.RaftSolution;
 import dev.assay.labs.raftlog.RequestVote;
@@ -30,6 +33,8 @@ final class Snapshots {
     private static final int EVERY = 10;
     /** Six times as many entries as there are between two snapshots. */
     private static final int LONGEST_LOG = 60;
+    /** Far more than a leader sends a follower until it has had its eight refusals. */
+    private static final int MOST_MESSAGES = 50;
 
     private static final LinkOptions LOSSY =
             LinkOptions.delay(0, 27_000).withLoss(100).withDuplicates(100, 300_000);
@@ -82,7 +87,35 @@ final class Snapshots {
             }
             compact(bench, 6);
             requireEnd(bench, 9, "a state that is older than the snapshot is no news");
+            compact(bench, bench.disk().snapshot().index());
+            requireEnd(bench, 9, "the state that the snapshot has is no news");
+            sendsSnapshot(new Bench(solution, 3, schedule, new HardState(3, RaftNode.NONE), kept, 3).boot());
         });
+    }
+
+    /** S1 has an empty log. Its late answer is from term 3, in which it refused a snapshot of a still older term. */
+    private static void sendsSnapshot(Bench bench) {
+        Snapshot kept = bench.disk().snapshot();
+        long term = bench.makeLeader();
+        bench.deliver(1, new InstallSnapshotReply(3, kept.index(), kept.state().length()));
+        int seen = bench.server().sentCount();
+        for (int message = 0; message < MOST_MESSAGES; message++) {
+            RaftMessage sent = bench.server().await(seen, 1, RaftMessage.class, 1_000);
+            seen = bench.server().sentCount();
+            if (sent instanceof AppendEntries request) {
+                bench.deliver(1, new AppendEntriesReply(term, false, request.prevLogIndex(), 0, 0, 1));
+            }
+            InstallSnapshot piece = bench.server().await(0, 1, InstallSnapshot.class, 0);
+            if (piece != null) {
+                if (piece.offset() != 0 || piece.data() == null || !kept.state().startsWith(piece.data())) {
+                    throw new Violation("send", "The first piece of S0's snapshot is not its beginning, at offset 0.");
+                }
+                return;
+            }
+        }
+        throw new Violation(
+                "send",
+                "S0 does not send its snapshot to a follower with an empty log, after an answer of an old term.");
     }
 
     @Test
@@ -109,6 +142,9 @@ final class Snapshots {
                 OneServer.requireApplied(bench, List.of("twenty"));
                 requireEnd(bench, 20, "nothing in its log follows the snapshot");
             }
+
+            Bench young = new Bench(solution, 3, schedule, new HardState(1, RaftNode.NONE), new Snapshot(1, 1, "one"));
+            OneServer.requireApplied(young.boot(), List.of("one"));
 
             Bench bench = new Bench(
                             solution, 3, schedule, new HardState(4, RaftNode.NONE), new Snapshot(20, 4, "twenty"))
