@@ -16,6 +16,7 @@ import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.World;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -114,22 +115,37 @@ final class Clerk {
     @Check(id = "B4", title = "The server is not there for ten seconds", points = 4,
             hint = "Between two tries a clerk waits 10 to 1,000 ms, however long it takes.")
     void outage(KeyValueSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> Stream.of(new Fault.Refused(), new Fault.LostRequest())
-                .forEach(fault -> Explorer.tryOne(schedule, () -> {
-                    World[] made = new World[1];
-                    Faults outage = call -> made[0].nowMillis() < OUTAGE_MILLIS ? fault : Faults.NONE;
-                    made[0] = new World(KeyValueSystem.setup(solution, schedule)
-                            .withLatency(Latency.millis(1, 2))
-                            .withFaults(outage));
-                    KeyValueSystem system = system(solution, made[0], schedule);
-                    system.client("a").begin("a write while the server is away", client ->
-                            result("A write that reaches the server once", PutResult.DONE,
-                                    client.store().put("k", "one", 0)));
-                    system.await(OUTAGE_MILLIS + 2_500);
-                    int tries = system.world().calls().size();
-                    Expect.that("tries", tries <= MOST_TRIES_IN_OUTAGE,
-                            "In " + OUTAGE_MILLIS + " ms the clerk has asked " + tries + " times.");
-                })));
+        schedules.forEach(schedule -> {
+            Stream.of(new Fault.Refused(), new Fault.LostRequest())
+                    .forEach(fault -> Explorer.tryOne(schedule, () -> writesAfterOutage(solution, schedule, fault)));
+            pauses(solution, schedule, "a read", store -> store.get("k"));
+            pauses(solution, schedule, "a write", store -> store.put("k", "one", 0));
+        });
+    }
+
+    private static void writesAfterOutage(KeyValueSolution solution, Schedule schedule, Fault fault) {
+        World[] made = new World[1];
+        Faults outage = call -> made[0].nowMillis() < OUTAGE_MILLIS ? fault : Faults.NONE;
+        made[0] = new World(KeyValueSystem.setup(solution, schedule)
+                .withLatency(Latency.millis(1, 2))
+                .withFaults(outage));
+        KeyValueSystem system = system(solution, made[0], schedule);
+        system.client("a").begin("a write while the server is away", client ->
+                result("A write that reaches the server once", PutResult.DONE,
+                        client.store().put("k", "one", 0)));
+        system.await(OUTAGE_MILLIS + 2_500);
+        int tries = system.world().calls().size();
+        Expect.that("tries", tries <= MOST_TRIES_IN_OUTAGE,
+                "In " + OUTAGE_MILLIS + " ms the clerk has asked " + tries + " times.");
+    }
+
+    private static void pauses(KeyValueSolution solution, Schedule schedule, String what, Consumer<KeyValues> call) {
+        Explorer.tryOne(schedule, () -> {
+            RetryPauses pauses = new RetryPauses(KeyValueSystem.setup(solution, schedule));
+            system(solution, pauses.world(), schedule).client("a")
+                    .begin(what + " while the server is away", client -> call.accept(client.store()));
+            pauses.requireWithinBounds();
+        });
     }
 
     @Test

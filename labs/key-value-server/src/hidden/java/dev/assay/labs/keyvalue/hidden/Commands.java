@@ -70,16 +70,22 @@ final class Commands {
     @Test
     @Check(id = "D3", title = "Two clients append to one text; each call in turn is lost, late or unanswered",
             points = 7,
-            hint = "The same command has the same number, however often it is sent. No two clients have one name.",
-            keeps = "It meets each loss by itself, so a student reads which call it was; D4 meets them by chance.")
+            hint = "The same command has the same number, however often it is sent. No two clients have one name."
+                    + " Between two tries a session waits 10 to 1,000 ms.")
     void everyLoss(KeyValueSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> new Explorer(KeyValueSystem.setup(solution, schedule))
-                .everyCall(Losses.ALL, world -> {
-                    CommandSystem system = new CommandSystem(world, schedule, solution, 0);
-                    system.begin("a", 3);
-                    system.begin("b", 3);
-                    system.await(10_000);
-                }));
+        schedules.forEach(schedule -> {
+            new Explorer(KeyValueSystem.setup(solution, schedule)).everyCall(Losses.ALL, world -> {
+                CommandSystem system = new CommandSystem(world, schedule, solution, 0);
+                system.begin("a", 3);
+                system.begin("b", 3);
+                system.await(10_000);
+            });
+            Explorer.tryOne(schedule, () -> {
+                RetryPauses pauses = new RetryPauses(KeyValueSystem.setup(solution, schedule));
+                new CommandSystem(pauses.world(), schedule, solution, 0).begin("a", 1);
+                pauses.requireWithinBounds();
+            });
+        });
     }
 
     @Test
