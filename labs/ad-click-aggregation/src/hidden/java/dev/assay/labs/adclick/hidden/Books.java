@@ -200,6 +200,23 @@ final class Books {
         refused("No log", () -> reconciler.reconcile(PLAIN, null, served, 0, 1));
         refused("Nothing served", () -> reconciler.reconcile(PLAIN, log, null, 0, 1));
         refused("A range that ends before it begins", () -> reconciler.reconcile(PLAIN, log, served, 1, 0));
+        barelyValid(solution);
+    }
+
+    /** Each reason to reject a click by itself, and the first and the last time that are no such reason. */
+    private static void barelyValid(AdClickSolution solution) {
+        List<LogEntry<LogEvent>> log = List.of(
+                entry(0, 0, 0, click("first", -1)),
+                entry(0, 1, 0, click("first", 0)),
+                entry(0, 2, 0, click("last", HOUR + 200_000)),
+                entry(0, 3, 0, click(null, HOUR)),
+                entry(0, 4, 0, new Click("no ad", 0, null, HOUR, "u-1", null, "DE")),
+                entry(0, 5, 0, new Click("blank ad", 0, " ", HOUR, "u-1", null, "DE")));
+        Expect.equal(
+                "corrections",
+                "The corrections for a click at time 0, one just maxFutureSkewMs ahead, and four that are rejected",
+                List.of(new Correction(key(0), 0, 1), new Correction(key(HOUR + 180_000), 0, 1)),
+                solution.reconciler().reconcile(PLAIN, log, Map.of(), 0, 2 * HOUR));
     }
 
     private static final AdConfig PLAIN = new AdConfig(60_000, 5_000, 55_000, 200_000, 600_000, List.of());

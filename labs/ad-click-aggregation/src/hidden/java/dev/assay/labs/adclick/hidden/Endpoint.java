@@ -276,6 +276,7 @@ final class Endpoint {
             notTracked(entrance, "v1.g-1.ad-1." + now + "." + "0".repeat(64), "g-1");
             notTracked(entrance, entrance.token("g-1", "ad-1", entrance.now() - DAY - 1_000), "g-1");
             notTracked(entrance, entrance.token("g-1", "ad-2", now), "g-1");
+            toTheMillisecond(solution, schedule);
             entrance.handle(0, null);
             try {
                 world.runFor(3_000);
@@ -288,6 +289,22 @@ final class Endpoint {
             }
             throw new Violation("API", "A missing request must be refused with IllegalArgumentException.");
         });
+    }
+
+    /** The oldest and the youngest token, where calls take no time: it does not matter when the clock is read. */
+    private static void toTheMillisecond(AdClickSolution solution, Schedule schedule) {
+        for (long age : new long[] {DAY, -300_000}) {
+            Entrance entrance = entrance(solution, new World(setup(solution, schedule).withLatency(Latency.NONE)), 1);
+            notTracked(entrance, entrance.token("imp-1", "ad-1", entrance.now() - age - Long.signum(age)), "imp-1");
+            String token = entrance.token("imp-2", "ad-1", entrance.now() - age);
+            ClickRequest click = new ClickRequest(token, "ad-1", entrance.now(), "u-1", null, null);
+            Expect.that(
+                    "token",
+                    judged(entrance, entrance.handle(0, click), "imp-2", "ad-1").result().tracked(),
+                    age > 0
+                            ? "A click with a token that was served exactly 24 hours ago was not tracked."
+                            : "A click with a token that was served exactly 5 minutes ahead was not tracked.");
+        }
     }
 
     private static void notTracked(Entrance entrance, String token, String impression) {

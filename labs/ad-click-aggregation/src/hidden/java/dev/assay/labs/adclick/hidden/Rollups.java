@@ -243,6 +243,13 @@ final class Rollups {
         refused("A negative filter", () -> cube.top(BEGIN, BEGIN, 1, -1));
         refused("A list of fewer than none", () -> cube.top(BEGIN, BEGIN, -1, 0));
         Expect.equal("reads", "The number of puts by refused calls", 0, table.puts());
+        cube.set("ad-1", 0, 0, 7);
+        Expect.equal("count", "The count of the minute that begins at time 0", 7L, cube.count("ad-1", 0, MINUTE, 0));
+        Expect.equal(
+                "top",
+                "The list of the minute that begins at time 0",
+                List.of(new AdCount("ad-1", 7)),
+                cube.top(0, MINUTE, 1, 0));
     }
 
     private static void refused(String what, Runnable call) {

@@ -128,6 +128,8 @@ final class Windows {
         // The watermark is one below a window's end, at it, one above it.
         new Hand().click("a", 10).beat(64_999).beat(65_000).beat(65_001).beat(75_000).follows(solution);
         new Hand().click("a", 10).beat(64_999).beat(65_001).beat(74_999).beat(75_001).follows(solution);
+        // Time 0 is not negative, though the watermark then is.
+        new Hand().click("a", -HOUR).beat(-HOUR).beat(-HOUR + 75_000).follows(solution);
         // Late by one, by none.
         new Hand()
                 .click("a", 10)
