@@ -21,11 +21,11 @@ final class Batch {
     private static final int WARM_UP = 4;
 
     public static void main(String[] arguments) throws Exception {
-        Stage stage = Stage.fromSystemProperties();
-        Lab lab = new LabShelf(List.of(stage.labs())).lab(arguments[0]);
+        Installation program = Installation.fromSystemProperties();
+        Lab lab = new LabFolders(List.of(program.labs())).lab(arguments[0]);
         int count = Integer.parseInt(arguments[2]);
         int atOnce = Runtime.getRuntime().availableProcessors();
-        try (Grader grader = new Grader(stage, System.err::println);
+        try (Grader grader = new Grader(program, System.err::println);
                 ExecutorService threads = Executors.newFixedThreadPool(atOnce)) {
             grade(threads, grader, lab, arguments[1], WARM_UP);
             long cpu = cpuMillis();

@@ -23,19 +23,19 @@ import java.util.SortedMap;
  */
 final class Metering {
     public static void main(String[] arguments) throws Exception {
-        Stage stage = Stage.fromSystemProperties();
-        Lab lab = new LabShelf(List.of(stage.labs())).lab(arguments[0]);
+        Installation program = Installation.fromSystemProperties();
+        Lab lab = new LabFolders(List.of(program.labs())).lab(arguments[0]);
         LabManifest manifest = lab.manifest();
-        List<Path> contract = List.of(lab.contractJar(), stage.kitJar());
+        List<Path> contract = List.of(lab.contractJar(), program.kitJar());
         int rounds = Integer.parseInt(arguments[2]);
         Compiled.Classes compiled;
         try (Compiler compiler = new Compiler()) {
             compiled = (Compiled.Classes) compiler.compile(new Intake().read(arguments[1]), new Compiler.Contract(
                     contract, manifest.studentPackage(), manifest.entry(), manifest.solution()));
         }
-        Gate gate = new Gate(contract, stage.simulatorJar(), manifest.entry());
-        Admission.Admitted admitted = (Admission.Admitted) gate.admit(compiled);
-        Examiner examiner = Examiner.on(stage, System.err::println);
+        AdmissionCheck admission = new AdmissionCheck(contract, program.simulatorJar(), manifest.entry());
+        Admission.Admitted admitted = (Admission.Admitted) admission.admit(compiled);
+        Examiner examiner = Examiner.on(program, System.err::println);
         List<Long> plain = new ArrayList<>();
         List<Long> metered = new ArrayList<>();
         for (int round = 0; round <= rounds; round++) {
@@ -57,8 +57,8 @@ final class Metering {
 
     private static long millis(Examiner examiner, Lab lab, SortedMap<String, byte[]> classes) {
         long start = System.nanoTime();
-        Examined examined = examiner.examine(ExamPaper.of(lab, classes), Progress.NONE);
-        if (!(examined instanceof Examined.Outcomes)) {
+        ExaminationResult examined = examiner.examine(ExaminationRequest.of(lab, classes), ExaminationProgress.NONE);
+        if (!(examined instanceof ExaminationResult.Outcomes)) {
             throw new IllegalStateException("no outcomes: " + examined);
         }
         return (System.nanoTime() - start) / 1_000_000;
