@@ -25,6 +25,7 @@
     <module>labs/raft-log</module>
     <module>labs/consistent-hashing</module>
     <module>labs/rate-limiter</module>
+    <module>labs/map-reduce</module>
     <module>labs/key-value-server</module>
     <module>labs/payment-gateway</module>
     <module>labs/hotel-booking</module>
@@ -82,7 +83,7 @@
 
     <!-- Folders, as a regular expression, that the profile "error-prone" looks at. A new module or package comes here
          on its first day. -->
-    <error-prone.new>labs/raft-log|labs/key-value-server|dev/assay/simulator/history|grader/questions|dev/assay/grader/mutate|dev/assay/grader/coverage</error-prone.new>
+    <error-prone.new>labs/raft-log|labs/map-reduce|labs/key-value-server|dev/assay/simulator/history|grader/questions|dev/assay/grader/mutate|dev/assay/grader/coverage</error-prone.new>
   </properties>
 
   <dependencyManagement>

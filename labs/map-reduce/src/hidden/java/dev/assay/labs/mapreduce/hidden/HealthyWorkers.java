@@ -1,0 +1,125 @@
+package dev.assay.labs.mapreduce.hidden;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Part;
+import dev.assay.exam.Schedules;
+import dev.assay.exam.Submission;
+import dev.assay.labs.mapreduce.MapReduceSolution;
+import dev.assay.labs.mapreduce.Pair;
+import dev.assay.labs.mapreduce.testbed.MapReduceSystem;
+import dev.assay.labs.mapreduce.testbed.Workload;
+import dev.assay.simulator.Schedule;
+import dev.assay.simulator.Violation;
+import dev.assay.simulator.service.World;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** The student's workers with the reference's coordinator, where nothing goes wrong. */
+@Part(id = "A", title = "Workers without trouble")
+final class HealthyWorkers {
+    /** Its hash code is the least int, whose absolute value is negative. */
+    private static final String LEAST_HASH = "polygenelubricants";
+
+    private static MapReduceSystem computed(
+            MapReduceSolution solution, Schedule schedule, Workload workload, String... workers) {
+        World world = new World(MapReduceSystem.setup(solution, schedule));
+        return new MapReduceSystem(world, workload, Submission.reference(MapReduceSolution.class), solution)
+                .start(workers)
+                .awaitResult();
+    }
+
+    /** A reduce that shows all of its values, whatever their order. */
+    static String joined(List<String> values) {
+        return values.stream().sorted().collect(Collectors.joining("+"));
+    }
+
+    @Test
+    @Check(id = "A1", title = "One worker counts the words of three inputs", points = 4,
+            hint = "Reduce is called once for a key, with the values from all files. Outputs are sorted by key.",
+            keeps = "It is the plainest job: a worker that is right in the main earns these points.")
+    void counts(MapReduceSolution solution, Schedules schedules) {
+        Workload workload = Workload.wordCount(3,
+                "the tide comes in and the tide goes out\n\nthe boats go out with the tide",
+                "gulls follow the boats\nand the boats follow the herring in and out of the bay",
+                "no herring no boats no gulls\nonly the tide comes back to this empty bay");
+        schedules.forEach(schedule -> computed(solution, schedule, workload, "a").requireNothingComputedTwice());
+    }
+
+    @Test
+    @Check(id = "A2", title = "Two workers make an index of the lines in which each word occurs", points = 3,
+            hint = "The partition depends on the key alone. Two workers at the same moment need different file names.",
+            keeps = "It is the plainest job with two workers, and with different values for one key.")
+    void index(MapReduceSolution solution, Schedules schedules) {
+        // Two inputs of equal size keep the workers in step, so that they write at the same moments in both phases.
+        Workload workload = Workload.wordCount(3, "oak ash elm fir\nyew oak pine", "pine yew fir\nelm ash oak oak")
+                .withFunctions((place, line) -> Workload.eachWord(line, place), (_, places) -> joined(places));
+        schedules.forEach(schedule -> computed(solution, schedule, workload, "a", "b"));
+    }
+
+    @Test
+    @Check(id = "A3", title = "400 keys are spread over ten partitions", points = 4,
+            hint = "Hash the whole key. A hash code can be any int, and Math.abs does not make every int positive.")
+    void spread(MapReduceSolution solution, Schedules schedules) {
+        Workload workload = Workload.wordCount(10, String.join(" ", Workload.numbered("p/", 399, ".htm")), LEAST_HASH);
+        schedules.forEach(schedule -> {
+            for (int size : computed(solution, schedule, workload, "a").outputSizes()) {
+                if (size < 10 || size > 120) {
+                    throw new Violation("spread",
+                            "One of ten partitions gets " + size + " of 400 keys; each has to get 10 to 120.");
+                }
+            }
+        });
+    }
+
+    @Test
+    @Check(id = "A4", title = "Keys and values are any texts, and equal pairs all count", points = 3,
+            hint = "Empty texts, blanks, capitals and equal hash codes are nothing special. Sort by String.compareTo.")
+    void texts(MapReduceSolution solution, Schedules schedules) {
+        List<Pair> pairs = new ArrayList<>();
+        for (String key : List.of("b", "", "a b", "a", " a", "A", "Aa", "BB", "9", "10", "a\tb\n", "a,b:c=d", "ä")) {
+            pairs.add(new Pair(key, " " + key));
+        }
+        pairs.addAll(List.of(new Pair("none", ""), new Pair("b", ""), new Pair("b", "x"), new Pair("b", "x")));
+        schedules.forEach(schedule -> {
+            for (int partitions : List.of(1, 3)) {
+                Workload workload = Workload.wordCount(partitions)
+                        .withInputs(List.of(pairs, pairs.subList(0, 4)))
+                        .withFunctions((key, value) -> List.of(new Pair(key, value)),
+                                (key, values) -> key.equals("none") ? "" : "<" + joined(values) + ">");
+                computed(solution, schedule, workload, "a");
+            }
+        });
+    }
+
+    @Test
+    @Check(id = "A5", title = "One worker waits while the other one needs nine seconds for a map", points = 2,
+            hint = "After each Wait sleep 100 to 1,000 ms and ask again, however often that is the answer.",
+            keeps = "It shows mistakes in waiting where nothing else goes wrong.")
+    void waits(MapReduceSolution solution, Schedules schedules) {
+        Workload workload = Workload.wordCount(1, Workload.words(3)).withMillis(_ -> 9_000, _ -> 0);
+        schedules.forEach(schedule -> computed(solution, schedule, workload, "a", "b"));
+    }
+
+    @Test
+    @Check(id = "A6", title = "Files of 0, 1, 19, 20, 21, 40 and 41 pairs, and a job without inputs", points = 2,
+            hint = "A file without pairs has to exist too. What happens to the last pairs of a long list?")
+    void sizes(MapReduceSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            for (int size : List.of(0, 1, 19, 20, 21, 40, 41)) {
+                computed(solution, schedule, Workload.wordCount(1, Workload.words(size)), "a");
+            }
+            computed(solution, schedule, Workload.wordCount(2), "a");
+        });
+    }
+
+    @Test
+    @Check(id = "A7", title = "Thirteen maps write twelve partitions each", points = 2,
+            hint = "Attempt 1 with partition 11 is not attempt 11 with partition 1. Report files by partition.")
+    void many(MapReduceSolution solution, Schedules schedules) {
+        String[] texts = Collections.nCopies(13, Workload.words(30)).toArray(String[]::new);
+        schedules.forEach(schedule -> computed(solution, schedule, Workload.wordCount(12, texts), "a", "b", "c"));
+    }
+}

@@ -1,0 +1,131 @@
+package dev.assay.labs.mapreduce.hidden;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Part;
+import dev.assay.exam.Schedules;
+import dev.assay.exam.Submission;
+import dev.assay.labs.mapreduce.MapReduceSolution;
+import dev.assay.labs.mapreduce.testbed.MapReduceSystem;
+import dev.assay.labs.mapreduce.testbed.Workload;
+import dev.assay.simulator.Schedule;
+import dev.assay.simulator.Violation;
+import dev.assay.simulator.service.Explorer;
+import dev.assay.simulator.service.Fault;
+import dev.assay.simulator.service.Faults;
+import dev.assay.simulator.service.PortCall;
+import dev.assay.simulator.service.World;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+
+/** The student's workers with the reference's coordinator, and one fault at each of their calls in turn. */
+@Part(id = "C", title = "Workers in trouble")
+final class TroubledWorkers {
+    /** The work grows with the square of the calls. A worker that appends pair by pair makes fewer than these. */
+    private static final Predicate<PortCall> TRIED = call -> call.number() < 160;
+    /** The worker goes on while the next attempt is at work or just done, or when the whole job is. */
+    private static final List<Fault> PAUSES = List.of(new Fault.Pause(11_000), new Fault.Pause(25_000));
+    /** With 41 keys one of two partitions takes two appends. */
+    private static final Workload LONG_FILES = Workload.wordCount(2, Workload.words(41), Workload.words(4));
+    private static final Workload SHORT_FILES = Workload.wordCount(2, Workload.words(4), Workload.words(3));
+
+    private static Explorer explorer(MapReduceSolution solution, Schedule schedule) {
+        return new Explorer(MapReduceSystem.setup(solution, schedule));
+    }
+
+    private static MapReduceSystem system(World world, Workload workload, MapReduceSolution solution) {
+        return new MapReduceSystem(world, workload, Submission.reference(MapReduceSolution.class), solution);
+    }
+
+    @Test
+    @Check(id = "C1", title = "A worker dies at each call in turn; another one takes over, or it is replaced",
+            points = 8,
+            hint = "What a dead worker has written stays: half a file, or an output that it never reported. Its "
+                    + "replacement remembers nothing. What makes a file name this attempt's alone?",
+            keeps = "It tries a death at every call, with files of several appends; D4 meets deaths by chance.")
+    void deaths(MapReduceSolution solution, Schedules schedules) {
+        // The replacement begins with the task that the dead worker began with, so names from a counter collide.
+        Workload oneTaskAPhase = Workload.wordCount(1, Workload.words(4));
+        schedules.forEach(schedule -> {
+            Explorer explorer = explorer(solution, schedule);
+            explorer.everyCallOf(TRIED, RandomTrouble.DEATHS,
+                    world -> system(world, LONG_FILES, solution).start("a", "b").awaitResult());
+            explorer.everyCallOf(TRIED, RandomTrouble.DEATHS,
+                    world -> system(world, oneTaskAPhase, solution).startAndReplace(1_000, "a").awaitResult());
+        });
+    }
+
+    @Test
+    @Check(id = "C2", title = "A worker stands still at each call in turn, and goes on when its task was taken over",
+            points = 7,
+            hint = "Two attempts of one task can both run to their end. Neither may touch what the other has written, "
+                    + "and both are reported.",
+            keeps = "It tries a pause at every call, with files of several appends; D4 meets pauses by chance.")
+    void pauses(MapReduceSolution solution, Schedules schedules) {
+        Workload workload = LONG_FILES.withMillis(_ -> 700, _ -> 0);
+        schedules.forEach(schedule -> explorer(solution, schedule)
+                .everyCallOf(TRIED, PAUSES, world -> system(world, workload, solution).start("a", "b").awaitResult()));
+    }
+
+    @Test
+    @Check(id = "C3", title = "Each call of the coordinator in turn is lost, late, refused or unanswered", points = 5,
+            hint = "Both next and finished can throw OutcomeUnknown and Unavailable. Repeat the call, not the work.",
+            keeps = "It tries each loss at every call, and asks that no work is repeated.")
+    void losses(MapReduceSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> explorer(solution, schedule).everyCallOf(
+                TRIED.and(RandomTrouble::canBeLost), RandomTrouble.LOSSES,
+                world -> system(world, SHORT_FILES, solution).start("a").awaitResult().requireNothingComputedTwice()));
+    }
+
+    @Test
+    @Check(id = "C4", title = "Map answers differently each time; a worker dies or stands still at each call in turn",
+            points = 6,
+            hint = "Renaming makes one file appear at once, but a map writes several. Can the files in your report "
+                    + "come from two attempts?")
+    void varying(MapReduceSolution solution, Schedules schedules) {
+        List<Fault> faults = List.of(new Fault.CrashAfter(), PAUSES.getLast());
+        int keys = 12;
+        schedules.forEach(schedule -> explorer(solution, schedule).everyCallOf(TRIED, faults, world -> {
+            Set<String> answers = new HashSet<>();
+            Workload workload = Workload.wordCount(3, Workload.words(keys)).withFunctions((_, line) -> {
+                String answer = "call " + answers.size();
+                answers.add(answer);
+                return Workload.eachWord(line, answer);
+            }, (_, values) -> HealthyWorkers.joined(values));
+            Collection<String> values = system(world, workload, solution).start("a", "b").awaitOutputs().values();
+            if (values.size() != keys) {
+                throw new Violation("result", "The outputs hold " + values.size() + " keys; map gives " + keys + ".");
+            }
+            Set<String> different = new TreeSet<>(values);
+            if (different.size() > 1 || !answers.containsAll(different)) {
+                throw new Violation("mixed",
+                        "The outputs must hold what one call of map has given for a line, but hold " + different + ".");
+            }
+        }));
+    }
+
+    @Test
+    @Check(id = "C5", title = "A question or a report fails 120 times in a row", points = 3,
+            hint = "A coordinator that does not answer has not ended. Never give up, and never sleep for more than "
+                    + "1,000 ms between two tries.")
+    void outage(MapReduceSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            for (String method : List.of("next", "finished")) {
+                for (Fault fault : List.of(new Fault.LostRequest(), new Fault.Refused())) {
+                    // 120 tries of at most 200 + 1,000 ms end within half of the deadline.
+                    List<Fault> left = new ArrayList<>(Collections.nCopies(120, fault));
+                    Faults faults = call ->
+                            call.operation().startsWith(method) && !left.isEmpty() ? left.removeLast() : Faults.NONE;
+                    World world = new World(MapReduceSystem.setup(solution, schedule).withFaults(faults));
+                    system(world, SHORT_FILES, solution).start("a").awaitResult();
+                }
+            }
+        });
+    }
+}

@@ -1,0 +1,40 @@
+package dev.assay.labs.mapreduce;
+
+import java.util.List;
+
+/**
+ * Hands out the tasks of one job. It never dies, works on one call at a time, and answers without sleeping.
+ *
+ * <p>A worker reaches it through this interface too, over a network. There both methods can throw
+ * {@link dev.assay.kit.port.Unavailable} (the call had no effect) or, after 200 ms,
+ * {@link dev.assay.kit.port.OutcomeUnknown} (it had its effect, will have it within a second, or is lost).
+ */
+public interface Coordinator {
+    /**
+     * What the caller is to do next.
+     *
+     * <ul>
+     *   <li>No reduce is handed out until all maps are done.
+     *   <li>A task that is done is never handed out again.
+     *   <li>Any other task is due if it was never handed out, or if its latest attempt is more than 10,000 ms old. It
+     *       is not handed out while its latest attempt is less than 5,000 ms old. In between you may choose.
+     *   <li>While a task is due, the answer is a task; which one is your choice.
+     *   <li>Once all reduces are done, and no sooner, the answer is {@link Task.Exit}, for everybody who asks.
+     *   <li>Otherwise it is {@link Task.Wait}.
+     * </ul>
+     *
+     * <p>If several attempts of a map were reported, all attempts of all reduces get the files of the same one.
+     */
+    Task next();
+
+    /**
+     * A worker's report. A task is done as soon as any of its attempts is reported, however old that attempt is. A
+     * report may arrive several times, after that of another attempt, or after the end of the job; none of these is an
+     * error.
+     *
+     * @param id of an attempt that was handed out
+     * @param files of a map, one file for each partition, in the order of the partitions, under names that the worker
+     *     has chosen; of a reduce, an empty list. The coordinator may keep the list, and cannot change it
+     */
+    void finished(long id, List<String> files);
+}

@@ -1,0 +1,177 @@
+package dev.assay.labs.mapreduce.testbed;
+
+import dev.assay.labs.mapreduce.MapReduceSolution;
+import dev.assay.labs.mapreduce.Pair;
+import dev.assay.simulator.Schedule;
+import dev.assay.simulator.Violation;
+import dev.assay.simulator.service.Instance;
+import dev.assay.simulator.service.Latency;
+import dev.assay.simulator.service.World;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** One job in a world: its files, its coordinator, and workers on machines of their own. */
+public final class MapReduceSystem {
+    /** The name of the coordinator's port. Only its calls may be lost or refused. */
+    public static final String COORDINATOR = "coordinator";
+
+    /** No test has more than three minutes of work and trouble, even for workers that sleep as much as they may. */
+    private static final long DEADLINE_MILLIS = 300_000;
+    /** A call that is late has arrived after so long. */
+    private static final long LATEST_CALL_MILLIS = 1_000;
+
+    private final World world;
+    private final Workload workload;
+    private final MapReduceSolution workers;
+    private final List<String> outputNames;
+    private final RunLimits limits;
+    private final SimulatedFiles files;
+    private final CoordinatorService coordinator;
+    private final List<JobCall> jobCalls = new ArrayList<>();
+    /** How many workers run, or are going to. */
+    private int active;
+
+    /**
+     * A job without workers.
+     *
+     * @param coordinators whose coordinator it has
+     * @param workers whose workers are started
+     */
+    public MapReduceSystem(World world, Workload workload, MapReduceSolution coordinators, MapReduceSolution workers) {
+        List<String> inputNames = inputNames(workload.inputs().size());
+        this.world = world;
+        this.workload = workload;
+        this.workers = workers;
+        this.outputNames = outputNames(workload.partitions());
+        this.limits = new RunLimits(world);
+        this.files = new SimulatedFiles(world, limits);
+        this.coordinator = new CoordinatorService(world, limits, coordinators, inputNames, outputNames);
+        for (int input = 0; input < inputNames.size(); input++) {
+            files.create(inputNames.get(input), workload.inputs().get(input));
+        }
+        files.freeze(inputNames);
+        files.freeze(outputNames);
+    }
+
+    /** A world for a student's solution in which nothing goes wrong, and a call takes 1 ms each way. */
+    public static World.Setup setup(MapReduceSolution solution, Schedule schedule) {
+        return World.Setup.quiet(schedule, solution.getClass().getPackageName()).withLatency(Latency.millis(1, 1));
+    }
+
+    static List<String> inputNames(int count) {
+        return Workload.numbered("text-", count, ".in");
+    }
+
+    static List<String> outputNames(int count) {
+        return Workload.numbered("result-", count, ".out");
+    }
+
+    /** Starts workers now. One that dies stays dead. */
+    public MapReduceSystem start(String... names) {
+        return startAfter(0, names);
+    }
+
+    /** Starts workers after so many milliseconds. One that dies stays dead. */
+    public MapReduceSystem startAfter(long millis, String... names) {
+        for (String name : names) {
+            boot(world.instance(name), millis);
+        }
+        return this;
+    }
+
+    /** Starts workers now. One that dies is replaced after so many milliseconds. */
+    public MapReduceSystem startAndReplace(long millis, String... names) {
+        for (String name : names) {
+            Instance machine = world.instance(name);
+            machine.whenDead(() -> boot(machine, millis));
+            boot(machine, 0);
+        }
+        return this;
+    }
+
+    private void boot(Instance machine, long afterMillis) {
+        active++;
+        world.after(afterMillis, () -> machine.begin("run", () -> work(machine)).whenEnded(() -> active--));
+    }
+
+    private String work(Instance machine) {
+        WorkerMonitor monitor = new WorkerMonitor(machine, coordinator, files, limits);
+        monitor.run(workers.worker(monitor, files, new TimedJob(workload, machine, jobCalls), monitor));
+        return "exits";
+    }
+
+    /** Lets time pass until every living worker has exited; then the outputs must be what one process computes. */
+    public MapReduceSystem awaitResult() {
+        SortedMap<String, String> actual = awaitOutputs();
+        workload.sequentialResult().forEach((key, expected) -> {
+            String value = actual.remove(key);
+            if (value == null) {
+                throw new Violation("result", "The key \"" + key + "\", which map gives, is in no output.");
+            }
+            if (!value.equals(expected)) {
+                throw new Violation("result", "The key \"" + key + "\" has the value \"" + value
+                        + "\" in its output, but one process by itself computes \"" + expected + "\".");
+            }
+        });
+        if (!actual.isEmpty()) {
+            throw new Violation("result", "An output has the key \"" + actual.firstKey() + "\", which no map gives.");
+        }
+        return this;
+    }
+
+    /**
+     * Lets time pass until every living worker has exited; then the outputs must be sorted, and hold no key twice.
+     *
+     * @return the values of all outputs, by key
+     */
+    public SortedMap<String, String> awaitOutputs() {
+        if (!world.runUntil(() -> active == 0, DEADLINE_MILLIS)) {
+            throw new Violation("ends", "After five minutes of simulated time a worker still runs.");
+        }
+        world.runFor(LATEST_CALL_MILLIS);
+        SortedMap<String, String> all = new TreeMap<>();
+        for (String output : outputNames) {
+            if (!files.exists(output)) {
+                throw new Violation("result", "All workers have ended, and the output " + output + " does not exist.");
+            }
+            String previous = "";
+            for (Pair pair : files.existing(output)) {
+                if (all.put(pair.key(), pair.value()) != null) {
+                    throw new Violation("result", "The key \"" + pair.key()
+                            + "\" is in the outputs twice, the second time in " + output + ".");
+                }
+                if (previous.compareTo(pair.key()) > 0) {
+                    throw new Violation("sorted", "The output " + output + " is not sorted by key: \"" + pair.key()
+                            + "\" comes after \"" + previous + "\".");
+                }
+                previous = pair.key();
+            }
+        }
+        return all;
+    }
+
+    /** How many keys each output has, once the job has ended. */
+    public List<Integer> outputSizes() {
+        return outputNames.stream().map(output -> files.existing(output).size()).toList();
+    }
+
+    /** The calls so far of {@code map} or of {@code reduce}, in the order in which they began. */
+    public List<JobCall> callsOf(String function) {
+        return jobCalls.stream().filter(call -> call.function().equals(function)).toList();
+    }
+
+    /** Requires that no work was repeated; for runs in which every task is quick and no two input pairs share a key. */
+    public void requireNothingComputedTwice() {
+        Set<List<String>> seen = new HashSet<>();
+        for (JobCall call : jobCalls) {
+            if (!seen.add(List.of(call.function(), call.key()))) {
+                throw new Violation("once", "The job's function " + call.function() + " is called twice for the key \""
+                        + call.key() + "\", although no worker has died or been slow.");
+            }
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package dev.assay.labs.mapreduce.testbed;
+
+import dev.assay.exam.Returned;
+import dev.assay.kit.port.OutcomeUnknown;
+import dev.assay.kit.port.Time;
+import dev.assay.kit.port.Unavailable;
+import dev.assay.labs.mapreduce.Coordinator;
+import dev.assay.labs.mapreduce.Task;
+import dev.assay.labs.mapreduce.Task.Exit;
+import dev.assay.labs.mapreduce.Task.MapTask;
+import dev.assay.labs.mapreduce.Task.ReduceTask;
+import dev.assay.labs.mapreduce.Task.Wait;
+import dev.assay.labs.mapreduce.Worker;
+import dev.assay.simulator.Lease;
+import dev.assay.simulator.service.Instance;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** One worker's way to the coordinator and its clock: holds each call against the contract before it passes it on. */
+final class WorkerMonitor implements Coordinator, Time {
+    private static final long LEAST_WAIT_MILLIS = 100;
+    private static final long MOST_SLEEP_MILLIS = 1_000;
+
+    private final String name;
+    private final Lease life;
+    private final Time clock;
+    private final Coordinator coordinator;
+    private final SimulatedFiles files;
+    private final RunLimits limits;
+
+    private final Map<Long, Task> given = new HashMap<>();
+    /** What the worker was told and has yet to do; null if it is free to ask. */
+    private Task pending;
+    private long sleptMillis;
+
+    WorkerMonitor(Instance machine, Coordinator coordinator, SimulatedFiles files, RunLimits limits) {
+        this.name = machine.name();
+        this.life = machine.lease();
+        this.clock = machine.clock();
+        this.coordinator = coordinator;
+        this.files = files;
+        this.limits = limits;
+    }
+
+    @Override
+    public Task next() {
+        life.require();
+        requireFreeToAsk();
+        sleptMillis = 0;
+        pending = null; // and stays so if the call fails
+        Task answer = coordinator.next();
+        if (answer instanceof MapTask map) {
+            given.put(map.id(), map);
+        } else if (answer instanceof ReduceTask reduce) {
+            given.put(reduce.id(), reduce);
+        }
+        pending = answer;
+        return answer;
+    }
+
+    private void requireFreeToAsk() {
+        if (pending instanceof MapTask || pending instanceof ReduceTask) {
+            throw limits.broken("report",
+                    "Worker " + name + " asks for a task, but no report of its last one was answered.");
+        }
+        if (pending instanceof Wait && sleptMillis < LEAST_WAIT_MILLIS) {
+            throw limits.broken("sleep", "Worker " + name + " was told to wait and asks again after a sleep of "
+                    + sleptMillis + " ms; the least is 100 ms.");
+        }
+        if (pending instanceof Exit) {
+            throw limits.broken("exit", "Worker " + name + " was told to exit and asks again.");
+        }
+    }
+
+    @Override
+    public void finished(long id, List<String> reported) {
+        life.require();
+        List<String> names = Returned.list("The list of files in a report", String.class, reported);
+        Task task = given.get(id);
+        switch (task) {
+            case MapTask map -> checkReport(map, names);
+            case ReduceTask reduce -> checkReport(reduce, names);
+            case null, default -> throw limits.broken("report",
+                    "Worker " + name + " reports the id " + id + ", which it was never given.");
+        }
+        files.freeze(names);
+        sleptMillis = 0;
+        coordinator.finished(id, names);
+        if (task.equals(pending)) {
+            pending = null;
+        }
+    }
+
+    private void checkReport(MapTask map, List<String> names) {
+        if (names.size() != map.partitions()) {
+            throw limits.broken("report", "Worker " + name + " reports " + names.size() + " files for a map with "
+                    + map.partitions() + " partitions. Each partition has one file, an empty one too.");
+        }
+        for (String file : names) {
+            if (!files.exists(file)) {
+                throw limits.broken("report",
+                        "Worker " + name + " reports a map with the file " + file + ", which does not exist.");
+            }
+        }
+    }
+
+    private void checkReport(ReduceTask reduce, List<String> names) {
+        if (!names.isEmpty()) {
+            throw limits.broken("report", "Worker " + name + " names files in the report of a reduce, which has none.");
+        }
+        if (!files.exists(reduce.output())) {
+            throw limits.broken("report",
+                    "Worker " + name + " reports a reduce whose output " + reduce.output() + " does not exist.");
+        }
+    }
+
+    @Override
+    public long now() {
+        return clock.now();
+    }
+
+    @Override
+    public void sleep(long millis) {
+        if (millis > MOST_SLEEP_MILLIS - sleptMillis) {
+            throw limits.broken("sleep",
+                    "Worker " + name + " sleeps for more than 1,000 ms without calling the coordinator.");
+        }
+        clock.sleep(millis);
+        sleptMillis += millis;
+    }
+
+    /** Runs the worker, which must not end until it is told to. */
+    void run(Worker worker) {
+        try {
+            worker.run();
+        } catch (OutcomeUnknown | Unavailable escaped) {
+            throw limits.broken("exit", "Worker " + name + " ends with " + escaped.getClass().getSimpleName()
+                    + ", but has to repeat a call of the coordinator until it is answered.");
+        }
+        if (!(pending instanceof Exit)) {
+            throw limits.broken("exit", "Worker " + name + " returns from run() although it was not told to exit.");
+        }
+    }
+}

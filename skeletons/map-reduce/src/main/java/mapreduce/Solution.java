@@ -1,0 +1,22 @@
+package mapreduce;
+
+import dev.assay.kit.port.Time;
+import dev.assay.labs.mapreduce.Coordinator;
+import dev.assay.labs.mapreduce.Job;
+import dev.assay.labs.mapreduce.MapReduceSolution;
+import dev.assay.labs.mapreduce.SharedFiles;
+import dev.assay.labs.mapreduce.Worker;
+import java.util.List;
+
+/** How the tests reach your classes. Complete as it is. */
+public final class Solution implements MapReduceSolution {
+    @Override
+    public Coordinator coordinator(List<String> inputs, List<String> outputs, Time time) {
+        return new JobCoordinator(inputs, outputs, time);
+    }
+
+    @Override
+    public Worker worker(Coordinator coordinator, SharedFiles files, Job job, Time time) {
+        return new TaskWorker(coordinator, files, job, time);
+    }
+}

@@ -1,0 +1,138 @@
+package dev.assay.labs.mapreduce.open;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Part;
+import dev.assay.exam.Schedules;
+import dev.assay.labs.mapreduce.MapReduceSolution;
+import dev.assay.labs.mapreduce.Task;
+import dev.assay.labs.mapreduce.testbed.CoordinatorScript;
+import dev.assay.labs.mapreduce.testbed.MapReduceSystem;
+import dev.assay.labs.mapreduce.testbed.Workload;
+import dev.assay.simulator.Schedule;
+import dev.assay.simulator.service.Fault;
+import dev.assay.simulator.service.Faults;
+import dev.assay.simulator.service.World;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Examples to work with: three for the coordinator alone, then five for both halves. The testbed's monitors judge every
+ * call, here as in the hidden tests, which try each kind of trouble at every call.
+ */
+@Part(id = "P", title = "Public tests")
+final class MapReduceTest {
+    @Test
+    @Check(id = "P1", title = "The coordinator hands out two maps, then two reduces, and then says Exit",
+            hint = "A phase ends when its last task is reported, not when it is handed out.")
+    void phases(MapReduceSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> CoordinatorScript.play(solution, schedule, 2, 2, script -> {
+            List<Task> maps = script.takeAll();
+            maps.forEach(script::report);
+            List<Task> reduces = script.takeAll();
+            reduces.forEach(script::report);
+            script.ask();
+        }));
+    }
+
+    @Test
+    @Check(id = "P2", title = "A map without a report is handed out again after ten seconds",
+            hint = "There is no timer: look at the clock when somebody asks. The new attempt needs a new id.")
+    void silence(MapReduceSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> CoordinatorScript.play(solution, schedule, 1, 1, script -> {
+            script.take();
+            script.pass(4_000);
+            script.ask();
+            script.pass(7_000);
+            script.doAllDue();
+        }));
+    }
+
+    @Test
+    @Check(id = "P3", title = "The report of a map arrives twice",
+            hint = "Two reports are not two tasks that are done.")
+    void twice(MapReduceSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> CoordinatorScript.play(solution, schedule, 2, 1, script -> {
+            Task map = script.take();
+            script.report(map);
+            script.report(map);
+            script.doAllDue();
+        }));
+    }
+
+    @Test
+    @Check(id = "P4", title = "One worker counts words",
+            hint = "One append takes 20 pairs, and an output is complete from the moment at which it exists.")
+    void count(MapReduceSolution solution, Schedules schedules) {
+        Workload workload = Workload.wordCount(2, "one fish\ntwo fish", "fish " + Workload.words(45));
+        schedules.forEach(schedule -> system(solution, schedule, workload, Faults.none())
+                .start("a")
+                .awaitResult()
+                .requireNothingComputedTwice());
+    }
+
+    @Test
+    @Check(id = "P5", title = "Two workers, one slow map, and more partitions than words",
+            hint = "After Wait, sleep and ask again. A partition without keys has its files all the same.")
+    void idle(MapReduceSolution solution, Schedules schedules) {
+        Workload workload = Workload.wordCount(3, "one fish").withMillis(_ -> 2_000, _ -> 0);
+        schedules.forEach(schedule ->
+                system(solution, schedule, workload, Faults.none()).start("a", "b").awaitResult());
+    }
+
+    @Test
+    @Check(id = "P6", title = "A worker dies while it writes the result of a reduce",
+            hint = "What a dead worker has written stays. Does the next attempt write into the same file?")
+    void death(MapReduceSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Faults faults = atTheLastOf(new Fault.CrashAfter(), "finished", "append");
+            system(solution, schedule, Workload.wordCount(1, Workload.words(25)), faults)
+                    .start("a")
+                    .startAfter(15_000, "b")
+                    .awaitResult();
+        });
+    }
+
+    @Test
+    @Check(id = "P7", title = "A worker stands still before it reports a reduce, and another one does it again",
+            hint = "The output exists, and the coordinator does not know. Who is going to tell it?")
+    void pause(MapReduceSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Faults faults = atTheLastOf(new Fault.Pause(25_000), "finished", "next", "finished");
+            system(solution, schedule, Workload.wordCount(1, "one fish"), faults)
+                    .start("a")
+                    .startAfter(15_000, "b")
+                    .awaitResult();
+        });
+    }
+
+    @Test
+    @Check(id = "P8", title = "A report is lost", hint = "Send the report again; the work is done.")
+    void loss(MapReduceSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Faults faults = atTheLastOf(new Fault.LostRequest(), "finished");
+            system(solution, schedule, Workload.wordCount(1, "one fish"), faults)
+                    .start("a")
+                    .awaitResult()
+                    .requireNothingComputedTwice();
+        });
+    }
+
+    private static MapReduceSystem system(
+            MapReduceSolution solution, Schedule schedule, Workload workload, Faults faults) {
+        World world = new World(MapReduceSystem.setup(solution, schedule).withFaults(faults));
+        return new MapReduceSystem(world, workload, solution, solution);
+    }
+
+    /** Waits for calls of these methods, one after the other; the last one has the fault. */
+    private static Faults atTheLastOf(Fault fault, String... methods) {
+        List<String> awaited = new ArrayList<>(List.of(methods));
+        return call -> {
+            if (awaited.isEmpty() || !call.operation().startsWith(awaited.getFirst())) {
+                return Faults.NONE;
+            }
+            awaited.removeFirst();
+            return awaited.isEmpty() ? fault : Faults.NONE;
+        };
+    }
+}

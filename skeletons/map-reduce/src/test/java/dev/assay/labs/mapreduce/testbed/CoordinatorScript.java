@@ -1,0 +1,93 @@
+package dev.assay.labs.mapreduce.testbed;
+
+import dev.assay.kit.port.Time;
+import dev.assay.labs.mapreduce.Coordinator;
+import dev.assay.labs.mapreduce.MapReduceSolution;
+import dev.assay.labs.mapreduce.Task;
+import dev.assay.labs.mapreduce.Task.Exit;
+import dev.assay.labs.mapreduce.Task.MapTask;
+import dev.assay.labs.mapreduce.Task.ReduceTask;
+import dev.assay.labs.mapreduce.Task.Wait;
+import dev.assay.simulator.Schedule;
+import dev.assay.simulator.service.Instance;
+import dev.assay.simulator.service.Latency;
+import dev.assay.simulator.service.World;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * A coordinator without workers: the test asks and reports in their place, by calls that take no time. Each answer is
+ * judged by {@link CoordinatorMonitor}, so a script only says what happens.
+ */
+public final class CoordinatorScript {
+    private final Coordinator coordinator;
+    private final Time clock;
+    private final Map<Long, List<String>> filesOfAttempt = new HashMap<>();
+    /** Counts down, so that a name tells nothing about its map or its partition. */
+    private int fileNumber = 999;
+
+    private CoordinatorScript(Coordinator coordinator, Time clock) {
+        this.coordinator = coordinator;
+        this.clock = clock;
+    }
+
+    /** Plays a script to a new coordinator of so many maps and reduces, whose clock begins at 0. */
+    public static void play(
+            MapReduceSolution solution, Schedule schedule, int maps, int reduces, Consumer<CoordinatorScript> script) {
+        World world = new World(MapReduceSystem.setup(solution, schedule).withLatency(Latency.NONE));
+        Coordinator coordinator = new CoordinatorService(world, new RunLimits(world), solution,
+                MapReduceSystem.inputNames(maps), MapReduceSystem.outputNames(reduces));
+        Instance workers = world.instance("workers");
+        workers.begin("ask and report", () -> {
+            script.accept(new CoordinatorScript(coordinator, workers.clock()));
+            return "done";
+        });
+        world.runToRest();
+    }
+
+    /** Asks once; empty if the answer is to wait or to exit. */
+    public Optional<Task> ask() {
+        return Optional.of(coordinator.next()).filter(task -> task instanceof MapTask || task instanceof ReduceTask);
+    }
+
+    /** Asks once, at a moment at which a task is due. */
+    public Task take() {
+        return ask().orElseThrow();
+    }
+
+    /** Asks until the answer is to wait or to exit, and gives the tasks before that. */
+    public List<Task> takeAll() {
+        List<Task> taken = new ArrayList<>();
+        for (Optional<Task> task = ask(); task.isPresent(); task = ask()) {
+            taken.add(task.get());
+        }
+        return taken;
+    }
+
+    /** Reports an attempt of a map or a reduce; with the same files if it was reported before. */
+    public void report(Task attempt) {
+        switch (attempt) {
+            case MapTask map -> coordinator.finished(map.id(), filesOfAttempt.computeIfAbsent(map.id(),
+                    _ -> Stream.generate(() -> "file-" + fileNumber--).limit(map.partitions()).toList()));
+            case ReduceTask reduce -> coordinator.finished(reduce.id(), List.of());
+            case Wait _, Exit _ -> throw new IllegalArgumentException(attempt + " is nothing to report");
+        }
+    }
+
+    /** Lets so many milliseconds pass. */
+    public void pass(long millis) {
+        clock.sleep(millis);
+    }
+
+    /** Takes and reports tasks until the answer is to wait or to exit. */
+    public void doAllDue() {
+        for (Optional<Task> task = ask(); task.isPresent(); task = ask()) {
+            report(task.get());
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package dev.assay.labs.mapreduce.testbed;
+
+import dev.assay.kit.port.Time;
+import dev.assay.labs.mapreduce.Coordinator;
+import dev.assay.labs.mapreduce.MapReduceSolution;
+import dev.assay.labs.mapreduce.Task;
+import dev.assay.simulator.Blame;
+import dev.assay.simulator.service.Instance;
+import dev.assay.simulator.service.Service;
+import dev.assay.simulator.service.World;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** A solution's coordinator behind the network, with a monitor that sees each call when it takes effect. */
+final class CoordinatorService implements Coordinator {
+    private static final long TIMEOUT_MILLIS = 200;
+
+    private final World world;
+    private final RunLimits limits;
+    private final Service service = new Service(MapReduceSystem.COORDINATOR);
+    private final String studentPackage;
+    private final CoordinatorMonitor monitor;
+    private final Coordinator coordinator;
+
+    CoordinatorService(
+            World world, RunLimits limits, MapReduceSolution solution, List<String> inputs, List<String> outputs) {
+        this.world = world;
+        this.limits = limits;
+        this.studentPackage = solution.getClass().getPackageName();
+        this.monitor = new CoordinatorMonitor(world, limits, inputs, outputs);
+        this.coordinator = solution.coordinator(inputs, outputs, clockWithoutSleep());
+    }
+
+    @Override
+    public Task next() {
+        return call("next", () -> {
+            Task answer = blamed(() -> coordinator.next());
+            monitor.answered(answer);
+            return answer;
+        });
+    }
+
+    @Override
+    public void finished(long id, List<String> files) {
+        call("finished " + id + " " + files, () -> {
+            monitor.reported(id, files);
+            return blamed(() -> {
+                coordinator.finished(id, files);
+                return null;
+            });
+        });
+    }
+
+    private <R> R call(String operation, Supplier<R> effect) {
+        limits.countCall();
+        return world.call(service, operation, TIMEOUT_MILLIS, effect);
+    }
+
+    /** What a coordinator throws must not pass for trouble with the network, nor get lost with a late call. */
+    private <R> R blamed(Supplier<R> method) {
+        try {
+            return method.get();
+        } catch (RuntimeException thrown) {
+            throw limits.broken("API", "The coordinator threw " + Blame.describe(thrown, studentPackage) + ".");
+        }
+    }
+
+    private Time clockWithoutSleep() {
+        Instance machine = world.instance(MapReduceSystem.COORDINATOR);
+        Time clock = machine.clock();
+        return new Time() {
+            @Override
+            public long now() {
+                return clock.now();
+            }
+
+            @Override
+            public void sleep(long millis) {
+                machine.lease().require();
+                throw limits.broken("sleep", "The coordinator sleeps. It answers at once; it is workers that wait.");
+            }
+        };
+    }
+}

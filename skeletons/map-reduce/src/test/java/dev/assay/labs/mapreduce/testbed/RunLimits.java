@@ -1,0 +1,33 @@
+package dev.assay.labs.mapreduce.testbed;
+
+import dev.assay.simulator.Violation;
+import dev.assay.simulator.service.World;
+
+/** What ends a run early: a broken rule, or more calls than any job here needs. */
+final class RunLimits {
+    /** Four workers that ask every 100 ms for five minutes make 12,000; no job has 1,000 pairs to write. */
+    private static final int MOST_CALLS = 20_000;
+
+    private final World world;
+    private int calls;
+
+    RunLimits(World world) {
+        this.world = world;
+    }
+
+    /** A violation to throw. The world throws it too, for on its way lies student code that may catch everything. */
+    Violation broken(String rule, String sentence) {
+        Violation violation = new Violation(rule, sentence);
+        world.after(0, () -> {
+            throw violation;
+        });
+        return violation;
+    }
+
+    /** One more call of the coordinator or the files. */
+    void countCall() {
+        if (++calls > MOST_CALLS) {
+            throw broken("ends", "The workers have made 20,000 calls, and go on. Which loop does not end?");
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package mapreduce;
+
+import dev.assay.kit.port.Time;
+import dev.assay.labs.mapreduce.Coordinator;
+import dev.assay.labs.mapreduce.Task;
+import dev.assay.labs.mapreduce.Task.Exit;
+import dev.assay.labs.mapreduce.Task.MapTask;
+import dev.assay.labs.mapreduce.Task.ReduceTask;
+import dev.assay.labs.mapreduce.Task.Wait;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Hands out the maps, then the reduces, and a task again when nobody reports it. It knows tasks, not workers. */
+final class JobCoordinator implements Coordinator {
+    /** After so long without a report a task is handed out again. */
+    private static final long TIMEOUT_MILLIS = 10_000;
+
+    private final List<String> inputs;
+    private final List<String> outputs;
+    private final Time time;
+    // BEGIN SOLUTION
+    // STUB: // TODO What do you have to know of each task, and what of each attempt?
+    private final List<TaskState> maps;
+    private final List<TaskState> reduces;
+    private final Map<Long, TaskState> attempts = new HashMap<>();
+    private long nextId;
+
+    /** How far one map or one reduce has come. */
+    private static final class TaskState {
+        final int index;
+        long dueMillis = Long.MIN_VALUE;
+        boolean isDone;
+        List<String> files = List.of();
+
+        TaskState(int index) {
+            this.index = index;
+        }
+    }
+    // END SOLUTION
+
+    JobCoordinator(List<String> inputs, List<String> outputs, Time time) {
+        this.inputs = inputs;
+        this.outputs = outputs;
+        this.time = time;
+        // BEGIN SOLUTION
+        // STUB: // TODO One map for each input, one reduce for each output.
+        maps = IntStream.range(0, inputs.size()).mapToObj(TaskState::new).toList();
+        reduces = IntStream.range(0, outputs.size()).mapToObj(TaskState::new).toList();
+        // END SOLUTION
+    }
+
+    @Override
+    public Task next() {
+        // BEGIN SOLUTION
+        // STUB: // TODO Which phase is the job in, and is one of its tasks due?
+        // STUB: throw new UnsupportedOperationException("JobCoordinator.next");
+        if (!allDone(maps)) {
+            return due(maps).map(this::mapTask).orElse(new Wait());
+        }
+        if (!allDone(reduces)) {
+            return due(reduces).map(this::reduceTask).orElse(new Wait());
+        }
+        return new Exit();
+        // END SOLUTION
+    }
+
+    @Override
+    public void finished(long id, List<String> files) {
+        // BEGIN SOLUTION
+        // STUB: // TODO Which task is this an attempt of? What if that task is done already?
+        // STUB: throw new UnsupportedOperationException("JobCoordinator.finished");
+        TaskState task = attempts.get(id);
+        // The first report stands: a reduce may have read its files already.
+        if (!task.isDone) {
+            task.isDone = true;
+            task.files = files;
+        }
+        // END SOLUTION
+    }
+
+    // BEGIN SOLUTION
+    // STUB: // Methods of your own go here.
+    private static boolean allDone(List<TaskState> phase) {
+        return phase.stream().allMatch(task -> task.isDone);
+    }
+
+    private Optional<TaskState> due(List<TaskState> phase) {
+        return phase.stream().filter(task -> !task.isDone && time.now() > task.dueMillis).findFirst();
+    }
+
+    private Task mapTask(TaskState map) {
+        return new MapTask(newAttempt(map), inputs.get(map.index), outputs.size());
+    }
+
+    private Task reduceTask(TaskState reduce) {
+        List<String> partition = maps.stream().map(map -> map.files.get(reduce.index)).toList();
+        return new ReduceTask(newAttempt(reduce), partition, outputs.get(reduce.index));
+    }
+
+    private long newAttempt(TaskState task) {
+        long id = nextId++;
+        attempts.put(id, task);
+        task.dueMillis = time.now() + TIMEOUT_MILLIS;
+        return id;
+    }
+    // END SOLUTION
+}
