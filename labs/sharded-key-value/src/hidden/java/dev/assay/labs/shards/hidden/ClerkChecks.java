@@ -1,0 +1,148 @@
+package dev.assay.labs.shards.hidden;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Expect;
+import dev.assay.exam.Part;
+import dev.assay.exam.Schedules;
+import dev.assay.kit.port.KeyValues;
+import dev.assay.kit.port.PutResult;
+import dev.assay.kit.port.Versioned;
+import dev.assay.labs.shards.Configuration;
+import dev.assay.labs.shards.Controller;
+import dev.assay.labs.shards.ShardsSolution;
+import dev.assay.labs.shards.testbed.Participant;
+import dev.assay.labs.shards.testbed.ShardKeys;
+import dev.assay.labs.shards.testbed.ShardedSystem;
+import dev.assay.simulator.service.Fault;
+import dev.assay.simulator.service.Faults;
+import dev.assay.simulator.service.Request;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** Clerks of the submission, with the reference's groups and controllers. */
+@Part(id = "D", title = "Clerks")
+final class ClerkChecks {
+    /** Of the shard that {@link #WITHOUT_GROUP_ONE} moves first. */
+    private static final String KEY = ShardKeys.in(0, "k");
+    private static final Configuration WITHOUT_GROUP_ONE = new Configuration(2, List.of(40, 40, 2, 2, 3, 3));
+    private static final List<Consumer<KeyValues>> OPERATIONS = List.of(
+            clerk -> Expect.equal("get", "The value that was written before", new Versioned<>(1, "one"),
+                    clerk.get(KEY)),
+            clerk -> Expect.equal("put", "The result of a write that reaches its owner once", PutResult.DONE,
+                    clerk.put(KEY, "two", 1)));
+
+    /** A quick move is over before a clerk's time-out; during a slow one its next try is answered with NotHere. */
+    private enum ShardMove { NONE, QUICK, SLOW }
+
+    /** Initializes the service; gives a client that has written the key once, and so knows the configuration. */
+    private static Participant<KeyValues> firstClient(ShardedSystem system) {
+        system.initialize();
+        Participant<KeyValues> client = system.client("a");
+        client.run("put", clerk -> clerk.put(KEY, "one", 0));
+        return client;
+    }
+
+    private static Request<?> removeGroupOne(Participant<Controller> process) {
+        return process.begin("change to 2", controller -> controller.change(WITHOUT_GROUP_ONE));
+    }
+
+    /** Three operations in every shard: a write over a wrong version, a read, and a write over the right one. */
+    private static void visitEveryShard(KeyValues clerk) {
+        for (int shard = 0; shard < Configuration.SHARDS; shard++) {
+            String key = ShardKeys.in(shard, "humidity");
+            clerk.put(key, "never", 1_000);
+            long version = clerk.get(key).version();
+            clerk.put(key, "v" + version, version);
+        }
+    }
+
+    @Test
+    @Check(id = "D1", title = "Clerks follow the shards, and one operation is one call", points = 4,
+            hint = "Keep the configuration until a try fails, and keep no values. NotHere leaves no doubt.")
+    void clerksFollowShards(ShardsSolution solution, Schedules schedules) {
+        ShardedRuns.ofClerks(solution, schedules, runs -> runs.run(system -> {
+            List<Participant<KeyValues>> clients = List.of(firstClient(system), system.client("b"));
+            Participant<Controller> mover = system.controller("c1");
+            for (int changes = 1; changes <= 3; changes++) {
+                for (int made = 0; made < changes; made++) {
+                    mover.run("change", controller -> controller.change(Reconfigurations.after(system.published())));
+                }
+                for (Participant<KeyValues> client : clients) {
+                    client.run("visit every shard", ClerkChecks::visitEveryShard);
+                    system.world().runFor(60_000);
+                    int before = client.calls();
+                    client.run("visit every shard", ClerkChecks::visitEveryShard);
+                    Expect.equal("calls", "The number of calls of a clerk that knows the configuration",
+                            3 * Configuration.SHARDS, client.calls() - before);
+                }
+            }
+        }));
+    }
+
+    @Test
+    @Check(id = "D2", title = "Tries of a write fail while its shard moves or stays", points = 5,
+            hint = "Doubt begins with OutcomeUnknown and lasts to the end of this put, at whichever group. A value "
+                    + "that looks like yours may be another client's.")
+    void doubtMovesAlong(ShardsSolution solution, Schedules schedules) {
+        ShardedRuns.ofClerks(solution, schedules, runs -> {
+            for (Fault first : ShardedRuns.LOSSES) {
+                for (Fault second : List.of(Faults.NONE, new Fault.Refused(), new Fault.LostReply())) {
+                    for (ShardMove move : ShardMove.values()) {
+                        runs.run(system -> writeWithFaults(system, first, second, move, false));
+                        runs.run(system -> writeWithFaults(system, first, second, move, true));
+                    }
+                }
+            }
+        });
+    }
+
+    private static void writeWithFaults(
+            ShardedSystem system, Fault first, Fault second, ShardMove move, boolean isOvertaken) {
+        Participant<KeyValues> client = firstClient(system);
+        if (isOvertaken) {
+            system.client("b").run("put", clerk -> clerk.put(KEY, "two", 1));
+        }
+        client.failAt("put", first, () -> {
+            if (move != ShardMove.NONE) {
+                Fault delay = move == ShardMove.SLOW ? new Fault.Pause(1_500) : Faults.NONE;
+                removeGroupOne(system.controller("c1").failAt("install", delay));
+            }
+        });
+        client.failAt("put", second).run("put, get, put", clerk -> {
+            clerk.put(KEY, "two", 1);
+            Expect.equal("get", "The value after a write", new Versioned<>(2, "two"), clerk.get(KEY));
+            clerk.put(KEY, "late", 1);
+        });
+    }
+
+    @Test
+    @Check(id = "D3", title = "A shard is frozen, or its group is away, for a long time", points = 3,
+            hint = "A clerk waits, however long that takes, with pauses of 10 to 1,000 ms. The configuration can be "
+                    + "the same when you read it again.")
+    void clerkWaitsForShard(ShardsSolution solution, Schedules schedules) {
+        ShardedRuns.ofClerks(solution, schedules, runs -> OPERATIONS.forEach(operation -> {
+            runs.run(system -> {
+                Participant<KeyValues> client = firstClient(system);
+                system.await(removeGroupOne(system.controller("c1").failAt("freeze", new Fault.CrashAfter())));
+                RetryPace.watch(system, Faults.none(), client.begin("use a frozen shard", operation));
+                system.controller("c2").run("recover", Controller::recover);
+            });
+            ShardedRuns.OUTAGES.forEach(outage -> runs.run(system -> RetryPace.watch(system,
+                    ShardedSystem.outageOf(1, outage), firstClient(system).begin("use an absent group", operation))));
+        }));
+    }
+
+    @Test
+    @Check(id = "D4", title = "A group has left and is switched off", points = 2,
+            hint = "It will never answer NotHere. What else is a reason to read the configuration?")
+    void formerOwnerIsGone(ShardsSolution solution, Schedules schedules) {
+        ShardedRuns.ofClerks(solution, schedules, runs -> OPERATIONS.forEach(operation ->
+                ShardedRuns.OUTAGES.forEach(outage -> runs.run(system -> {
+                    Participant<KeyValues> client = firstClient(system);
+                    system.await(removeGroupOne(system.controller("c1")));
+                    system.setNetwork(ShardedSystem.outageOf(1, outage));
+                    client.run("use a moved shard", operation);
+                }))));
+    }
+}

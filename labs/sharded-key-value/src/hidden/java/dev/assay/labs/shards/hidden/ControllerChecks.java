@@ -1,0 +1,228 @@
+package dev.assay.labs.shards.hidden;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Expect;
+import dev.assay.exam.Part;
+import dev.assay.exam.Schedules;
+import dev.assay.labs.shards.Configuration;
+import dev.assay.labs.shards.Controller;
+import dev.assay.labs.shards.ShardsSolution;
+import dev.assay.labs.shards.testbed.Participant;
+import dev.assay.labs.shards.testbed.ShardedSystem;
+import dev.assay.simulator.Violation;
+import dev.assay.simulator.service.Fault;
+import dev.assay.simulator.service.Faults;
+import dev.assay.simulator.service.Request;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Controllers of the submission, on the reference's groups. */
+@Part(id = "C", title = "Controllers")
+final class ControllerChecks {
+    private static final int CALLS_A_MOVE = 6;
+    private static final int FURTHER_CALLS = 12;
+
+    /** What a controller can be doing when it is interrupted. */
+    private static final List<BiConsumer<ShardedSystem, Participant<Controller>>> JOBS =
+            List.of(ControllerChecks::changing, ControllerChecks::recovering);
+
+    private static void changing(ShardedSystem system, Participant<Controller> subject) {
+        system.initialize();
+        subject.run("change to 2", controller -> controller.change(Reconfigurations.SECOND));
+    }
+
+    private static void recovering(ShardedSystem system, Participant<Controller> subject) {
+        changing(system, system.controller("c0").failAt("freeze", new Fault.CrashAfter()));
+        subject.run("recover", Controller::recover);
+    }
+
+    private static void goOn(ShardedSystem system, Participant<Controller> successor) {
+        successor.run("query, recover, change", controller -> {
+            controller.query();
+            Reconfigurations.takeOver(system, controller, 1);
+        });
+    }
+
+    @Test
+    @Check(id = "C1", title = "Groups join and leave, and nothing goes wrong", points = 4,
+            hint = "A shard without keys moves like any other, and a change may move nothing. A change with the wrong "
+                    + "number leaves nothing behind. Compare Integers with equals.")
+    void undisturbedChanges(ShardsSolution solution, Schedules schedules) {
+        ShardedRuns.ofControllers(solution, schedules, runs -> runs.run(system -> {
+            Participant<Controller> subject = system.controller("c1");
+            subject.run("initialize, and many changes", controller -> {
+                controller.initialize(Configuration.parse("1:7,7,7,7,7,500"));
+                controller.recover();
+                for (String text : List.of("2:7,7,7,500,500,500", "3:7,7,2,2,500,500", "4:7,7,2,2,500,500",
+                        "5:2,2,500,500,7,7", "6:2,2,500,500,7,9")) {
+                    Configuration next = Configuration.parse(text);
+                    long moves = Reconfigurations.moves(controller.query(), next);
+                    int before = subject.calls();
+                    Reconfigurations.changeAlone(system, controller, next);
+                    requireFewCalls(moves, subject.calls() - before);
+                }
+                for (long wrong : List.of(5L, 6L, 8L)) {
+                    controller.change(new Configuration(wrong, ShardedSystem.FIRST.owners()));
+                    system.requireSettled();
+                }
+                // On to numbers of two digits.
+                for (int round = 0; round < 5; round++) {
+                    Reconfigurations.takeOver(system, controller, 1);
+                }
+            });
+        }));
+    }
+
+    private static void requireFewCalls(long moves, int calls) {
+        if (calls > CALLS_A_MOVE * moves + FURTHER_CALLS) {
+            throw new Violation("calls", "A change that moves " + moves + " shards makes " + calls + " calls; "
+                    + CALLS_A_MOVE + " for each and " + FURTHER_CALLS + " more are allowed.");
+        }
+    }
+
+    @Test
+    @Check(id = "C2", title = "Each call of a controller in turn is lost, late or unanswered", points = 6,
+            hint = "A step that is refused may have been taken by your own first try. MAYBE can mean that it is "
+                    + "written.")
+    void eachCallIsLost(ShardsSolution solution, Schedules schedules) {
+        ShardedRuns.ofControllers(solution, schedules, runs -> {
+            loseEachCall(runs, (system, subject) -> subject.run("initialize, and two changes", controller -> {
+                controller.initialize(ShardedSystem.FIRST);
+                system.writeEveryShard();
+                Reconfigurations.changeAlone(system, controller, Reconfigurations.SECOND);
+                Reconfigurations.changeAlone(system, controller, Reconfigurations.after(controller.query()));
+            }));
+            loseEachCall(runs, ControllerChecks::recovering);
+        });
+    }
+
+    private static void loseEachCall(ShardedRuns runs, BiConsumer<ShardedSystem, Participant<Controller>> job) {
+        runs.callsIn(job).forEach(call -> ShardedRuns.LOSSES.forEach(loss ->
+                runs.run(system -> job.accept(system, system.controller("c1").failAt(call, loss)))));
+    }
+
+    @Test
+    @Check(id = "C3", title = "A controller dies at each call of a change, and another one recovers", points = 8,
+            hint = "Write the plan before the first Freeze. Whoever recovers finds each shard untouched, frozen, "
+                    + "installed, or deleted already.",
+            keeps = "One crash and nothing else: it gives points to a recovery that fails only among rivals.")
+    void deathAtEachCall(ShardsSolution solution, Schedules schedules) {
+        ShardedRuns.ofControllers(solution, schedules, runs ->
+                runs.callsIn(ControllerChecks::changing).forEach(call -> runs.run(system -> {
+                    changing(system, system.controller("c1").failAt(call, new Fault.CrashAfter()));
+                    goOn(system, system.controller("c2"));
+                })));
+    }
+
+    @Test
+    @Check(id = "C4", title = "The controller that recovers dies too", points = 3,
+            hint = "Recovery has to leave behind what the next recovery needs, at each of its calls.",
+            keeps = "It finds a recovery that cannot be repeated, without two controllers running at once.")
+    void deathInRecovery(ShardsSolution solution, Schedules schedules) {
+        ShardedRuns.ofControllers(solution, schedules, runs -> {
+            List<Integer> recoveryWrites = runs.writesIn(ControllerChecks::recovering);
+            runs.writesIn(ControllerChecks::changing).forEach(first ->
+                    recoveryWrites.forEach(second -> runs.run(system -> {
+                        changing(system, system.controller("c1").failAt(first, new Fault.CrashAfter()));
+                        system.controller("c2").failAt(second, new Fault.CrashAfter())
+                                .run("recover", Controller::recover);
+                        goOn(system, system.controller("c3"));
+                    })));
+        });
+    }
+
+    @Test
+    @Check(id = "C5", title = "A controller stands still at each call while another one takes over", points = 6,
+            hint = "When it goes on, all that it has read may be several changes old. Write over the version that "
+                    + "your decision rests on, and keep nothing from one call of yours to the next.",
+            keeps = "It tries every pause; E1 meets a few of them by chance.")
+    void pauseAtEachCall(ShardsSolution solution, Schedules schedules) {
+        ShardedRuns.ofControllers(solution, schedules, runs -> JOBS.forEach(job ->
+                runs.callsIn(job).forEach(call ->
+                        IntStream.rangeClosed(0, 2).forEach(changes -> runs.run(system -> {
+                            Fault pause = ShardedSystem.standStillDuring(() -> takeOver(system, changes));
+                            Participant<Controller> subject = system.controller("c1").failAt(call, pause);
+                            job.accept(system, subject);
+                            system.requireSettled();
+                            goOn(system, subject);
+                        })))));
+    }
+
+    private static Request<?> takeOver(ShardedSystem system, int changes) {
+        return system.controller("c2")
+                .begin("take over", controller -> Reconfigurations.takeOver(system, controller, changes));
+    }
+
+    @Test
+    @Check(id = "C6", title = "A controller that stood still goes on in another one's unfinished change", points = 6,
+            hint = "Two reads are not one: the plan that you read need not follow the configuration that you read "
+                    + "just before it.",
+            keeps = "It finds two reads that do not fit together every time; E1 does so by chance.")
+    void pauseIntoUnfinishedChange(ShardsSolution solution, Schedules schedules) {
+        ShardedRuns.ofControllers(solution, schedules, runs -> {
+            List<Integer> changeWrites = runs.writesIn(ControllerChecks::changing);
+            JOBS.forEach(job -> runs.callsIn(job).forEach(call ->
+                    changeWrites.forEach(last -> runs.run(system -> {
+                        Fault pause = ShardedSystem.standStillDuring(() -> takeOverAndDie(system, last));
+                        job.accept(system, system.controller("c1").failAt(call, pause));
+                        system.controller("c3").run("recover", Controller::recover);
+                    }))));
+        });
+    }
+
+    private static Request<?> takeOverAndDie(ShardedSystem system, int lastCallOfChange) {
+        Participant<Controller> successor = system.controller("c2");
+        return successor.begin("take over", controller -> {
+            Reconfigurations.takeOver(system, controller, 0);
+            successor.failAt(lastCallOfChange, new Fault.CrashAfter());
+            controller.change(Reconfigurations.after(system.published()));
+        });
+    }
+
+    @Test
+    @Check(id = "C7", title = "Two controllers compete, and each call of one in turn is lost", points = 6,
+            hint = "One write of the store decides whose plan gets a number. After MAYBE the plan there can be yours, "
+                    + "another one with the same number, or a later one.")
+    void rivalChanges(ShardsSolution solution, Schedules schedules) {
+        Configuration other = Reconfigurations.after(ShardedSystem.FIRST);
+        List<Consumer<Controller>> rivals = List.of(
+                controller -> controller.change(other),
+                controller -> controller.change(Reconfigurations.SECOND),
+                controller -> controller.change(Reconfigurations.after(other)),
+                Controller::recover,
+                controller -> {
+                    controller.recover();
+                    controller.change(Reconfigurations.after(controller.query()));
+                    controller.change(Reconfigurations.after(controller.query()));
+                });
+        List<Fault> faults = List.of(Faults.NONE, new Fault.LostRequest(), new Fault.LostReply());
+        ShardedRuns.ofControllers(solution, schedules, runs ->
+                runs.callsIn(ControllerChecks::changing).forEach(call -> faults.forEach(fault ->
+                        rivals.forEach(rival -> runs.run(system -> compete(system, call, fault, rival))))));
+    }
+
+    private static void compete(ShardedSystem system, int call, Fault fault, Consumer<Controller> rival) {
+        changing(system,
+                system.controller("c1").failAt(call, fault, () -> system.controller("c2").begin("compete", rival)));
+        system.awaitAll();
+        Expect.that("change", system.published().number() > 1,
+                "Two controllers have returned, and the change of neither is published.");
+        // This would publish a plan that a change has left behind after giving false.
+        system.controller("c3").run("recover", Controller::recover);
+    }
+
+    @Test
+    @Check(id = "C8", title = "A group is away for a long time during a change", points = 3,
+            hint = "The change waits for it, however long that takes, with pauses of 10 to 1,000 ms.")
+    void changeWaitsForGroup(ShardsSolution solution, Schedules schedules) {
+        ShardedRuns.ofControllers(solution, schedules, runs -> ShardedRuns.OUTAGES.forEach(outage ->
+                IntStream.of(1, 3).forEach(away -> runs.run(system -> {
+                    system.initialize();
+                    RetryPace.watch(system, ShardedSystem.outageOf(away, outage), system.controller("c1")
+                            .begin("change to 2", controller -> controller.change(Reconfigurations.SECOND)));
+                }))));
+    }
+}

@@ -1,0 +1,67 @@
+package dev.assay.labs.shards.hidden;
+
+import dev.assay.exam.Schedules;
+import dev.assay.exam.Submission;
+import dev.assay.labs.shards.Controller;
+import dev.assay.labs.shards.ShardsSolution;
+import dev.assay.labs.shards.testbed.Participant;
+import dev.assay.labs.shards.testbed.ShardedSystem;
+import dev.assay.simulator.Schedule;
+import dev.assay.simulator.service.Explorer;
+import dev.assay.simulator.service.Fault;
+import dev.assay.simulator.service.PortCall;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** The many runs of one test, in which one part is the submission's and the others are the reference's. */
+record ShardedRuns(Schedule schedule, ShardedSystem.Deployment deployment) {
+    /** What the network can do to a call. */
+    static final List<Fault> LOSSES = List.of(
+            new Fault.LostRequest(),
+            new Fault.LostReply(),
+            new Fault.Refused(),
+            new Fault.LateEffect(310),
+            new Fault.LateEffect(ShardedSystem.LATEST_MILLIS));
+
+    /** The two ways in which a group can be away. */
+    static final List<Fault> OUTAGES = List.of(new Fault.Refused(), new Fault.LostRequest());
+
+    static void ofControllers(ShardsSolution solution, Schedules schedules, Consumer<ShardedRuns> test) {
+        ShardsSolution reference = Submission.reference(ShardsSolution.class);
+        schedules.forEach(schedule ->
+                test.accept(new ShardedRuns(schedule, new ShardedSystem.Deployment(reference, solution, reference))));
+    }
+
+    static void ofClerks(ShardsSolution solution, Schedules schedules, Consumer<ShardedRuns> test) {
+        ShardsSolution reference = Submission.reference(ShardsSolution.class);
+        schedules.forEach(schedule ->
+                test.accept(new ShardedRuns(schedule, new ShardedSystem.Deployment(reference, reference, solution))));
+    }
+
+    /** One run, in a system that is not initialized. */
+    void run(Consumer<ShardedSystem> scenario) {
+        Explorer.tryOne(schedule, () -> ShardedSystem.run(schedule, deployment, scenario));
+    }
+
+    /** The indexes of the calls that a controller makes in a scenario if none of them goes wrong. */
+    List<Integer> callsIn(BiConsumer<ShardedSystem, Participant<Controller>> scenario) {
+        return undisturbed(scenario).map(PortCall::index).toList();
+    }
+
+    /** The same without reads: a death after a read leaves what a death before it leaves. */
+    List<Integer> writesIn(BiConsumer<ShardedSystem, Participant<Controller>> scenario) {
+        return undisturbed(scenario).filter(call -> !call.operation().startsWith("get")).map(PortCall::index).toList();
+    }
+
+    private Stream<PortCall> undisturbed(BiConsumer<ShardedSystem, Participant<Controller>> scenario) {
+        List<PortCall> made = new ArrayList<>();
+        ShardedSystem.run(schedule, deployment, system -> {
+            scenario.accept(system, system.controller("c1"));
+            made.addAll(system.world().calls());
+        });
+        return made.stream().filter(call -> call.instance().equals("c1"));
+    }
+}

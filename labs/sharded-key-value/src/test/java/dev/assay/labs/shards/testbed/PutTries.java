@@ -1,0 +1,40 @@
+package dev.assay.labs.shards.testbed;
+
+import dev.assay.exam.Expect;
+import dev.assay.kit.port.PutResult;
+import dev.assay.labs.shards.GroupAnswer;
+import dev.assay.labs.shards.GroupAnswer.Applied;
+import dev.assay.labs.shards.GroupAnswer.Refused;
+import dev.assay.labs.shards.GroupOperation;
+import dev.assay.labs.shards.GroupOperation.Put;
+import dev.assay.simulator.Violation;
+
+/** What has come of the tries of one write, at all groups, and what a clerk may therefore say of it. */
+final class PutTries {
+    private int applied;
+    private boolean hadSilence;
+    private boolean isRefusedAfterSilence;
+
+    void executed(GroupOperation operation, GroupAnswer answer) {
+        if (operation instanceof Put) {
+            applied += answer instanceof Applied ? 1 : 0;
+            isRefusedAfterSilence |= hadSilence && answer instanceof Refused;
+            Expect.that("once", applied <= 1, "One put of a clerk has written two versions.");
+        }
+    }
+
+    void unanswered(GroupOperation operation) {
+        hadSilence |= operation instanceof Put;
+    }
+
+    void requireTrue(PutResult told) {
+        switch (told) {
+            case null -> throw new Violation("API", "The clerk's put gives null.");
+            case DONE -> Expect.that("truth", applied == 1, "A put gives DONE, but none of its tries has written.");
+            case REFUSED -> Expect.that("truth", applied == 0,
+                    "A put gives REFUSED, but one of its tries has written the value.");
+            case MAYBE -> Expect.that("truth", isRefusedAfterSilence,
+                    "A put gives MAYBE, but none of its tries was refused after one that ended with OutcomeUnknown.");
+        }
+    }
+}

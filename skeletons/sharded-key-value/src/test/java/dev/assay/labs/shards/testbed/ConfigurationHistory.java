@@ -1,0 +1,83 @@
+package dev.assay.labs.shards.testbed;
+
+import dev.assay.exam.Expect;
+import dev.assay.labs.shards.Configuration;
+import dev.assay.simulator.Violation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Which configurations were asked for and which were published, and the rules about both. */
+final class ConfigurationHistory {
+    /** A call of {@code initialize} or {@code change}. */
+    static final class Proposal {
+        private final Configuration next;
+        private boolean mayBeRefused;
+
+        private Proposal(Configuration next) {
+            this.next = next;
+        }
+    }
+
+    private final List<Configuration> published = new ArrayList<>();
+    /** Those that have not returned. That of a controller that has died never does. */
+    private final List<Proposal> open = new ArrayList<>();
+
+    Configuration latest() {
+        Expect.that("publish", !published.isEmpty(), "No configuration is published after initialize.");
+        return published.getLast();
+    }
+
+    Proposal begin(Configuration next) {
+        Proposal proposal = new Proposal(next);
+        proposal.mayBeRefused = !follows(next) || !open.isEmpty();
+        open.forEach(other -> other.mayBeRefused = true);
+        open.add(proposal);
+        return proposal;
+    }
+
+    void end(Proposal proposal, boolean isAccepted) {
+        open.remove(proposal);
+        if (isAccepted && !published.contains(proposal.next)) {
+            throw new Violation("change", "A controller reports success, but its configuration "
+                    + proposal.next.text() + " has not been published.");
+        }
+        if (!isAccepted && !proposal.mayBeRefused) {
+            throw new Violation("change", "The change to configuration " + proposal.next.number() + " gives false,"
+                    + " although its number follows the published one and no other change is unfinished.");
+        }
+    }
+
+    private boolean follows(Configuration next) {
+        return next.number() == published.size() + 1L;
+    }
+
+    /** Whether a change that can be under way gives a shard a new owner. */
+    boolean mayMove(int shard) {
+        return published.isEmpty()
+                || open.stream().anyMatch(one -> follows(one.next) && one.next.owner(shard) != latest().owner(shard));
+    }
+
+    /** Another text is written under {@link Configuration#KEY}; gives the configuration that it stands for. */
+    Configuration publish(String text) {
+        Configuration next = Stream.concat(open.stream().map(one -> one.next), published.stream())
+                .filter(known -> known.text().equals(text))
+                .findFirst()
+                .orElseThrow(() -> new Violation("publish", "\"" + text + "\" is published, but no change was asked"
+                        + " for that has this text, or the change has given false."));
+        if (!follows(next)) {
+            throw new Violation("number", "A configuration with the number " + next.number() + " is published when"
+                    + " the number " + (published.size() + 1) + " is due.");
+        }
+        published.add(next);
+        return next;
+    }
+
+    /** Requires that an answer was the published configuration at some time since another one was. */
+    void requirePublishedSince(Configuration before, Configuration answer) {
+        if (!published.contains(answer) || answer.number() < before.number()) {
+            throw new Violation("query", "query gives " + answer + ", which was not the published configuration at"
+                    + " any moment of the call.");
+        }
+    }
+}

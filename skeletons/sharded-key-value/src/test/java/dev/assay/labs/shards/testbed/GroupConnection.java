@@ -1,0 +1,60 @@
+package dev.assay.labs.shards.testbed;
+
+import dev.assay.kit.port.OutcomeUnknown;
+import dev.assay.labs.shards.Configuration;
+import dev.assay.labs.shards.GroupAnswer;
+import dev.assay.labs.shards.GroupOperation;
+import dev.assay.labs.shards.GroupOperation.Delete;
+import dev.assay.labs.shards.GroupOperation.Freeze;
+import dev.assay.labs.shards.GroupOperation.Get;
+import dev.assay.labs.shards.GroupOperation.Install;
+import dev.assay.labs.shards.GroupOperation.Put;
+import dev.assay.labs.shards.Groups;
+import dev.assay.simulator.service.PlainData;
+import java.util.Objects;
+
+/** One process's way to the groups. It knows what has become of a write, which the process itself may not know. */
+final class GroupConnection implements Groups {
+    private final ShardedSystem system;
+    private PutTries tries = new PutTries();
+
+    GroupConnection(ShardedSystem system) {
+        this.system = system;
+    }
+
+    /** Every Put from now on is a try of a new write. */
+    PutTries beginWrite() {
+        tries = new PutTries();
+        return tries;
+    }
+
+    @Override
+    public GroupAnswer ask(int group, GroupOperation operation) {
+        GroupOperation sent = PlainData.copy(Objects.requireNonNull(operation, "the operation is null"));
+        if (group < 1 || sent.shard() < 0 || sent.shard() >= Configuration.SHARDS) {
+            throw new IllegalArgumentException("there is no group " + group + " with a shard " + sent.shard());
+        }
+        // A request that arrives late still belongs to the write that it was sent for.
+        PutTries write = tries;
+        try {
+            return system.call(ObservedGroups.name(group), inWords(sent), () -> {
+                GroupAnswer answer = system.groups().apply(group, sent);
+                write.executed(sent, answer);
+                return answer;
+            });
+        } catch (OutcomeUnknown silence) {
+            write.unanswered(sent);
+            throw silence;
+        }
+    }
+
+    private static String inWords(GroupOperation operation) {
+        return switch (operation) {
+            case Get get -> "get " + get.key();
+            case Put put -> "put " + put.key() + " over version " + put.version();
+            case Freeze freeze -> "freeze shard " + freeze.shard() + ", number " + freeze.number();
+            case Install install -> "install shard " + install.shard() + ", number " + install.number();
+            case Delete delete -> "delete shard " + delete.shard() + ", number " + delete.number();
+        };
+    }
+}

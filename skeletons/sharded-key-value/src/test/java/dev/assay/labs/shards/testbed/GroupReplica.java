@@ -1,0 +1,40 @@
+package dev.assay.labs.shards.testbed;
+
+import dev.assay.exam.Expect;
+import dev.assay.kit.StateMachine;
+import dev.assay.labs.shards.GroupAnswer;
+import dev.assay.labs.shards.GroupOperation;
+import dev.assay.labs.shards.ShardsSolution;
+import dev.assay.simulator.PlainValues;
+import dev.assay.simulator.service.PlainData;
+
+/** One state machine of a solution. What it gives is copied, as if it had crossed a network. */
+public final class GroupReplica {
+    private final StateMachine<GroupOperation, GroupAnswer> machine;
+
+    /** A replica that has executed nothing. */
+    public GroupReplica(ShardsSolution solution) {
+        machine = solution.group();
+        Expect.that("API", machine != null, "The solution's group() gives null.");
+    }
+
+    /** Executes an operation. */
+    public GroupAnswer apply(GroupOperation operation) {
+        return PlainData.copy(applyWithoutCopy(operation));
+    }
+
+    /** The same, for an answer that is looked at once and passed on to nobody. */
+    GroupAnswer applyWithoutCopy(GroupOperation operation) {
+        GroupAnswer answer = machine.apply(operation);
+        Expect.that("API", answer != null, "A group's apply gives null.");
+        return answer;
+    }
+
+    /** Replaces this replica's state by a snapshot of another one, and gives this replica. */
+    public GroupReplica restoreFrom(GroupReplica other) {
+        Record snapshot = other.machine.snapshot();
+        Expect.that("API", snapshot != null, "A group's snapshot gives null.");
+        machine.restore(PlainValues.copy(snapshot, "from one replica to another"));
+        return this;
+    }
+}
