@@ -177,6 +177,39 @@ final class Cancellations {
                     refunded == PRICE,
                     "Refunded " + Hotel.dollars(refunded) + " of " + Hotel.dollars(PRICE) + ".");
         });
+        givenBackLater(solution, true);
+        givenBackLater(solution, false);
+    }
+
+    /**
+     * A guest pays and cancels at once, and the provider refuses every call for a while: a tick has to give the money
+     * back, and after that nothing is left to do.
+     *
+     * @param isCaptured false: the provider begins to refuse when it is asked to capture
+     */
+    private static void givenBackLater(HotelSolution solution, boolean isCaptured) {
+        boolean[] isOut = new boolean[1];
+        boolean[] captures = {isCaptured};
+        Faults faults = call ->
+                call.port().equals("psp") && (isOut[0] || !captures[0] && call.operation().startsWith("capture"))
+                        ? new Fault.Refused() : Faults.NONE;
+        Hotel hotel = Scenes.withoutLatency(solution, faults, 3).open().tick(false);
+        Payments.held(hotel, "r1");
+        hotel.pay(0, "r1", "visa");
+        hotel.runFor(0);
+        isOut[0] = true;
+        hotel.cancel(1, "r1");
+        hotel.runFor(5_000);
+        isOut[0] = false;
+        captures[0] = true;
+        hotel.tick(true).settle();
+        Recoveries.requireSilence(hotel);
+        int before = hotel.world().calls().size();
+        hotel.runFor(20_000);
+        int calls = hotel.world().calls().size() - before;
+        // Ten ticks of each instance, and one more of each at the edge of the span.
+        Expect.that("cost", calls <= 22 * 3, "Minutes after an interrupted payment has come to rest nothing is due, and"
+                + " 20 ticks made " + calls + " calls; three for each are allowed.");
     }
 
     // ------------------------------------------------------------------------------------------------------- D7

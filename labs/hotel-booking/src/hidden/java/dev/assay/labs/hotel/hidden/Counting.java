@@ -228,6 +228,9 @@ final class Counting {
             trigger.disarm();
             requireWindow(hotel, Hotel.TODAY, known);
         });
+        Hotel bare = Scenes.hotel(solution, any, Faults.none(), 0, 3).open().tick(false);
+        Expect.equal("roll", "What roll says that it has made, when there is no room type", 0,
+                bare.answer(roll(bare, 0, Hotel.TODAY)));
         HotelConfig nineDays = new HotelConfig(0, 60_000, 86_400_000, 30, 9);
         Hotel large = Scenes.hotel(solution, any, Scenes.setup(solution, any), nineDays, 3, new CardBank());
         for (int type = 0; type < 260; type++) {

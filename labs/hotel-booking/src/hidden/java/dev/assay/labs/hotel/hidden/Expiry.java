@@ -12,10 +12,8 @@ import dev.assay.labs.hotel.Status;
 import dev.assay.labs.hotel.testbed.CardBank;
 import dev.assay.labs.hotel.testbed.Hotel;
 import dev.assay.simulator.RandomStream;
-import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Client.Conversation;
 import dev.assay.simulator.service.Faults;
-import dev.assay.simulator.service.Latency;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,19 +101,12 @@ final class Expiry {
                     hotel.answer(hotel.cancel(0, "r0")));
         });
         manyAtOnce(solution);
+        backlog(solution);
     }
 
     /** 110 holds that end at the same moment, but for those that were paid for or canceled before. */
     private static void manyAtOnce(HotelSolution solution) {
-        Schedule schedule = Schedule.of(8);
-        Hotel hotel = Scenes.hotel(
-                        solution,
-                        schedule,
-                        Scenes.setup(solution, schedule).withLatency(Latency.NONE),
-                        0,
-                        200,
-                        new CardBank())
-                .open();
+        Hotel hotel = Scenes.withoutLatency(solution, Faults.none(), 200).open();
         for (int i = 0; i < 110; i++) {
             held(hotel, i % 2, "r" + i, 1, 1);
         }
@@ -134,6 +125,20 @@ final class Expiry {
                 reserved == 12,
                 "12 guests have paid, and 86 holds ended ten seconds ago; " + reserved + " rooms are reserved.");
         idle(hotel);
+    }
+
+    /** One instance, and more holds that end at the same moment than a page for each tick would get through. */
+    private static void backlog(HotelSolution solution) {
+        int holds = 620;
+        Hotel hotel = Scenes.withoutLatency(solution, Faults.none(), holds);
+        hotel.boot("a");
+        for (int i = 0; i < holds; i++) {
+            held(hotel, 0, "r" + i, 1, 1);
+        }
+        hotel.tick(true).runFor(HOLD_MILLIS + 10_000);
+        int reserved = hotel.night(FIRST).reserved();
+        Expect.that("expiry", reserved == 0, "Hundreds of holds ended at the same moment, and the store answers at"
+                + " once. Ten seconds later " + reserved + " of them still have their rooms.");
     }
 
     /** 24 s: twelve ticks of each instance. */

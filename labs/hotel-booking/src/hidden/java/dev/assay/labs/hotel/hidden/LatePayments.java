@@ -166,6 +166,17 @@ final class LatePayments {
             unswept(solution, schedule, false);
             unswept(solution, schedule, true);
         });
+        sweptJustBefore(solution);
+    }
+
+    /** A tick comes in the last millisecond of a hold. */
+    private static void sweptJustBefore(HotelSolution solution) {
+        Hotel hotel = Scenes.withoutLatency(solution, Faults.none(), 3).open().tick(false);
+        long untilLast = Expiry.held(hotel, 0, "r1", 2, 2) - 1 - hotel.now();
+        sweepLater(hotel, untilLast);
+        hotel.runFor(untilLast);
+        Expect.equal("expiry", "After a tick one millisecond before the end of a hold, its status",
+                Status.PENDING_HOLD, hotel.reservation("r1").status());
     }
 
     /** A hold has ended and nobody has swept it: its guest asks for it again, or cancels it. */

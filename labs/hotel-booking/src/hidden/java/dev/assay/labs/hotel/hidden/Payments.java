@@ -132,6 +132,30 @@ final class Payments {
             });
             hotel.settle();
         });
+        outage(solution);
+    }
+
+    /**
+     * The provider refuses every call for a minute. Guests pay once, each a round time before the end of the hold: when
+     * somebody has to go on with the payment may be the very moment at which the hold would have ended.
+     */
+    private static void outage(HotelSolution solution) {
+        int guests = 12;
+        boolean[] isOut = {true};
+        Faults faults = call -> isOut[0] && call.port().equals("psp") ? new Fault.Refused() : Faults.NONE;
+        Hotel hotel = Scenes.withoutLatency(solution, faults, guests).open().tick(false);
+        for (int i = 0; i < guests; i++) {
+            held(hotel, "r" + i);
+        }
+        for (int i = 0; i < guests; i++) {
+            hotel.pay(i % 2, "r" + i, "visa");
+            hotel.runFor(5_000);
+        }
+        isOut[0] = false;
+        hotel.tick(true).settle();
+        hotel.reservations().forEach(row -> Expect.equal("pay",
+                "The status of a reservation that was paid for while the provider refused every call, in the end,",
+                Status.CONFIRMED, row.status()));
     }
 
     /** The request to authorize arrives long after it was made, and after whoever has asked again. */

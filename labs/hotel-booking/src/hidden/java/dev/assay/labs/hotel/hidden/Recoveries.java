@@ -74,7 +74,7 @@ final class Recoveries {
     }
 
     /** Two minutes after the last fault all is done, and the provider has nothing more to be asked. */
-    private static void requireSilence(Hotel hotel) {
+    static void requireSilence(Hotel hotel) {
         hotel.runFor(120_000);
         int asked = hotel.psp().asked().size();
         hotel.runFor(60_000);

@@ -66,6 +66,13 @@ final class Scenes {
                 .sell(1, 1, day(3), 8, rooms, 10_050);
     }
 
+    /** A hotel whose ports take no time, so that a scene can choose the millisecond; not open yet. */
+    static Hotel withoutLatency(HotelSolution solution, Faults faults, int rooms) {
+        Schedule schedule = Schedule.of(8);
+        World.Setup setup = setup(solution, schedule).withLatency(Latency.NONE).withFaults(faults);
+        return hotel(solution, schedule, setup, 0, rooms, new CardBank());
+    }
+
     /**
      * Plays a scene without a fault, and once more for each call in it that has an effect outside and each of two
      * moments: the process dies right before it, and right after it.

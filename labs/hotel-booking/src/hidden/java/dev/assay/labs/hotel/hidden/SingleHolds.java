@@ -125,6 +125,7 @@ final class SingleHolds {
         HotelConfig config = new HotelConfig(0, 45_000, 86_400_000, 25, 12);
         Hotel hotel = Scenes.hotel(solution, schedule, Scenes.setup(solution, schedule), config, 6, new CardBank())
                 .sell(0, 7, Scenes.day(1), 25, HoldRequest.MOST_ROOMS, 10_050)
+                .sell(7, 0, FIRST, 1, 1, 10_050)
                 .open()
                 .tick(false);
         LocalDate out = FIRST.plusDays(1);
@@ -160,17 +161,23 @@ final class SingleHolds {
         rejected(hotel, Code.NOT_ON_SALE, new HoldRequest("n3", "g", 2, 1, FIRST, out, 1));
         rejected(hotel, Code.NOT_ON_SALE, Hotel.stay("n4", FIRST, 25, 1));
         largest(hotel);
+        firstRoomType(hotel);
         HoldReply most = hotel.answer(hotel.hold(0, Hotel.stay(longest, FIRST, 8, 6)));
         Expect.that("hold", most instanceof HoldReply.Held,
                 "The last six rooms for all eight nights on sale are free; the answer is " + most + ".");
         for (int total : new int[] {-1, 1_000_000_001}) {
             Expect.that("refusal", isRefused(hotel, service -> service.adjust(1, 1, FIRST, total) == null),
                     "adjust to " + total + " rooms must be refused with IllegalArgumentException.");
+            Expect.that("refusal", isRefused(hotel, service -> service.adjust(3, 1, FIRST, total) == null),
+                    "adjust to " + total + " rooms must be refused with IllegalArgumentException, also for a night"
+                            + " that is not on sale.");
         }
         Expect.that("refusal", isRefused(hotel, service -> service.adjust(1, 1, null, 5) == null),
                 "adjust of the night null must be refused with IllegalArgumentException.");
         Expect.that("refusal", isRefused(hotel, service -> service.adjust(-1, 1, FIRST, 5) == null),
                 "adjust of the hotel -1 must be refused with IllegalArgumentException.");
+        Expect.that("refusal", isRefused(hotel, service -> service.adjust(1, -1, FIRST, 5) == null),
+                "adjust of the room type -1 must be refused with IllegalArgumentException.");
         Expect.equal("adjust", "The answer to a change of a night that is not on sale", OptionalInt.empty(),
                 hotel.answer(hotel.server(0).request("adjust", service -> service.adjust(3, 1, FIRST, 5))));
         for (String id : new String[] {null, "", "r 1", "unknown", longest + "x"}) {
@@ -181,6 +188,10 @@ final class SingleHolds {
                     hotel.answer(hotel.pay(0, id, "visa")));
             Expect.equal("refusal", "The answer to who cancels the id " + id, new CancelReply.NotFound(),
                     hotel.answer(hotel.cancel(0, id)));
+        }
+        for (String id : List.of("", "r 1", longest + "x")) {
+            Expect.equal("status", "The status of '" + id + "', which can be no reservation's id,", Optional.empty(),
+                    hotel.answer(hotel.server(0).request("status", service -> service.status(id))));
         }
         for (String card : new String[] {null, "", "  "}) {
             Expect.equal("refusal", "The answer to who pays with the card '" + card + "'", PayReply.INVALID,
@@ -211,6 +222,15 @@ final class SingleHolds {
         Expect.equal("adjust", "After all rooms of a night were closed, those that are sold above the capacity",
                 OptionalInt.of(request.rooms()),
                 hotel.answer(hotel.server(0).request("adjust", service -> service.adjust(0, 7, checkIn, 0))));
+    }
+
+    /** Room type 0 is sold like any other, and gets as many rooms as a night can have. */
+    private static void firstRoomType(Hotel hotel) {
+        HoldReply reply = hotel.answer(hotel.hold(0, new HoldRequest("t0", "g", 7, 0, FIRST, FIRST.plusDays(1), 1)));
+        Expect.that("hold", reply instanceof HoldReply.Held,
+                "A room of room type 0 is free, and the guest is told " + reply + ".");
+        Expect.that("adjust", !isRefused(hotel, service -> service.adjust(7, 0, FIRST, 1_000_000_000) == null),
+                "adjust of room type 0 to 1,000,000,000 rooms is refused; both numbers are in their ranges.");
     }
 
     private static void statuses(Hotel hotel, String id, Status status) {
