@@ -139,10 +139,25 @@ public final class Grader implements AutoCloseable {
      * @throws Rejected if there is no such thing; a thing that cannot be graded gets a verdict that says so
      */
     public Graded grade(Lab lab, String path, Watcher watcher) throws Rejected {
-        Walk walk = new Walk(lab, watcher);
+        return grade(new Walk(lab, watcher), path, Optional.empty());
+    }
+
+    /**
+     * Runs a lab's public tests, which give no points, on the student's own solution of an earlier lab.
+     *
+     * @throws Rejected as {@link #grade(Lab, String, Watcher)} does, for either of the two
+     */
+    public Graded checkOn(EarlierSolution earlier, Lab lab, String path, Watcher watcher) throws Rejected {
+        return grade(new Walk(lab.withPublicTests(), watcher), path, Optional.of(earlier));
+    }
+
+    private Graded grade(Walk walk, String path, Optional<EarlierSolution> earlier) throws Rejected {
         SubmittedSources submission;
         try {
             submission = walk.intake(path);
+            if (earlier.isPresent()) {
+                walk.earlier = earlier.get().build(compiler, stage);
+            }
         } catch (Rejected rejected) {
             if (rejected.kind() == Rejected.Kind.USAGE) {
                 throw rejected;
@@ -222,6 +237,7 @@ public final class Grader implements AutoCloseable {
         private final LabManifest manifest;
         private final Watcher watcher;
         private final List<RunReport.Step> steps = new ArrayList<>();
+        private EarlierSolution.Built earlier = EarlierSolution.Built.NOTHING;
 
         Walk(Lab lab, Watcher watcher) {
             this.lab = lab;
@@ -251,6 +267,9 @@ public final class Grader implements AutoCloseable {
         }
 
         Graded on(SubmittedSources submission) {
+            if (!earlier.canRun()) {
+                return ungradable(Optional.of(submission), earlier.errors(), earlier.refusals());
+            }
             Compiler.Contract contract = new Compiler.Contract(
                     contract(lab), manifest.studentPackage(), manifest.entry(), manifest.solution());
             return switch (in("compile", () -> compiler.compile(submission, contract))) {
@@ -268,7 +287,7 @@ public final class Grader implements AutoCloseable {
                     examine(
                             submission,
                             classes,
-                            ExaminationRequest.of(lab, admitted.classes()).withReference(reference(lab)).tracing());
+                            ExaminationRequest.of(lab, earlier.with(admitted)).withReference(reference(lab)).tracing());
             };
         }
 

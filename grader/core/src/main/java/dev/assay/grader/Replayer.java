@@ -23,6 +23,7 @@ import dev.assay.grader.trace.ReplayAnswer;
 import dev.assay.grader.trace.TraceFile;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -37,6 +38,7 @@ public final class Replayer implements AutoCloseable {
     private final Consumer<String> announce;
     private final AotCaches caches;
     private final Compiler compiler;
+    private final Optional<EarlierSolution> earlier;
 
     /**
      * A replayer with what lies on a stage.
@@ -44,6 +46,12 @@ public final class Replayer implements AutoCloseable {
      * @param announce is told when something has to be made first that takes seconds and is kept for later
      */
     public Replayer(Installation stage, Consumer<String> announce) {
+        this(stage, Optional.empty(), announce);
+    }
+
+    /** The same for runs on a student's own solution of an earlier lab, if there is one. */
+    public Replayer(Installation stage, Optional<EarlierSolution> earlier, Consumer<String> announce) {
+        this.earlier = earlier;
         this.stage = stage;
         this.announce = announce;
         this.caches = AotCaches.in(stage.cache(), announce);
@@ -62,7 +70,8 @@ public final class Replayer implements AutoCloseable {
     /** How the one run is made. */
     private interface Way {
         /** Which class files of the submission run. */
-        SortedMap<String, byte[]> submission(Compiled.Classes compiled, Admission.Admitted admitted);
+        SortedMap<String, byte[]> submission(
+                Compiled.Classes compiled, Admission.Admitted admitted, EarlierSolution.Built beneath);
 
         /** Which class files of the reference solution run, for tests that ask for it. */
         SortedMap<String, byte[]> reference(Lab lab, AdmissionCheck gate);
@@ -73,8 +82,9 @@ public final class Replayer implements AutoCloseable {
     /** As submissions are graded. */
     private record InSandbox(Examiner examiner) implements Way {
         @Override
-        public SortedMap<String, byte[]> submission(Compiled.Classes compiled, Admission.Admitted admitted) {
-            return admitted.classes();
+        public SortedMap<String, byte[]> submission(
+                Compiled.Classes compiled, Admission.Admitted admitted, EarlierSolution.Built beneath) {
+            return beneath.with(admitted);
         }
 
         @Override
@@ -91,8 +101,9 @@ public final class Replayer implements AutoCloseable {
     /** As it was compiled, so that a debugger shows what its author has written. */
     private record UnderDebugger(DebugSession session) implements Way {
         @Override
-        public SortedMap<String, byte[]> submission(Compiled.Classes compiled, Admission.Admitted admitted) {
-            return compiled.bytes();
+        public SortedMap<String, byte[]> submission(
+                Compiled.Classes compiled, Admission.Admitted admitted, EarlierSolution.Built beneath) {
+            return beneath.with(compiled);
         }
 
         @Override
@@ -133,13 +144,18 @@ public final class Replayer implements AutoCloseable {
 
     private ReplayResult replay(Lab lab, LabManifest.Test test, TraceFile trace, String path, Way way) throws Rejected {
         SubmittedSources submission;
+        EarlierSolution.Built beneath;
         try {
             submission = new Intake().read(path);
+            beneath = earlier.isPresent() ? earlier.get().build(compiler, stage) : EarlierSolution.Built.NOTHING;
         } catch (Rejected rejected) {
             if (rejected.kind() == Rejected.Kind.USAGE) {
                 throw rejected;
             }
             return new ReplayResult.Ungradable(rejected.diagnostics(), List.of());
+        }
+        if (!beneath.canRun()) {
+            return new ReplayResult.Ungradable(beneath.errors(), beneath.refusals());
         }
         LabManifest manifest = lab.manifest();
         List<Path> contract = List.of(lab.contractJar(), stage.kitJar());
@@ -153,7 +169,7 @@ public final class Replayer implements AutoCloseable {
                     case Admission.Refused refused -> new ReplayResult.Ungradable(List.of(), refused.refusals());
                     case Admission.Admitted admitted -> {
                         // What else the test needs to have passed is not asked here.
-                        ExaminationRequest paper = ExaminationRequest.of(lab, way.submission(classes, admitted))
+                        ExaminationRequest paper = ExaminationRequest.of(lab, way.submission(classes, admitted, beneath))
                                 .withReference(way.reference(lab, gate))
                                 .withTests(List.of(test.withoutNeeds()));
                         yield answer(trace, way.run(paper, trace.run().replay().orElseThrow()));

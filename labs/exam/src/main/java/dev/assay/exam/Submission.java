@@ -1,5 +1,7 @@
 package dev.assay.exam;
 
+import java.util.Optional;
+
 /**
  * Where a test gets solutions from when it does not ask for one as a parameter. Holds the sitting that goes on: the one
  * place of the exam with state that hangs on a class, because JUnit and jqwik construct what they run by themselves.
@@ -27,6 +29,17 @@ public final class Submission {
      */
     public static <S> S reference(Class<S> type) {
         return sitting.reference(type);
+    }
+
+    /**
+     * A new instance of the student's own solution of an earlier lab, for tests that can run on it in place of a given
+     * one. There is one under {@code assay check --on}, and in an IDE if it is on the class path; never in a grading.
+     *
+     * @param type the earlier lab's solution interface
+     * @throws IllegalStateException if the entry class is there and is not what it should be
+     */
+    public static <S> Optional<S> earlier(Class<S> type) {
+        return sitting.earlier(type);
     }
 
     static TestContext sitting() {

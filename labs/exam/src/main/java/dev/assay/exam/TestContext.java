@@ -100,13 +100,28 @@ public final class TestContext {
                 "there is no reference solution here; only the grader has one, so this test cannot run in an IDE")));
     }
 
-    private static <S> S construct(Class<S> type, ClassLoader loader) {
+    /** A new instance of another lab's solution, if its classes have come with the submission's. */
+    <S> Optional<S> earlier(Class<S> type) {
+        try {
+            Class.forName(entryOf(type).value(), false, solution);
+        } catch (ClassNotFoundException absent) {
+            return Optional.empty();
+        }
+        return Optional.of(solution(type));
+    }
+
+    private static Entry entryOf(Class<?> type) {
         Entry entry = type.getAnnotation(Entry.class);
         if (entry == null) {
             throw new IllegalStateException(
                     "%s is no solution interface: it needs @Entry with the name of the entry class".formatted(
                             type.getName()));
         }
+        return entry;
+    }
+
+    private static <S> S construct(Class<S> type, ClassLoader loader) {
+        Entry entry = entryOf(type);
         Class<?> found;
         try {
             found = Class.forName(entry.value(), false, loader);

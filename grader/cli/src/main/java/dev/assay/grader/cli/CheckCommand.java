@@ -1,5 +1,6 @@
 package dev.assay.grader.cli;
 
+import dev.assay.grader.EarlierSolution;
 import dev.assay.grader.Grader;
 import dev.assay.grader.Grader.Graded;
 import dev.assay.grader.intake.Rejected;
@@ -15,6 +16,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -61,6 +63,9 @@ final class CheckCommand implements Callable<Integer> {
     @Mixin
     private final LabPacks packs;
 
+    @Mixin
+    private final EarlierSolutionOption on = new EarlierSolutionOption();
+
     @Spec
     private CommandSpec spec;
 
@@ -94,12 +99,19 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     /** What is checked. */
-    private record Subject(Lab lab, String path) {}
+    private record Subject(Lab lab, String path, Optional<EarlierSolution> earlier) {
+        Subject(Lab lab, String path) {
+            this(lab, path, Optional.empty());
+        }
+    }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         Installation program = packs.on(stage.get());
-        Subject subject = subject(program.shelf());
+        Subject named = subject(program.shelf());
+        Subject subject = new Subject(named.lab(), named.path(), on.of(named.lab(), program.shelf()));
+        subject.earlier().ifPresent(own -> terminal.say("running on your %s in %s; a grade runs on the given one"
+                .formatted(own.lab().manifest().id(), own.path())));
         if (watch && !Files.exists(Path.of(subject.path().startsWith("git:") ? "" : subject.path()))) {
             throw usage("there is no %s to watch".formatted(subject.path()));
         }
@@ -161,7 +173,10 @@ final class CheckCommand implements Callable<Integer> {
             throws IOException, Rejected {
         Graded graded;
         try {
-            graded = grader.grade(subject.lab(), subject.path(), GradeCommand.watcher(line));
+            Grader.Watcher watcher = GradeCommand.watcher(line);
+            graded = subject.earlier().isPresent()
+                    ? grader.checkOn(subject.earlier().get(), subject.lab(), subject.path(), watcher)
+                    : grader.grade(subject.lab(), subject.path(), watcher);
         } finally {
             line.clear();
         }
@@ -197,7 +212,9 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     private void tell(Scorecard card, Subject subject) {
-        TerminalCard.Style style = terminal.style().of(subject.path(), out.toString());
+        TerminalCard.Style style = terminal.style()
+                .of(subject.path(), out.toString())
+                .runOn(subject.earlier().map(EarlierSolution::path).orElse(""));
         terminal.out().print(TerminalCard.render(card, style));
         terminal.out().flush();
     }

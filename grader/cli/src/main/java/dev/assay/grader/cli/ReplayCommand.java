@@ -68,6 +68,9 @@ final class ReplayCommand implements Callable<Integer> {
     @Mixin
     private final CourseChoices course = new CourseChoices();
 
+    @Mixin
+    private final EarlierSolutionOption on = new EarlierSolutionOption();
+
     @Spec
     private CommandSpec spec;
 
@@ -139,10 +142,11 @@ final class ReplayCommand implements Callable<Integer> {
                         file, trace.test().id(), manifest.id())));
     }
 
-    private ReplayResult replay(Installation program, Lab lab, LabManifest.Test test, TraceFile trace) {
+    private ReplayResult replay(Installation program, Lab lab, LabManifest.Test test, TraceFile trace)
+            throws IOException {
         ProgressLine line = new ProgressLine(terminal, false);
         String code = path == null ? "." : path;
-        try (Replayer replayer = new Replayer(program, line::announce)) {
+        try (Replayer replayer = new Replayer(program, on.of(lab, program.shelf()), line::announce)) {
             if (!replayer.isOfThisBuild(lab, trace)) {
                 line.announce(("the trace was made with another build of %s, or for a course whose key or overrides "
                         + "are not given here; the run may go another way for that alone").formatted(trace.lab().id()));

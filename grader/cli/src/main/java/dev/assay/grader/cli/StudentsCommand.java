@@ -1,14 +1,19 @@
 package dev.assay.grader.cli;
 
+import dev.assay.grader.EarlierSolution;
 import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.publish.Bundle;
+import dev.assay.grader.publish.ProgramFiles;
 import dev.assay.grader.publish.PublishedFolder;
 import dev.assay.grader.publish.student.StudentPackage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -27,7 +32,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Writes what students get: for each lab a folder, and the same as a zip.",
             "In it are the skeleton, the public tests, the contract, the handout, and an Assay that runs them: with "
-                    + "a JDK 25, students unpack it and type ./assay check. Hidden tests and solutions are not in it."
+                    + "a JDK 25, students unpack it and type ./assay check. Hidden tests and solutions are not in it.",
+            "One exception: raft-key-value has the solution of raft-log, compiled. Hand it out after that lab is due."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -66,6 +72,12 @@ final class StudentsCommand implements Callable<Integer> {
                     + " replaced; others stay.")
     private Path out;
 
+    @Option(
+            names = "--allow-own",
+            description = "Where a lab builds on an earlier one, as raft-key-value does on raft-log, let students run "
+                    + "its public tests on their own solution of that (assay check --on), for no points.")
+    private boolean allowsOwn;
+
     StudentsCommand(Terminal terminal, Supplier<Installation> stage) {
         this.terminal = terminal;
         this.stage = stage;
@@ -77,11 +89,22 @@ final class StudentsCommand implements Callable<Integer> {
         Installation program = packs.on(stage.get());
         LabFolders shelf = program.shelf();
         List<String> meant = LabNames.meant(shelf, labIds);
+        Map<String, Lab> earlier = new HashMap<>();
         for (String id : meant) {
             refuseToHarm(id);
+            if (allowsOwn) {
+                EarlierSolution.labBeneath(shelf.lab(id), shelf).ifPresent(lab -> earlier.put(id, lab));
+            }
+        }
+        if (allowsOwn && earlier.isEmpty()) {
+            throw new ParameterException(
+                    spec.commandLine(), "--allow-own: none of these labs builds on another one; leave it out");
         }
         for (String id : meant) {
             Bundle project = new StudentPackage(program, shelf.lab(id)).bundle();
+            if (earlier.containsKey(id)) {
+                new ProgramFiles(project, StudentPackage.HOME + "/").addPublic(earlier.get(id));
+            }
             Path folder = out.resolve(id);
             PublishedFolder published = published(id);
             published.clear(StudentPackage.HOME);

@@ -36,31 +36,40 @@ public final class TerminalCard {
      * @param results the folder in which recordings lie, as the reader would write it
      * @param subject what was graded, as the reader would write it
      * @param program how the reader starts Assay
+     * @param on the solution of an earlier lab that it ran on, as the reader would write it; empty for the given one
      */
     public record Style(
-            boolean colour, int width, boolean isPlain, String results, String subject, String program) {
+            boolean colour, int width, boolean isPlain, String results, String subject, String program, String on) {
         /** Without colours, 80 cells, not plain. */
         public static final Style DEFAULT = new Style(false, 80, false);
 
         /** With results in the folder that everything is written to where nobody says otherwise. */
         public Style(boolean colour, int width, boolean isPlain) {
-            this(colour, width, isPlain, "assay-out", HERE, "assay");
+            this(colour, width, isPlain, "assay-out", HERE, "assay", "");
         }
 
         /** The same with results in another folder, or of something that is not the folder of the reader. */
         public Style of(String otherSubject, String otherResults) {
-            return new Style(colour, width, isPlain, otherResults, otherSubject, program);
+            return new Style(colour, width, isPlain, otherResults, otherSubject, program, on);
         }
 
         /** The same for who starts Assay in another way than by its name. */
         public Style startedAs(String otherProgram) {
-            return new Style(colour, width, isPlain, results, subject, otherProgram);
+            return new Style(colour, width, isPlain, results, subject, otherProgram, on);
+        }
+
+        /** The same for a run on the reader's own solution of an earlier lab. */
+        public Style runOn(String earlier) {
+            return new Style(colour, width, isPlain, results, subject, program, earlier);
         }
 
         /** The command that runs a recorded failure again. */
         private String replayOf(String trace) {
-            return "%s replay %s%s".formatted(
-                    word(program), word(results + "/" + trace), subject.equals(HERE) ? "" : " " + word(subject));
+            return "%s replay %s%s%s".formatted(
+                    word(program),
+                    word(results + "/" + trace),
+                    subject.equals(HERE) ? "" : " " + word(subject),
+                    on.isEmpty() ? "" : " --on " + word(on));
         }
 
         /** The command that prints a recorded failure step by step. */
