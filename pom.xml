@@ -27,6 +27,7 @@
     <module>labs/rate-limiter</module>
     <module>labs/map-reduce</module>
     <module>labs/key-value-server</module>
+    <module>labs/raft-key-value</module>
     <module>labs/sharded-key-value</module>
     <module>labs/payment-gateway</module>
     <module>labs/hotel-booking</module>
@@ -84,7 +85,7 @@
 
     <!-- Folders, as a regular expression, that the profile "error-prone" looks at. A new module or package comes here
          on its first day. -->
-    <error-prone.new>labs/sharded-key-value|labs/raft-log|labs/map-reduce|labs/key-value-server|dev/assay/simulator/history|grader/questions|dev/assay/grader/mutate|dev/assay/grader/coverage</error-prone.new>
+    <error-prone.new>labs/sharded-key-value|labs/raft-log|labs/raft-key-value|labs/map-reduce|labs/key-value-server|dev/assay/simulator/history|grader/questions|dev/assay/grader/mutate|dev/assay/grader/coverage</error-prone.new>
   </properties>
 
   <dependencyManagement>

@@ -53,6 +53,11 @@
     </dependency>
     <dependency>
       <groupId>dev.assay</groupId>
+      <artifactId>assay-raft-key-value</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.assay</groupId>
       <artifactId>assay-sharded-key-value</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -1,0 +1,146 @@
+package dev.assay.labs.raftkv.hidden;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Part;
+import dev.assay.exam.Schedules;
+import dev.assay.exam.Submission;
+import dev.assay.kit.StateMachine;
+import dev.assay.labs.raftkv.KeyAnswer;
+import dev.assay.labs.raftkv.KeyCommand;
+import dev.assay.labs.raftkv.KeyCommand.Put;
+import dev.assay.labs.raftkv.RaftKeyValueSolution;
+import dev.assay.labs.raftkv.testbed.ClerkBench;
+import dev.assay.labs.raftkv.testbed.TryOutcome;
+import dev.assay.simulator.RandomStream;
+import dev.assay.simulator.Schedule;
+import dev.assay.simulator.service.Explorer;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.Test;
+
+/** Clerks of the submission, on servers that the test plays with the reference's machine. */
+@Part(id = "E", title = "The clerk")
+final class ClerkScenes {
+    private static final List<TryOutcome> FAILURES =
+            Arrays.stream(TryOutcome.values()).filter(outcome -> outcome != TryOutcome.DONE).toList();
+
+    private static StateMachine<KeyCommand, KeyAnswer> machine() {
+        return Submission.reference(RaftKeyValueSolution.class).keyValues();
+    }
+
+    @Test
+    @Check(id = "E1", title = "Each server leads in turn", points = 4,
+            hint = "Remember who replied DONE, for reads and writes alike. ELSEWHERE leaves no doubt.")
+    void turns(RaftKeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> List.of(1, 3, 7).forEach(size -> Explorer.tryOne(schedule, () -> {
+            ClerkBench bench = new ClerkBench(solution, machine(), size, schedule);
+            bench.client("clerk", clerk -> {
+                for (int turn = 0; turn < 2 * size; turn++) {
+                    bench.leader(size - 1 - turn % size, TryOutcome.ELSEWHERE);
+                    if (turn % 2 == 0) {
+                        clerk.get("k");
+                    }
+                    clerk.put("k", "refused", turn + 1);
+                    clerk.put("k", "v" + turn, turn);
+                    clerk.get("k");
+                }
+            });
+            bench.finish();
+        })));
+    }
+
+    @Test
+    @Check(id = "E2", title = "Two tries fail, in every way, while another client writes", points = 5,
+            hint = "After UNKNOWN or silence the value may be written, now or later. That doubt lasts to the end of "
+                    + "the operation, and no longer. A value that looks like yours may be another client's.")
+    void doubts(RaftKeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            for (TryOutcome first : FAILURES) {
+                for (TryOutcome second : FAILURES) {
+                    Explorer.tryOne(schedule, () -> failTwice(solution, schedule, first, second));
+                }
+            }
+        });
+    }
+
+    /** With two servers the failures fill a round, so a doubt has to outlast the pause. */
+    private static void failTwice(RaftKeyValueSolution solution, Schedule schedule, TryOutcome one, TryOutcome two) {
+        StateMachine<KeyCommand, KeyAnswer> machine = machine();
+        ClerkBench bench = new ClerkBench(solution, machine, 2, schedule);
+        bench.client("clerk", clerk -> {
+            bench.nextTries(one, two);
+            clerk.put("alone", "mine", 0);
+            clerk.put("alone", "refused", 0);
+
+            bench.nextTries(one, two);
+            clerk.get("alone");
+            clerk.put("alone", "refused", 0);
+
+            machine.apply(new Put("equal", "mine", 0));
+            bench.nextTries(one, two);
+            clerk.put("equal", "mine", 0);
+
+            Deque<TryOutcome> left = new ArrayDeque<>(List.of(one, two));
+            bench.script(server -> {
+                if (!left.isEmpty()) {
+                    return left.remove();
+                }
+                machine.apply(new Put("replaced", "theirs", 1));
+                return TryOutcome.DONE;
+            });
+            clerk.put("replaced", "mine", 0);
+
+            bench.nextTries(one, two);
+            clerk.put("ahead", "mine", 1);
+            machine.apply(new Put("ahead", "theirs", 0));
+        });
+        bench.finish();
+    }
+
+    @Test
+    @Check(id = "E3", title = "Nobody leads for a long time, then another server does", points = 3,
+            hint = "However a try fails, go on to other servers. Pause 10 to 1,000 ms after a round. Never give up.")
+    void outage(RaftKeyValueSolution solution, Schedules schedules) {
+        List<TryOutcome> failures = List.of(
+                TryOutcome.ELSEWHERE, TryOutcome.UNAVAILABLE, TryOutcome.UNKNOWN_DROPPED, TryOutcome.SILENT_DROPPED);
+        schedules.forEach(schedule -> failures.forEach(failure -> Explorer.tryOne(schedule, () -> {
+            ClerkBench bench = new ClerkBench(solution, machine(), 3, schedule);
+            bench.client("clerk", clerk -> {
+                bench.script(electing(2, failure));
+                clerk.put("k", "one", 0);
+                bench.script(electing(1, failure));
+                clerk.get("k");
+            });
+            bench.finish();
+        })));
+    }
+
+    private static IntFunction<TryOutcome> electing(int leader, TryOutcome failure) {
+        int[] tries = {0};
+        return server -> ++tries[0] > 320 && server == leader ? TryOutcome.DONE : failure;
+    }
+
+    @Test
+    @Check(id = "E4", title = "Four clerks, one key, and leaders that come and go", points = 2, schedules = 10,
+            hint = "Others write too: a clerk keeps no values, and says only what it knows.",
+            keeps = "It meets longer runs of different failures than the scenes have.")
+    void rivals(RaftKeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            ClerkBench bench = new ClerkBench(solution, machine(), 5, schedule);
+            RandomStream random = schedule.stream("tries");
+            bench.script(server ->
+                    random.nextInt(2) == 0 ? TryOutcome.DONE : FAILURES.get(random.nextInt(FAILURES.size())));
+            for (String name : List.of("a", "b", "c", "d")) {
+                bench.client(name, clerk -> {
+                    for (int round = 0; round < 8; round++) {
+                        clerk.put("k", "v" + round % 2, clerk.get("k").version());
+                    }
+                });
+            }
+            bench.finish();
+        });
+    }
+}

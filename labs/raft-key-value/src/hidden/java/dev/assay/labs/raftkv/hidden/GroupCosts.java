@@ -1,0 +1,119 @@
+package dev.assay.labs.raftkv.hidden;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Footprint;
+import dev.assay.exam.Part;
+import dev.assay.exam.Schedules;
+import dev.assay.labs.raftkv.KeyAnswer;
+import dev.assay.labs.raftkv.KeyCommand;
+import dev.assay.labs.raftkv.KeyCommand.Get;
+import dev.assay.labs.raftkv.KeyCommand.Put;
+import dev.assay.labs.raftkv.RaftKeyValueSolution;
+import dev.assay.labs.raftkv.ReplyStatus;
+import dev.assay.labs.raftkv.open.RunningTotal;
+import dev.assay.labs.raftkv.open.RunningTotal.Plus;
+import dev.assay.labs.raftkv.testbed.ClientRequest;
+import dev.assay.labs.raftkv.testbed.KeyValueWorkload;
+import dev.assay.labs.raftkv.testbed.ReplicaGroup;
+import dev.assay.simulator.LinkOptions;
+import dev.assay.simulator.Violation;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** What a group may cost in disk, time and memory, and what it owes to clients of a leader that is cut off. */
+@Part(id = "D", title = "Logs, time and memory")
+final class GroupCosts {
+    private static final int ONE_WAY_MILLIS = 5;
+
+    @Test
+    @Check(id = "D1", title = "A server misses a hundred commands, then all restart", points = 5,
+            hint = "Reads fill the log too. After a restart the store has only its snapshot and log.")
+    void absent(RaftKeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            KeyValueWorkload workload = new KeyValueWorkload(solution, 3, schedule);
+            ReplicaGroup<KeyCommand, KeyAnswer> group = workload.group().judgeSnapshots();
+            int leader = group.boot();
+            group.execute(leader, new Put("y", "early", 0));
+            group.network().isolate((leader + 1) % 3);
+            for (int command = 0; command < 100; command++) {
+                group.execute(leader, command < 60 ? new Put("x", "v" + command, command) : new Get("x"));
+            }
+            group.settle(new Put("x", "last", 60));
+            IntStream.range(0, 3).forEach(group.world()::crash);
+            workload.finish();
+        });
+    }
+
+    @Test
+    @Check(id = "D2", title = "A command takes one round trip, and an idle log does not grow", points = 3,
+            hint = "Submit a command when it comes. One entry is enough for it.")
+    void speed(RaftKeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule);
+            group.network().options(LinkOptions.delay(ONE_WAY_MILLIS * 1_000L, ONE_WAY_MILLIS * 1_000L));
+            int leader = group.boot();
+            for (int amount = 1; amount <= 40; amount++) {
+                ClientRequest<Plus, Long> request = group.ask(leader, 1, new Plus(amount));
+                group.world().runFor(3L * ONE_WAY_MILLIS);
+                if (!request.is(ReplyStatus.DONE)) {
+                    throw new Violation("speed", "An idle leader has not replied after one and a half round trips.");
+                }
+                group.world().runFor(50);
+                long length = group.lastIndex(leader);
+                group.world().runFor(50);
+                if (group.lastIndex(leader) > length) {
+                    throw new Violation("log", "The log grows although there is neither a request nor an election.");
+                }
+            }
+        });
+    }
+
+    @Test
+    @Check(id = "D3", title = "A leader that has been replaced, and does not know it, is asked a hundred times",
+            points = 5, hint = "Its state is old: it can neither answer a read nor refuse a write. All get a reply in "
+                    + "the end.")
+    void stale(RaftKeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            KeyValueWorkload workload = new KeyValueWorkload(solution, 5, schedule);
+            ReplicaGroup<KeyCommand, KeyAnswer> group = workload.group();
+            int old = group.boot();
+            group.execute(old, new Put("x", "old", 0));
+            group.execute(old, new Get("x"));
+            group.execute(group.replaceLeader(old), new Put("x", "new", 1));
+            for (int client = 1; client <= 100; client++) {
+                group.ask(old, client, client % 2 == 1 ? new Get("x") : new Put("x", "newer", 2));
+            }
+            group.world().runFor(1_000);
+            workload.finish();
+        });
+    }
+
+    @Test
+    @Check(id = "D4", title = "Replicas and their snapshots do not grow with the number of requests", points = 3,
+            hint = "Forget a request when it has its reply, and an entry when it is executed.")
+    void memory(RaftKeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule);
+            int leader = group.boot();
+            RunningTotal.execute(group, leader, 100);
+            long[] before = IntStream.range(0, 3).mapToLong(id -> slots(group, id)).toArray();
+            int requests = 600;
+            for (int amount = 1; amount <= requests; amount++) {
+                group.ask((leader + 1) % 3, 0, new Plus(amount));
+                group.execute(leader, new Plus(amount));
+            }
+            for (int id = 0; id < 3; id++) {
+                long growth = slots(group, id) - before[id];
+                if (growth >= requests) {
+                    throw new Violation("size", "All requests have their replies, but the replica of S" + id
+                            + " and its snapshot have grown by " + growth + " fields and elements.");
+                }
+            }
+        });
+    }
+
+    private static long slots(ReplicaGroup<Plus, Long> group, int id) {
+        return Footprint.slots(group.replica(id)).orElse(0)
+                + group.snapshot(id).map(snapshot -> Footprint.slots(snapshot).orElse(0)).orElse(0L);
+    }
+}

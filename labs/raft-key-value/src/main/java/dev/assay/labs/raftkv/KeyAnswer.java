@@ -1,0 +1,18 @@
+package dev.assay.labs.raftkv;
+
+import dev.assay.kit.port.Versioned;
+
+/**
+ * What the key/value machine answers to a {@link KeyCommand}.
+ *
+ * @param current the key's version and value after the command, whether or not it has written; not null
+ * @param written whether the command has written; false for every read
+ */
+public record KeyAnswer(Versioned<String> current, boolean written) {
+    /** Throws {@link IllegalArgumentException} if there is no value. */
+    public KeyAnswer {
+        if (current == null || current.value() == null) {
+            throw new IllegalArgumentException("an answer has a version and a value, of a key never written too");
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package dev.assay.labs.raftkv.testbed;
+
+import dev.assay.kit.port.PutResult;
+import dev.assay.kit.port.Versioned;
+import dev.assay.labs.raftkv.KeyAnswer;
+import dev.assay.labs.raftkv.KeyCommand;
+import dev.assay.simulator.Violation;
+import dev.assay.simulator.service.Faults;
+import dev.assay.simulator.service.World;
+
+/** One read or write of a clerk, held against what {@code RaftKeyValueSolution.clerk} says. */
+final class ClerkOperation {
+    static final int NOBODY = -1;
+
+    /** A clerk that draws among 7 servers misses one so often in a row once in 10^13 times. */
+    private static final int MOST_TRIES_WITHOUT_A_SERVER = 200;
+    private static final long SHORTEST_PAUSE_MILLIS = 10;
+    private static final long LONGEST_PAUSE_MILLIS = 1_000;
+
+    private final World world;
+    private final KeyCommand command;
+    private final int lastLeader;
+    /** For each server the number of the last try that went there. */
+    private final int[] lastTry;
+
+    private int tries;
+    private long idleSinceMillis;
+    private int triesWithoutPause;
+    private long pausedMillis;
+
+    private boolean isInDoubt;
+    private boolean hasWritten;
+    private boolean isCalledRefused;
+    /** Null until a server has replied DONE. */
+    private KeyAnswer answer;
+
+    ClerkOperation(World world, KeyCommand command, int servers, int lastLeader) {
+        this.world = world;
+        this.command = command;
+        this.lastLeader = lastLeader;
+        this.lastTry = new int[servers];
+        this.idleSinceMillis = world.nowMillis();
+    }
+
+    void tries(int server, KeyCommand sent) {
+        if (!command.equals(sent)) {
+            throw new Violation("tries", "A clerk sends " + sent + ", but its operation is " + command + ".");
+        }
+        if (answer != null) {
+            throw new Violation("tries", "A clerk asks again although a server has replied DONE.");
+        }
+        if (tries == 0 && lastLeader != NOBODY && server != lastLeader) {
+            throw new Violation(
+                    "tries", "A clerk begins with S" + server + ", but S" + lastLeader + " has replied DONE last.");
+        }
+        requirePace();
+        lastTry[server] = ++tries;
+        for (int other = 0; other < lastTry.length; other++) {
+            if (tries - lastTry[other] > MOST_TRIES_WITHOUT_A_SERVER) {
+                throw new Violation("tries", "A clerk has made more than " + MOST_TRIES_WITHOUT_A_SERVER
+                        + " tries in a row without asking S" + other + ".");
+            }
+        }
+    }
+
+    private void requirePace() {
+        long pause = world.nowMillis() - idleSinceMillis;
+        if (tries == 0 && pause > 0) {
+            throw new Violation("pause", "A clerk pauses before its first try.");
+        }
+        if (pause > LONGEST_PAUSE_MILLIS) {
+            throw new Violation("pause", "A clerk pauses for " + pause + " ms between two tries; 1,000 are allowed.");
+        }
+        pausedMillis += pause;
+        if (pausedMillis >= SHORTEST_PAUSE_MILLIS) {
+            pausedMillis = 0;
+            triesWithoutPause = 0;
+        }
+        if (++triesWithoutPause > 2 * lastTry.length) {
+            throw new Violation("pause", "A clerk begins a third round of tries without having paused for 10 ms.");
+        }
+    }
+
+    void executed(KeyAnswer result) {
+        hasWritten |= result.written();
+    }
+
+    void answered(KeyAnswer result) {
+        answer = result;
+    }
+
+    void tryEnded(TryOutcome outcome) {
+        isInDoubt |= outcome.leavesDoubt();
+        idleSinceMillis = world.nowMillis();
+        if (outcome.leavesDoubt() && !outcome.fault().equals(Faults.NONE)) {
+            pausedMillis += SHORTEST_PAUSE_MILLIS; // to wait for a timeout is pause enough
+        }
+    }
+
+    void endsWith(Versioned<String> found) {
+        requireAnswered();
+        if (!answer.current().equals(found)) {
+            throw new Violation(
+                    "truth", "A read gives something other than the server's answer, " + answer.current() + ".");
+        }
+    }
+
+    void endsWith(PutResult result) {
+        requireAnswered();
+        if (result == null) {
+            throw new Violation("API", "A write gives null.");
+        }
+        if (result == PutResult.DONE && !hasWritten) {
+            throw new Violation("truth", "A write gives DONE, but none of its tries has written the value.");
+        }
+        if (result == PutResult.MAYBE && answer.written()) {
+            throw new Violation("truth", "A write gives MAYBE, although the server has said that it is written.");
+        }
+        if (result == PutResult.MAYBE && !isInDoubt) {
+            throw new Violation(
+                    "truth", "A write gives MAYBE, although none of its tries ended with UNKNOWN or without a reply.");
+        }
+        isCalledRefused = result == PutResult.REFUSED;
+        requireRefusalHolds();
+    }
+
+    /** Also asked when the run is over: a try may arrive after its operation has ended. */
+    void requireRefusalHolds() {
+        if (isCalledRefused && hasWritten) {
+            throw new Violation("truth", "A write gives REFUSED, but one of its tries writes the value.");
+        }
+    }
+
+    private void requireAnswered() {
+        if (answer == null) {
+            throw new Violation("tries", "A clerk ends an operation to which no server has replied DONE.");
+        }
+        if (world.nowMillis() > idleSinceMillis) {
+            throw new Violation("pause", "A clerk pauses although it has its answer.");
+        }
+    }
+}

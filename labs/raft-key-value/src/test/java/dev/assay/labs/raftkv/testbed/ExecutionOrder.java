@@ -1,0 +1,71 @@
+package dev.assay.labs.raftkv.testbed;
+
+import dev.assay.labs.raftlog.RaftMessage;
+import dev.assay.simulator.Monitor;
+import dev.assay.simulator.Violation;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** All machines execute the same requests in the same order, each once, with the same answers, when it is committed. */
+final class ExecutionOrder<C, A> implements Monitor<RaftMessage> {
+    private final ReplicaGroup<C, A> group;
+    private final List<RequestId> order = new ArrayList<>();
+    private final Map<Long, String> entryAt = new HashMap<>();
+    private final Map<Long, Integer> commandsAfter = new HashMap<>();
+
+    ExecutionOrder(ReplicaGroup<C, A> group) {
+        this.group = group;
+    }
+
+    @Override
+    public void effect(int id, Object effect) {
+        if (effect instanceof ServerEffect.Executed executed) {
+            executed(id, group.requests.withId(executed.request()), group.answerType.cast(executed.answer()));
+        } else if (effect instanceof ServerEffect.EntryCommitted next) {
+            requireSameState(id);
+            String known = entryAt.putIfAbsent(next.index(), next.entry());
+            if (known != null && !known.equals(next.entry())) {
+                throw new Violation("raft", "S" + id + " runs a Raft that committed " + next.entry() + " at index "
+                        + next.index() + ", where " + known + " was committed before.");
+            }
+        }
+    }
+
+    @Override
+    public void handled(int id) {
+        requireSameState(id);
+    }
+
+    private void executed(int id, ClientRequest<C, A> request, A answer) {
+        if (!group.process(id).isInCommitted()) {
+            throw new Violation("order", "S" + id + " executed request " + request.id
+                    + " outside of committed(). Only the log says whether and when a command runs, a read too.");
+        }
+        int place = group.process(id).commands() - 1;
+        if (place == order.size()) {
+            if (request.answer != null) {
+                throw new Violation("once", "S" + id + " executed request " + request.id + " a second time.");
+            }
+            order.add(request.id);
+            request.answer = answer;
+        } else if (!order.get(place).equals(request.id)) {
+            throw new Violation("order", "S" + id + " executed request " + request.id
+                    + " where another machine has executed request " + order.get(place) + ".");
+        } else if (!request.answer.equals(answer)) {
+            throw new Violation("state", "The machine of S" + id + " answers request " + request.id + " with " + answer
+                    + ", another one with " + request.answer + ". Is all of its state in its snapshots?");
+        }
+    }
+
+    private void requireSameState(int id) {
+        ServerProcess<C, A> process = group.process(id);
+        Integer known = commandsAfter.putIfAbsent(process.index(), process.commands());
+        if (known != null && known != process.commands()) {
+            throw new Violation("state", "At index " + process.index() + " the machine of S" + id
+                    + " has the effects of " + process.commands()
+                    + " commands, but a machine at the same index had those of " + known + ".");
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package dev.assay.labs.raftkv.testbed;
+
+import dev.assay.kit.StateMachine;
+
+/** The machine that a replica is given. It tells the monitors what it executes, and counts that across snapshots. */
+final class ObservedMachine<C, A> implements StateMachine<C, A> {
+    private record CountedState(int commands, Record state) {}
+
+    private final ReplicaGroup<C, A> group;
+    private final ServerContext server;
+    private final StateMachine<C, A> machine;
+    private int commands;
+
+    ObservedMachine(ReplicaGroup<C, A> group, ServerContext server, StateMachine<C, A> machine) {
+        this.group = group;
+        this.server = server;
+        this.machine = machine;
+    }
+
+    /** How many commands have led to its state. */
+    int commands() {
+        return commands;
+    }
+
+    @Override
+    public A apply(C command) {
+        server.requireAlive();
+        ClientRequest<C, A> request = group.requests.withCommand(command);
+        if (request == null) {
+            throw server.failure("executed something that no client has sent; pass commands on as they are.");
+        }
+        A answer = group.answerType.cast(server.copyOf(machine.apply(command)));
+        server.perform(new ServerEffect.Executed(request.id, answer), () -> commands++);
+        return answer;
+    }
+
+    @Override
+    public Record snapshot() {
+        server.requireAlive();
+        return new CountedState(commands, server.copyOf(machine.snapshot()));
+    }
+
+    @Override
+    public void restore(Record snapshot) {
+        server.requireAlive();
+        if (!(snapshot instanceof CountedState counted)) {
+            throw server.failure("restored its machine from something that is no snapshot of a machine.");
+        }
+        machine.restore(server.copyOf(counted.state()));
+        commands = counted.commands();
+    }
+}

@@ -1,0 +1,60 @@
+package dev.assay.labs.raftkv.testbed;
+
+import dev.assay.labs.raftlog.RaftMessage;
+import dev.assay.simulator.Monitor;
+import dev.assay.simulator.Violation;
+
+/** Snapshots are taken often enough to keep the log short, and not much more often. */
+final class SnapshotPace implements Monitor<RaftMessage> {
+    private static final int MOST_ENTRIES = 30;
+    private static final int FEWEST_ENTRIES = 5;
+
+    private final ReplicaGroup<?, ?> group;
+    /** For each server: entries that no snapshot has used up. A boot or a restore is worth one snapshot. */
+    private final long[] credit;
+    /** For each server: the index of the latest snapshot that its replica has taken or restored. */
+    private final long[] latest;
+
+    SnapshotPace(ReplicaGroup<?, ?> group) {
+        this.group = group;
+        this.credit = new long[group.size()];
+        this.latest = new long[group.size()];
+    }
+
+    @Override
+    public void booted(int id) {
+        latest[id] = 0;
+        credit[id] = FEWEST_ENTRIES;
+    }
+
+    @Override
+    public void effect(int id, Object effect) {
+        if (effect instanceof ServerEffect.EntryCommitted) {
+            requireShortLog(id);
+            credit[id]++;
+        } else if (effect instanceof ServerEffect.SnapshotRestored restored) {
+            latest[id] = restored.index();
+            credit[id] += FEWEST_ENTRIES;
+        } else if (effect instanceof ServerEffect.SnapshotTaken taken) {
+            latest[id] = Math.max(latest[id], taken.index());
+            credit[id] -= FEWEST_ENTRIES;
+            if (credit[id] < 0) {
+                throw new Violation("log", "S" + id + " takes more than one snapshot for " + FEWEST_ENTRIES
+                        + " entries. Each one writes the whole state.");
+            }
+        }
+    }
+
+    @Override
+    public void handled(int id) {
+        requireShortLog(id);
+    }
+
+    private void requireShortLog(int id) {
+        long entries = group.process(id).index() - latest[id];
+        if (entries > MOST_ENTRIES) {
+            throw new Violation("log", "S" + id + " has come " + entries + " entries beyond its latest snapshot; "
+                    + MOST_ENTRIES + " are allowed.");
+        }
+    }
+}

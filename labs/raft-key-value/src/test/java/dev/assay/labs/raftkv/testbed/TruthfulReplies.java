@@ -1,0 +1,106 @@
+package dev.assay.labs.raftkv.testbed;
+
+import dev.assay.labs.raftkv.ReplyStatus;
+import dev.assay.labs.raftlog.RaftMessage;
+import dev.assay.simulator.Monitor;
+import dev.assay.simulator.Violation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A request gets one reply, in time, and what the reply says is true and stays true. */
+final class TruthfulReplies<C, A> implements Monitor<RaftMessage> {
+    private final ReplicaGroup<C, A> group;
+    private final List<ClientRequest<C, A>> waiting = new ArrayList<>();
+    /** Those that the running handler has executed on the server that they came to. */
+    private final List<ClientRequest<C, A>> due = new ArrayList<>();
+
+    TruthfulReplies(ReplicaGroup<C, A> group) {
+        this.group = group;
+    }
+
+    void arrives(ClientRequest<C, A> request) {
+        waiting.add(request);
+    }
+
+    /** The oldest request that waits at a running server. */
+    Optional<ClientRequest<C, A>> oldestWaiting() {
+        return waiting.isEmpty() ? Optional.empty() : Optional.of(waiting.getFirst());
+    }
+
+    @Override
+    public void crashed(int id) {
+        waiting.removeIf(request -> request.server == id);
+        due.clear();
+    }
+
+    @Override
+    public void effect(int id, Object effect) {
+        if (effect instanceof ServerEffect.Replied replied) {
+            replied(id, group.requests.withId(replied.request()));
+        } else if (effect instanceof ServerEffect.Executed executed) {
+            ClientRequest<C, A> request = group.requests.withId(executed.request());
+            if (request.is(ReplyStatus.ELSEWHERE)) {
+                throw new Violation("truth", "S" + id + " executes request " + request.id + ", to which S"
+                        + request.server + " has replied ELSEWHERE. An entry can outlive its leader.");
+            }
+            if (request.server == id) {
+                due.add(request);
+            }
+        }
+    }
+
+    private void replied(int id, ClientRequest<C, A> request) {
+        if (request.server != id || !waiting.remove(request)) {
+            throw new Violation("reply", "S" + id + " replied to request " + request.id
+                    + ", which does not wait there: it has had its reply, or came to another server or boot.");
+        }
+        if (request.is(ReplyStatus.DONE)) {
+            requireExecuted(id, request);
+        } else if (request.is(ReplyStatus.ELSEWHERE) && request.answer != null) {
+            throw new Violation("truth",
+                    "S" + id + " replied ELSEWHERE to request " + request.id + ", whose command has been executed.");
+        } else if (request.is(ReplyStatus.UNKNOWN) && request.ledTerm == 0) {
+            throw new Violation("reply", "S" + id + " replied UNKNOWN to request " + request.id
+                    + ", but it did not lead when that came, so it knows: ELSEWHERE.");
+        } else if (request.ledTerm != 0 && request.ledTerm == group.process(id).ledTerm()) {
+            throw new Violation("reply", "S" + id + " replied " + request.reply.status() + " to request " + request.id
+                    + " although it still leads. A leader's only reply is DONE.");
+        }
+    }
+
+    private void requireExecuted(int id, ClientRequest<C, A> request) {
+        if (request.answer == null) {
+            throw new Violation("truth", "S" + id + " replied DONE to request " + request.id
+                    + ", but no machine has executed the command of that request.");
+        }
+        if (!request.answer.equals(request.reply.answer())) {
+            throw new Violation("truth", "S" + id + " replied to request " + request.id
+                    + " with another answer than the machine's, which was " + request.answer + ".");
+        }
+    }
+
+    @Override
+    public void handled(int id) {
+        for (ClientRequest<C, A> request : waiting) {
+            if (request.server == id) {
+                requireMayWait(id, request);
+            }
+        }
+        due.clear();
+    }
+
+    private void requireMayWait(int id, ClientRequest<C, A> request) {
+        if (request.ledTerm == 0) {
+            throw new Violation("reply",
+                    "S" + id + " does not lead, and has not replied ELSEWHERE to request " + request.id + " at once.");
+        }
+        if (request.ledTerm != group.process(id).ledTerm()) {
+            throw new Violation("reply",
+                    "S" + id + " was told that it leads no longer, and leaves request " + request.id + " waiting.");
+        }
+        if (due.contains(request)) {
+            throw new Violation("reply", "S" + id + " has executed request " + request.id + ", and has not replied.");
+        }
+    }
+}

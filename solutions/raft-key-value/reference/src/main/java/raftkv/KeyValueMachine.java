@@ -1,0 +1,52 @@
+package raftkv;
+
+import dev.assay.kit.StateMachine;
+import dev.assay.kit.port.Versioned;
+import dev.assay.labs.raftkv.KeyAnswer;
+import dev.assay.labs.raftkv.KeyCommand;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Texts by key, each with a version. It knows nothing of Raft. */
+final class KeyValueMachine implements StateMachine<KeyCommand, KeyAnswer> {
+    // BEGIN SOLUTION
+    // STUB: // TODO The state, and a record for its snapshots.
+    private record Contents(Map<String, Versioned<String>> values) {}
+
+    private final Map<String, Versioned<String>> values = new HashMap<>();
+    // END SOLUTION
+
+    @Override
+    public KeyAnswer apply(KeyCommand command) {
+        // BEGIN SOLUTION
+        // STUB: // TODO A command is a KeyCommand.Get or a KeyCommand.Put.
+        // STUB: throw new UnsupportedOperationException("KeyValueMachine.apply");
+        Versioned<String> current = values.getOrDefault(command.key(), new Versioned<>(0, ""));
+        if (command instanceof KeyCommand.Put put && put.version() == current.version()) {
+            Versioned<String> next = new Versioned<>(current.version() + 1, put.value());
+            values.put(put.key(), next);
+            return new KeyAnswer(next, true);
+        }
+        return new KeyAnswer(current, false);
+        // END SOLUTION
+    }
+
+    @Override
+    public Record snapshot() {
+        // BEGIN SOLUTION
+        // STUB: // TODO What do later answers depend on?
+        // STUB: throw new UnsupportedOperationException("KeyValueMachine.snapshot");
+        return new Contents(new HashMap<>(values));
+        // END SOLUTION
+    }
+
+    @Override
+    public void restore(Record snapshot) {
+        // BEGIN SOLUTION
+        // STUB: // TODO The snapshot's collections cannot be changed.
+        // STUB: throw new UnsupportedOperationException("KeyValueMachine.restore");
+        values.clear();
+        values.putAll(((Contents) snapshot).values());
+        // END SOLUTION
+    }
+}
