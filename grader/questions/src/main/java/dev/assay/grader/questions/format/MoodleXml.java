@@ -56,8 +56,9 @@ final class MoodleXml {
         });
     }
 
+    /** Platforms show it to students after the quiz, so it is not the key's reason, which quotes hidden tests. */
     static Element feedback(Question question) {
-        return Element.of("p").text(question.key().because());
+        return Element.of("p").text("To think about: " + question.key().followUp());
     }
 
     private void html(String name, Element content) {

@@ -45,6 +45,17 @@ class QuestionFormatTest {
     }
 
     @Test
+    void whatPlatformsShowAfterAQuizQuotesNoHiddenTest() throws Exception {
+        List<QuestionSheet> sheets = List.of(Sheets.with("x"));
+        List<byte[]> files = new ArrayList<>(unzipped(QuestionFormat.CANVAS.quiz(sheets)).values());
+        files.add(QuestionFormat.MOODLE.quiz(sheets));
+        files.add(QuestionFormat.GIFT.quiz(sheets));
+        for (byte[] file : files) {
+            assertFalse(new String(file, StandardCharsets.UTF_8).contains("secret because"));
+        }
+    }
+
+    @Test
     void aPageShowsTextsAsTheyAre() {
         for (String text : Sheets.HOSTILE) {
             QuestionSheet sheet = Sheets.with(text);
