@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Questions about the reference of raft-election, whose answers are tried out as an instructor could do it by hand. */
 @DisplayName("Questions about a student's own code")
 class QuestionsIT {
-    private static final Pattern PLACE = Pattern.compile("Line (\\d+).*");
+    private static final Pattern PLACE = Pattern.compile("Lines? (\\d+).*");
 
     private static Installation program;
     private static Lab lab;
@@ -86,9 +86,19 @@ class QuestionsIT {
                     case WHICH_LINE -> {
                         String sentence = question.text().replaceFirst("(?s).*\u201c(.*)\u201d.*", "$1");
                         for (int i = 0; i < question.answers().size(); i++) {
-                            Set<String> said = failures(solutions, without(question.answers().get(i)), sheet.tests());
+                            Set<String> said = failures(solutions, changed(question.answers().get(i)), sheet.tests());
                             assertEquals(i == question.right(), isSaid(sentence, said),
                                     "%s\n%s\n%s".formatted(question.text(), question.answers().get(i), said));
+                        }
+                    }
+                    case UNNOTICED -> {
+                        List<String> all = lab.manifest().tests().stream()
+                                .filter(test -> test.points() > 0 || sheet.tests().contains(test.id()))
+                                .map(LabManifest.Test::id)
+                                .toList();
+                        for (int i = 0; i < question.answers().size(); i++) {
+                            Set<String> said = failures(solutions, changed(question.answers().get(i)), all);
+                            assertEquals(i == question.right(), said.isEmpty(), question.answers().get(i).line());
                         }
                     }
                     default -> {}
@@ -110,17 +120,20 @@ class QuestionsIT {
         });
     }
 
-    private static SubmittedSources without(Question.Answer answer) {
+    /** The program as an answer shows it. */
+    private static SubmittedSources changed(Question.Answer answer) {
         Matcher place = PLACE.matcher(answer.words());
         assertTrue(place.matches(), answer.words());
-        int line = Integer.parseInt(place.group(1)) - 1;
-        String path = submission.files().stream()
-                .filter(file -> file.text().lines().toList().size() > line
-                        && file.text().lines().toList().get(line).contains(answer.code()))
-                .findFirst()
-                .orElseThrow()
-                .path();
-        return edited(path, lines -> lines.set(line, lines.get(line).replace(answer.code(), "{}")));
+        return edited("raft/RaftServer.java", lines -> {
+            int at = Integer.parseInt(place.group(1)) - 1;
+            for (String line : answer.code().lines().toList()) {
+                if (line.startsWith("-")) {
+                    assertEquals(line.substring(1).strip(), lines.remove(at).strip());
+                } else {
+                    lines.add(at++, line.substring(1));
+                }
+            }
+        });
     }
 
     private static SubmittedSources edited(String path, java.util.function.Consumer<List<String>> edit) {
@@ -148,6 +161,7 @@ class QuestionsIT {
         for (Outcome outcome : ((SolutionResult.Examined) result).outcomes()) {
             if (!outcome.hasPassed()) {
                 said.add(outcome.message());
+                said.add(lab.manifest().test(outcome.testId()).orElseThrow().title());
             }
         }
         return said;

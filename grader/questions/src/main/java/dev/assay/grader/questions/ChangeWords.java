@@ -1,7 +1,11 @@
 package dev.assay.grader.questions;
 
 import dev.assay.grader.mutate.Mutant;
+import dev.assay.grader.questions.CodeExcerpt.Line;
+import dev.assay.grader.questions.CodeExcerpt.Mark;
 import dev.assay.grader.questions.Question.Answer;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** Says in words what a change does to a program. */
 final class ChangeWords {
@@ -26,14 +30,27 @@ final class ChangeWords {
                 : "%s %s changed as shown.".formatted(place(change), verb);
     }
 
-    /** The change as an answer among others, with its code. */
-    static Answer answer(Mutant change) {
-        String before = oneLine(change.before());
-        return switch (change.kind()) {
-            case STATEMENT_LEFT_OUT -> new Answer(place(change) + " left out:", before);
-            case NEIGHBOURS_SWAPPED -> new Answer(place(change) + " in the other order:", oneLine(change.after()));
-            default -> new Answer(place(change) + ", instead of", before + "\nnow " + oneLine(change.after()));
-        };
+    /**
+     * The change as an answer among others: where it is, and the whole lines that go ({@code -}) and come ({@code +}).
+     *
+     * @param source the text of its file
+     */
+    static Answer answer(Mutant change, String source) {
+        List<Line> lines = CodeExcerpt.of(change, source).lines().stream()
+                .filter(line -> line.mark() == Mark.REMOVED || line.mark() == Mark.ADDED)
+                .toList();
+        String method = CodeExcerpt.method(change, source).map(", in %s()"::formatted).orElse("");
+        boolean isLeftOut = lines.getLast().mark() == Mark.REMOVED;
+        return new Answer(
+                place(change) + method + (isLeftOut ? ", left out:" : ":"),
+                lines.stream()
+                        .map(line -> line.mark().sign() + " " + line.text().strip())
+                        .collect(Collectors.joining("\n")));
+    }
+
+    /** The name of the changed file, without its folders. */
+    static String fileName(Mutant change) {
+        return change.file().substring(change.file().lastIndexOf('/') + 1);
     }
 
     /** The change in the middle of a sentence of the key. */
@@ -62,9 +79,5 @@ final class ChangeWords {
             case NUMBER -> "Where does this number come from, and which others would do?";
             case RETURN_VALUE -> "Who asks for this value, and what do they do with it?";
         };
-    }
-
-    static String oneLine(String code) {
-        return String.join(" ", code.lines().map(String::strip).filter(line -> !line.isEmpty()).toList());
     }
 }

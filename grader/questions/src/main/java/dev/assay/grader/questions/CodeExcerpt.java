@@ -3,6 +3,8 @@ package dev.assay.grader.questions;
 import dev.assay.grader.mutate.Mutant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -16,7 +18,9 @@ public record CodeExcerpt(String path, List<Line> lines) {
     private static final int LINES_BEFORE = 3;
     private static final int LINES_AFTER = 2;
     private static final int MOST_CHARS = 140;
-    private static final Pattern TYPE = Pattern.compile(".*\\b(class|record|interface|enum)\\b.*");
+    private static final Pattern TYPE = Pattern.compile(".*\\b(class|record|interface|enum)\\s+\\p{Lu}.*");
+    /** A type or a modifier, then a name and its bracket. */
+    private static final Pattern METHOD = Pattern.compile("[^=(}]*[\\w>\\]] (\\w+)\\(");
 
     /** What becomes of a line. */
     public enum Mark {
@@ -64,7 +68,10 @@ public record CodeExcerpt(String path, List<Line> lines) {
         int first = change.line() - 1;
         int end = lastLine(change);
         int endAfter = end + after.size() - before.size();
-        List<String> added = after.subList(first, endAfter).stream().filter(line -> !line.isBlank()).toList();
+        // Of a statement that is left out, its comment may remain.
+        List<String> added = after.subList(first, endAfter).stream()
+                .filter(line -> !line.isBlank() && !line.strip().startsWith("//"))
+                .toList();
         List<Line> lines = new ArrayList<>();
         int from = Math.max(0, first - LINES_BEFORE);
         int head = head(before, first);
@@ -81,6 +88,14 @@ public record CodeExcerpt(String path, List<Line> lines) {
         added.forEach(line -> lines.add(new Line(0, Mark.ADDED, cut(line))));
         add(lines, before, end, Math.min(before.size(), end + LINES_AFTER), Mark.KEPT);
         return new CodeExcerpt(change.file(), lines);
+    }
+
+    /** The name of the method that a change is in, if the indentation tells. */
+    static Optional<String> method(Mutant change, String source) {
+        List<String> lines = source.lines().toList();
+        int head = head(lines, change.line() - 1);
+        Matcher declaration = METHOD.matcher(head < 0 ? "" : lines.get(head));
+        return declaration.lookingAt() ? Optional.of(declaration.group(1)) : Optional.empty();
     }
 
     /** The last line that a change touches, counted from 1. */
@@ -100,7 +115,7 @@ public record CodeExcerpt(String path, List<Line> lines) {
         int head = -1;
         for (int i = line - 1; i >= 0 && indent > 0; i--) {
             String text = source.get(i);
-            if (!text.isBlank() && indent(text) < indent && text.stripTrailing().endsWith("{")) {
+            if (!text.isBlank() && indent(text) < indent && opensBlock(text)) {
                 if (TYPE.matcher(text).matches()) {
                     return head;
                 }
@@ -109,6 +124,11 @@ public record CodeExcerpt(String path, List<Line> lines) {
             }
         }
         return head;
+    }
+
+    /** The brace of a method may stand some lines further down, after its parameters. */
+    private static boolean opensBlock(String line) {
+        return line.stripTrailing().endsWith("{") || METHOD.matcher(line).lookingAt();
     }
 
     private static int indent(String line) {

@@ -17,18 +17,26 @@ import java.util.stream.Collectors;
 /**
  * Turns failures into sentences for a sheet of questions. Public tests are quoted. Of hidden ones only the words of the
  * lab's author are told, without the values, which student code could have chosen to give hidden input away; servers are
- * numbered anew. Where little is left of a sentence, the test's title stands for it.
+ * numbered anew. Of a comparison of values there remains what they are values of. Where little is left of a sentence,
+ * the test's title stands for it.
  */
 final class ConsequenceReader {
     private static final int MOST_CHARS = 180;
-    private static final String TITLE = "title of ";
     private static final int MOST_CHARS_OF_NAMES = 30;
     private static final int LEAST_LETTERS = 14;
     private static final int MOST_VALUES = 2;
     private static final String VALUE = "…";
     private static final Pattern EXCEPTION = Pattern.compile(" threw |\\.java:|cannot go on with");
-    /** A dump of a value, or a comparison with one: without the value nothing is left, with it nobody reads it. */
-    private static final Pattern VALUES = Pattern.compile("\\S{40}|must be .*but is|expected .*got");
+    /** A dump of a value: nobody reads it. */
+    private static final Pattern DUMP = Pattern.compile("\\S{40}|expected .*got");
+    /** A comparison of two values; what they are values of says something without them. */
+    private static final Pattern COMPARISON =
+            Pattern.compile("(.+?),? must (?:be .*, but is|(?:not )?hold) .*", Pattern.DOTALL);
+    /** A clause whose point is the value that was taken out: {@code the guest is told ….} */
+    private static final Pattern POINTLESS = Pattern.compile(
+            "(?:\\b(?:told|returned|returns|is|are|was|be|gave|gives|says|said|answers|answered|with|got|has|because)"
+                    + "|:|… and) …(?:[.,;]|$)");
+    private static final Pattern FAULT = Pattern.compile("(?<=\\.) \\([^()]+\\)$");
     private static final Pattern SENTENCE_END = Pattern.compile("(?<=[.!?])\\s+(?=\\p{Lu})");
     private static final Pattern SERVER = Pattern.compile("([A-Za-z]{1,2})(\\d{1,2})");
     /** A value that names nothing but servers: {@code itself and for S1}. */
@@ -53,34 +61,46 @@ final class ConsequenceReader {
         if (EXCEPTION.matcher(failure.message()).find()) {
             return Optional.empty(); // it tells of the code, not of what the code is for
         }
-        boolean isTold = failure.message().length() <= MOST_CHARS && !VALUES.matcher(failure.message()).find();
-        Optional<String> words = general.computeIfAbsent(failure.message(), sentences::general);
-        Optional<Consequence> told = test.get().isHidden()
-                ? words.filter(text -> test.get().feedback().compareTo(Feedback.RULE) >= 0)
-                        .map(text -> consequence(failure, text, named(text, failure.message())))
-                        .filter(one -> isTelling(one.words()))
-                : Optional.of(consequence(
-                        failure, words.orElse(failure.message().replaceAll("\\d+", VALUE)), failure.message()));
-        // Everybody may read what a test is called.
-        return told.filter(one -> isTold).or(() -> Optional.of(new Consequence(
-                TITLE + failure.testId(), failure.rule(),
-                "The test \u201c%s\u201d fails.".formatted(test.get().title()), failure.testId())));
+        Optional<String> form = general.computeIfAbsent(failure.message(), sentences::general);
+        Optional<String> words = test.get().isHidden()
+                ? form.filter(text -> test.get().feedback().compareTo(Feedback.RULE) >= 0)
+                        .map(text -> named(text, failure.message()))
+                : Optional.of(failure.message());
+        String shape = told(form.filter(text -> !text.startsWith(VALUE)).orElse(failure.message()));
+        // The fault that a test has tried does not make it another consequence.
+        String id = FAULT.matcher(subject(shape).orElse(shape)).replaceFirst("").replaceAll("\\d+", VALUE);
+        return words.map(ConsequenceReader::told)
+                .flatMap(text -> isTelling(text)
+                        ? Optional.of(text)
+                        : subject(text).filter(ConsequenceReader::isTelling).map(what -> what + " came out wrong."))
+                .map(text -> PrintableText.line(text, text.length()))
+                .map(text -> new Consequence(id, failure.rule(), text, failure.testId()))
+                .or(() -> Optional.of(title(failure)));
     }
 
-    /** Whether a consequence is known by the title of its test alone. */
-    static boolean isTitle(Consequence consequence) {
-        return consequence.id().startsWith(TITLE);
+    /** That the test of an outcome fails. Everybody may read what a test is called. */
+    Consequence title(Outcome outcome) {
+        return Consequence.ofTitle(outcome.testId(), testTitle(outcome.testId()), outcome.rule());
     }
 
-    /** Whether enough is left of a sentence without its values. */
+    String testTitle(String testId) {
+        return lab.test(testId).orElseThrow().title();
+    }
+
+    /** Of a sentence that compares two values, what they are values of. */
+    private static Optional<String> subject(String sentence) {
+        Matcher comparison = COMPARISON.matcher(sentence);
+        return comparison.matches() ? Optional.of(comparison.group(1)) : Optional.empty();
+    }
+
+    /** Whether words can be read at a glance, and say something without the values that they lack. */
     private static boolean isTelling(String words) {
-        return words.chars().filter(Character::isLetter).count() >= LEAST_LETTERS
+        return words.length() <= MOST_CHARS
+                && (!words.contains(VALUE) || words.chars().filter(Character::isLetter).count() >= LEAST_LETTERS)
                 && words.chars().filter(c -> c == VALUE.charAt(0)).count() <= MOST_VALUES
-                && !words.startsWith(VALUE);
-    }
-
-    private static Consequence consequence(Outcome failure, String id, String words) {
-        return new Consequence(id, failure.rule(), told(words), failure.testId());
+                && !words.startsWith(VALUE)
+                && !DUMP.matcher(words).find()
+                && !POINTLESS.matcher(words).find();
     }
 
     /** Without the questions that tests ask to help; those give the answer away. */
@@ -88,7 +108,7 @@ final class ConsequenceReader {
         String told = SENTENCE_END.splitAsStream(sentence.strip())
                 .filter(part -> !part.endsWith("?"))
                 .collect(Collectors.joining(" "));
-        return PrintableText.line(told.isEmpty() ? sentence : told, MOST_CHARS);
+        return told.isEmpty() ? sentence : told;
     }
 
     /** The general sentence with names of servers: the first that is named is S1, whatever it was called. */

@@ -1,8 +1,10 @@
 package dev.assay.grader.questions;
 
 import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.mutate.Mutant;
 import dev.assay.grader.mutate.MutantResult;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,12 +17,15 @@ import java.util.TreeMap;
  * submission itself passes.
  */
 final class Findings {
+    private static final int FEW_TESTS = 4;
+
     private final Set<String> sound;
     private final ConsequenceReader reader;
     private final Map<MutantResult, List<Consequence>> broken = new LinkedHashMap<>();
     /** By the id of a consequence the tests that have ever said it. */
     private final Map<String, Set<String>> saidBy = new TreeMap<>();
     private final Map<String, Integer> frequencies = new TreeMap<>();
+    private final Set<String> excluded = new HashSet<>();
 
     /**
      * @param sound ids of the tests that the submission passes
@@ -31,12 +36,17 @@ final class Findings {
         this.reader = reader;
     }
 
+    /** Takes note of an outcome of the submission itself: what goes wrong without a change is no answer about one. */
+    void exclude(Outcome own) {
+        reader.read(own).ifPresent(one -> excluded.add(one.id()));
+    }
+
     /** Takes note of a change that compiles and has been examined by every test. */
     void add(MutantResult result) {
         Map<String, Consequence> all = new LinkedHashMap<>();
         for (Outcome failure : result.failures()) {
             if (sound.contains(failure.testId())) {
-                reader.read(failure).ifPresent(one -> {
+                reader.read(failure).filter(one -> !excluded.contains(one.id())).ifPresent(one -> {
                     saidBy.computeIfAbsent(one.id(), unused -> new HashSet<>()).add(one.testId());
                     all.putIfAbsent(one.id(), one);
                 });
@@ -54,6 +64,16 @@ final class Findings {
     /** What a change breaks; one consequence for all sentences that differ only in values. */
     List<Consequence> of(MutantResult change) {
         return broken.get(change);
+    }
+
+    /**
+     * What one would expect of a change. If it fails many tests, most of them fail for a reason that they are not
+     * about; then it is only the sentence of the first, which is the quickest and plainest.
+     */
+    List<Consequence> typical(MutantResult change) {
+        return failures(change) <= FEW_TESTS
+                ? of(change)
+                : of(change).stream().filter(one -> !one.isTitle()).limit(1).toList();
     }
 
     /** Whether no test that the submission passes can tell the change from it. */
@@ -77,6 +97,21 @@ final class Findings {
         return saidBy.getOrDefault(consequence.id(), Set.of()).stream().noneMatch(failed::contains);
     }
 
+    /** The title of the test that says it. */
+    String testTitle(Consequence consequence) {
+        return reader.testTitle(consequence.testId());
+    }
+
+    /** Whether a change breaks a rule, in whatever words. */
+    boolean breaks(MutantResult change, String rule) {
+        return change.failures().stream().anyMatch(one -> sound.contains(one.testId()) && one.rule().equals(rule));
+    }
+
+    /** Whether a change breaks it. */
+    boolean shows(MutantResult change, Consequence consequence) {
+        return of(change).stream().anyMatch(one -> one.id().equals(consequence.id()));
+    }
+
     private Set<String> failed(MutantResult change) {
         Set<String> failed = new HashSet<>();
         change.failures().stream().map(Outcome::testId).filter(sound::contains).forEach(failed::add);
@@ -90,12 +125,12 @@ final class Findings {
         return new ArrayList<>(all.values());
     }
 
-    /** A change that breaks it, for those who want to know where a wrong answer comes from. */
-    MutantResult example(Consequence consequence) {
-        return broken.entrySet().stream()
-                .filter(entry -> entry.getValue().stream().anyMatch(one -> one.id().equals(consequence.id())))
-                .map(Map.Entry::getKey)
-                .findFirst()
+    /** A change that breaks it, in this file if there is one: where a wrong answer comes from. */
+    Mutant example(Consequence consequence, String file) {
+        return changes().stream()
+                .filter(change -> shows(change, consequence))
+                .map(MutantResult::mutant)
+                .min(Comparator.comparing(change -> !change.file().equals(file)))
                 .orElseThrow();
     }
 }

@@ -7,8 +7,10 @@ import dev.assay.grader.questions.Question.Kind;
 import dev.assay.grader.report.html.StepWords;
 import dev.assay.grader.trace.FailedRun;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Asks about the first thing that goes wrong with a submission as it is. */
 final class OwnFailure {
@@ -22,16 +24,13 @@ final class OwnFailure {
      *
      * @param failure what goes wrong
      * @param run the run in which it does, if students may read it
-     * @param findings have what goes wrong with changed versions in tests that the submission passes
+     * @param absent what does not go wrong with the submission, told in the same way as the failure
      */
-    static Optional<Candidate> about(Consequence failure, Optional<FailedRun> run, Findings findings, Draw draw) {
-        List<Consequence> wrong = draw.shuffled(
-                        findings.consequences().stream()
-                                .filter(one -> !one.id().equals(failure.id()) && !one.words().equals(failure.words()))
-                                .filter(one -> !one.rule().equals(failure.rule()))
-                                .toList(),
-                        one -> "own failure " + one.id())
-                .stream()
+    static Optional<Candidate> about(
+            Consequence failure, Optional<FailedRun> run, List<Consequence> absent, Draw draw) {
+        Set<String> words = new HashSet<>(Set.of(failure.words()));
+        List<Consequence> wrong = draw.shuffled(absent, one -> "own failure " + one.id()).stream()
+                .filter(one -> words.add(one.words()))
                 .limit(WRONG_ANSWERS)
                 .toList();
         if (wrong.size() < WRONG_ANSWERS) {
@@ -57,7 +56,7 @@ final class OwnFailure {
                 new Key("%s fails with rule %s.".formatted(failure.testId(), failure.rule()), others,
                         "Which line would you change, and why?", run));
         Mutant nothing = new Mutant("", 0, Mutant.Kind.NUMBER, 0, "", "");
-        return Optional.of(new Candidate(question, nothing, failure, java.util.Set.of(), 2));
+        return Optional.of(new Candidate(question, nothing, failure, Set.of(), 2));
     }
 
     private static List<String> steps(FailedRun run) {

@@ -21,7 +21,7 @@ public record Question(
     public enum Kind {
         /** What goes wrong if the code is changed. */
         WHAT_BREAKS,
-        /** Which line cannot be left out without something going wrong. */
+        /** Which of some lines cannot be changed, or left out, without a certain thing going wrong. */
         WHICH_LINE,
         /** Which change no test can tell from the original. */
         UNNOTICED,

@@ -19,7 +19,6 @@ final class QuestionChoice {
     /** So many answers of a sheet may tell of the same thing, if there are not enough others. */
     private static final int MOST_ALIKE = 2;
     private static final int EVERY_SIXTH = 6;
-    private static final int EVERY_THIRD = 3;
 
     private final LabManifest lab;
     private final Findings findings;
@@ -27,6 +26,7 @@ final class QuestionChoice {
     private final int count;
     private final List<Candidate> chosen = new ArrayList<>();
     private final Set<String> asked = new HashSet<>();
+    private final Set<String> shown = new HashSet<>();
     private final Map<String, Integer> truths = new HashMap<>();
     private final Map<String, Integer> parts = new HashMap<>();
     private final Map<Kind, Integer> kinds = new HashMap<>();
@@ -60,13 +60,20 @@ final class QuestionChoice {
         Kind kind = one.question().kind();
         return kinds.getOrDefault(kind, 0) < most(kind)
                 && asked.stream().noneMatch(place(one)::equals)
+                && chosen.stream().noneMatch(other -> isAlike(one, other))
                 && truths.getOrDefault(one.truth().id(), 0) < MOST_ALIKE;
+    }
+
+    /** Whether both ask which line it is, in the same words or among the same lines. */
+    private static boolean isAlike(Candidate one, Candidate other) {
+        return one.question().kind() == Kind.WHICH_LINE
+                && other.question().kind() == Kind.WHICH_LINE
+                && (one.question().text().equals(other.question().text()) || one.places().equals(other.places()));
     }
 
     private int most(Kind kind) {
         return switch (kind) {
-            case WHAT_BREAKS -> count;
-            case WHICH_LINE -> Math.max(1, count / EVERY_THIRD);
+            case WHAT_BREAKS, WHICH_LINE -> count;
             case NEXT_STEP -> Math.max(1, count / EVERY_SIXTH);
             case UNNOTICED, OWN_FAILURE -> 1;
         };
@@ -75,6 +82,7 @@ final class QuestionChoice {
     private void take(Candidate one) {
         chosen.add(one);
         asked.add(place(one));
+        shown.addAll(one.places());
         truths.merge(one.truth().id(), 1, Integer::sum);
         parts.merge(part(one), 1, Integer::sum);
         kinds.merge(one.question().kind(), 1, Integer::sum);
@@ -86,12 +94,16 @@ final class QuestionChoice {
 
     /** In hundredths; what everybody would answer at once costs most. */
     private int cost(Candidate one) {
+        if (one.question().kind() == Kind.OWN_FAILURE) {
+            return -1;
+        }
         int share = 100 * findings.frequency(one.truth()) / Math.max(1, findings.changes().size());
-        int isAlike = truths.getOrDefault(one.truth().id(), 0) * 100;
+        int sameTruth = truths.getOrDefault(one.truth().id(), 0) * 100;
         int samePart = parts.getOrDefault(part(one), 0) * 10;
         int sameKind = 30 * kinds.getOrDefault(one.question().kind(), 0) / most(one.question().kind());
-        int isVague = ConsequenceReader.isTitle(one.truth()) ? 50 : 0;
-        return share + isAlike + samePart + sameKind + isVague;
+        int isVague = one.truth().isTitle() ? 50 : 0;
+        int seenBefore = 5 * (int) one.places().stream().filter(shown::contains).count();
+        return share + sameTruth + samePart + sameKind + isVague + seenBefore;
     }
 
     private String part(Candidate one) {

@@ -17,15 +17,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Makes all questions that can be asked about changes of one submission. */
 final class QuestionMaker {
     private static final int ANSWERS = 4;
     /** A sentence says more than a title. */
-    private static final Comparator<Consequence> MOST_TELLING = Comparator.comparing(ConsequenceReader::isTitle);
+    private static final Comparator<Consequence> MOST_TELLING = Comparator.comparing(Consequence::isTitle);
 
     private static final int LEAST_NAME_CHARS = 5;
     private static final int MOST_LINES_OF_ANSWER = 3;
+    private static final Set<Mutant.Kind> OFTEN_HARMLESS = Set.of(Mutant.Kind.NEIGHBOURS_SWAPPED, Mutant.Kind.BOUND);
 
     private final Findings findings;
     private final Draw draw;
@@ -37,15 +39,12 @@ final class QuestionMaker {
         this.sources = submission.files().stream().collect(Collectors.toMap(SourceFile::path, SourceFile::text));
     }
 
-    /** Everything that can be asked. */
-    List<Candidate> all() {
+    /** Everything that can be asked about changes that make a test fail. */
+    List<Candidate> aboutFailures() {
         List<Candidate> all = new ArrayList<>();
         for (MutantResult change : findings.changes()) {
             whatBreaks(change).ifPresent(all::add);
-            unnoticed(change).ifPresent(all::add);
-        }
-        for (Consequence consequence : findings.consequences()) {
-            whichLine(consequence).ifPresent(all::add);
+            findings.typical(change).forEach(consequence -> whichLine(change, consequence).ifPresent(all::add));
         }
         return all;
     }
@@ -53,9 +52,9 @@ final class QuestionMaker {
     // -------------------------------------------------------------------------------------------- what breaks if ...
 
     private Optional<Candidate> whatBreaks(MutantResult change) {
-        Optional<Consequence> truth = findings.of(change).stream()
-                .filter(one -> !givesAway(one, change.mutant()))
-                .min(MOST_TELLING.thenComparingInt(findings::frequency).thenComparing(Consequence::id));
+        Optional<Consequence> truth = findings.typical(change).stream()
+                .filter(one -> !one.isTitle() && !givesAway(one, change.mutant()))
+                .min(Comparator.comparingInt(findings::frequency).thenComparing(Consequence::id));
         if (truth.isEmpty()) {
             return Optional.empty();
         }
@@ -66,7 +65,8 @@ final class QuestionMaker {
         }
         List<Answer> answers = new ArrayList<>(wrong.stream().map(one -> Answer.of(one.words())).toList());
         List<String> others = new ArrayList<>(wrong.stream()
-                .map(one -> "That is what happens " + ChangeWords.inPassing(findings.example(one).mutant()) + ".")
+                .map(one -> findings.example(one, change.mutant().file()))
+                .map(other -> "That is what happens " + ChangeWords.inPassing(other) + ".")
                 .toList());
         int right = draw.below(ANSWERS, "place of the answer to " + label);
         answers.add(right, Answer.of(truth.get().words()));
@@ -84,40 +84,25 @@ final class QuestionMaker {
     }
 
     /**
-     * What goes wrong with other changes and is proven not to with this one, about different rules where there are some.
-     * All are sentences if the truth is one, and titles otherwise: the only one of its kind would be guessed.
+     * What goes wrong with other changes of the same file and is proven not to with this one. What goes wrong in
+     * another file would be known to be wrong from its topic. Rules that this change keeps everywhere come first.
      */
     private List<Consequence> wrongAnswers(MutantResult change, Consequence truth, String label) {
-        List<Consequence> possible = draw.shuffled(
-                findings.consequences().stream()
-                        .filter(one -> findings.isRefuted(one, change))
-                        .filter(one -> !givesAway(one, change.mutant()))
-                        .toList(),
-                one -> label + one.id());
-        List<Consequence> wrong = new ArrayList<>();
+        String file = change.mutant().file();
         Set<String> words = new HashSet<>(Set.of(truth.words()));
-        Set<String> rules = new HashSet<>(Set.of(truth.rule()));
-        // What goes wrong in another file is known to be wrong from the names in it.
-        Predicate<Consequence> isNear =
-                one -> findings.example(one).mutant().file().equals(change.mutant().file());
-        Predicate<Consequence> isLikeTruth =
-                one -> ConsequenceReader.isTitle(one) == ConsequenceReader.isTitle(truth);
-        Predicate<Consequence> isOfOtherRule = one -> !rules.contains(one.rule());
-        for (Predicate<Consequence> wanted : List.of(
-                isNear.and(isLikeTruth).and(isOfOtherRule), isNear.and(isLikeTruth), isLikeTruth)) {
-            for (Consequence one : possible) {
-                if (wrong.size() < ANSWERS - 1 && wanted.test(one) && words.add(one.words())) {
-                    rules.add(one.rule());
-                    wrong.add(one);
-                }
-            }
-        }
-        return wrong;
+        return draw.shuffled(findings.consequences(), one -> label + one.id()).stream()
+                .filter(one -> !one.isTitle() && findings.isRefuted(one, change) && !givesAway(one, change.mutant()))
+                .filter(one -> findings.example(one, file).file().equals(file))
+                .sorted(Comparator.comparing(one -> findings.breaks(change, one.rule())))
+                .filter(one -> words.add(one.words()))
+                .limit(ANSWERS - 1)
+                .toList();
     }
 
-    /** Whether a sentence names something that stands in the changed code. */
-    private static boolean givesAway(Consequence consequence, Mutant change) {
-        for (String name : (change.before() + " " + change.after()).split("\\W+")) {
+    /** Whether a sentence names something that stands in the changed code, or the method that it is in. */
+    private boolean givesAway(Consequence consequence, Mutant change) {
+        String method = CodeExcerpt.method(change, sources.get(change.file())).orElse("");
+        for (String name : String.join(" ", change.before(), change.after(), method).split("\\W+")) {
             // A word in small letters is one of the sentence's own language.
             if (name.length() >= LEAST_NAME_CHARS
                     && !name.equals(name.toLowerCase(Locale.ROOT))
@@ -141,115 +126,109 @@ final class QuestionMaker {
 
     // ------------------------------------------------------------------------------------------- which of these lines
 
-    private Optional<Candidate> whichLine(Consequence consequence) {
-        if (ConsequenceReader.isTitle(consequence)) {
+    private Optional<Candidate> whichLine(MutantResult truth, Consequence consequence) {
+        if (isLong(truth.mutant()) || givesAway(consequence, truth.mutant())) {
             return Optional.empty();
         }
-        List<MutantResult> lines = draw.shuffled(
-                findings.changes().stream().filter(change -> isWholeLine(change.mutant())).toList(),
-                change -> consequence.id() + label(change.mutant()));
-        Optional<MutantResult> truth = lines.stream()
-                .filter(change -> findings.of(change).stream().anyMatch(one -> one.id().equals(consequence.id())))
-                .filter(change -> !givesAway(consequence, change.mutant()))
-                .findFirst();
-        if (truth.isEmpty()) {
-            return Optional.empty();
-        }
-        List<MutantResult> shown = new ArrayList<>(List.of(truth.get()));
-        Set<String> texts = new HashSet<>(Set.of(ChangeWords.oneLine(truth.get().mutant().before())));
-        for (MutantResult change : lines) {
-            if (shown.size() < ANSWERS
-                    && findings.isRefuted(consequence, change)
-                    && !givesAway(consequence, change.mutant())
-                    && texts.add(ChangeWords.oneLine(change.mutant().before()))) {
-                shown.add(change);
-            }
-        }
+        // A change that is known to break something else is more clearly wrong than one that no quick test notices.
+        List<MutantResult> shown = among(
+                truth,
+                other -> findings.isRefuted(consequence, other),
+                Comparator.comparing(findings::isUnnoticed)
+                        .thenComparing(other -> findings.breaks(other, consequence.rule())));
         if (shown.size() < ANSWERS) {
             return Optional.empty();
         }
-        // As they stand in the source, so that their order tells nothing.
-        shown.sort(Comparator.comparing((MutantResult one) -> one.mutant().file()).thenComparing(one -> one.mutant().start()));
-        int right = shown.indexOf(truth.get());
-        Consequence own = findings.of(truth.get()).stream()
-                .filter(one -> one.id().equals(consequence.id()))
-                .findFirst()
-                .orElseThrow();
+        String file = ChangeWords.fileName(truth.mutant());
+        String happens = "Then the test \u201c%s\u201d fails%s".formatted(
+                findings.testTitle(consequence),
+                consequence.isTitle() ? "." : ": \u201c%s\u201d".formatted(consequence.words()));
         Question question = new Question(
                 Kind.WHICH_LINE,
-                "One of these lines is left out, and then this happens: %s Which line is it?".formatted(
-                        quoted(own.words())),
+                "One of these changes is made to %s. %s Which change is it?".formatted(file, happens),
                 Optional.empty(),
                 List.of(),
-                shown.stream()
-                        .map(one -> new Answer(
-                                "Line %d:".formatted(one.mutant().line()), ChangeWords.oneLine(one.mutant().before())))
-                        .toList(),
-                right,
+                shown.stream().map(this::answer).toList(),
+                shown.indexOf(truth),
                 new Key(
-                        said(own, truth.get()),
-                        shown.stream().map(one -> one == truth.get() ? "" : instead(one)).toList(),
-                        "What happens if each of the other lines is left out?",
+                        said(consequence, truth),
+                        shown.stream().map(one -> one.equals(truth) ? "" : instead(one)).toList(),
+                        ChangeWords.followUp(truth.mutant()),
                         Optional.empty()));
         return Optional.of(new Candidate(
-                question, truth.get().mutant(), own, places(shown.stream().map(MutantResult::mutant).toList()),
-                difficulty(truth.get(), own) + 1));
+                question, truth.mutant(), consequence, places(shown.stream().map(MutantResult::mutant).toList()),
+                difficulty(truth, consequence) + 1));
     }
 
-    private static String quoted(String sentence) {
-        return "\u201c%s\u201d".formatted(sentence);
+    /**
+     * A change and up to three of other lines of its file, as they stand in the source, so that their order tells
+     * nothing.
+     *
+     * @param isWrong which changes may stand beside it
+     * @param best which of those are taken first
+     */
+    private List<MutantResult> among(
+            MutantResult truth, Predicate<MutantResult> isWrong, Comparator<MutantResult> best) {
+        List<MutantResult> possible = findings.changes().stream()
+                .filter(other -> other.mutant().file().equals(truth.mutant().file()) && !isLong(other.mutant()))
+                .filter(isWrong)
+                .toList();
+        Set<Integer> lines = new HashSet<>(Set.of(truth.mutant().line()));
+        Stream<MutantResult> wrong = draw.shuffled(possible, other -> label(truth.mutant()) + label(other.mutant()))
+                .stream()
+                .sorted(best)
+                .filter(other -> lines.add(other.mutant().line()))
+                .limit(ANSWERS - 1);
+        return Stream.concat(Stream.of(truth), wrong)
+                .sorted(Comparator.comparingInt(one -> one.mutant().start()))
+                .toList();
+    }
+
+    private Answer answer(MutantResult change) {
+        return ChangeWords.answer(change.mutant(), sources.get(change.mutant().file()));
     }
 
     private String instead(MutantResult change) {
         return findings.of(change).stream()
                 .min(MOST_TELLING.thenComparingInt(findings::frequency).thenComparing(Consequence::id))
-                .map(one -> "Without it: " + one.words())
-                .orElse("Without it, other tests fail, or none.");
-    }
-
-    private static boolean isWholeLine(Mutant change) {
-        return change.kind() == Mutant.Kind.STATEMENT_LEFT_OUT && !change.before().contains("\n");
+                .map(one -> "With this change: " + one.words())
+                .orElse("With this change that test passes.");
     }
 
     // --------------------------------------------------------------------------------- which change can nobody notice
 
+    /**
+     * A question about a change that none of the tests so far has noticed, if possible of a kind that is likely to pass
+     * the other tests too. Its key is true only if it does: the caller has to try that.
+     */
+    Optional<Candidate> unnoticed() {
+        return draw.shuffled(findings.changes(), change -> "unnoticed " + label(change.mutant())).stream()
+                .filter(change -> findings.isUnnoticed(change) && !isLong(change.mutant()))
+                .sorted(Comparator.comparing(change -> !OFTEN_HARMLESS.contains(change.mutant().kind())))
+                .flatMap(change -> unnoticed(change).stream())
+                .findFirst();
+    }
+
     private Optional<Candidate> unnoticed(MutantResult change) {
-        if (!findings.isUnnoticed(change) || isLong(change.mutant())) {
-            return Optional.empty();
-        }
-        String label = "unnoticed " + label(change.mutant());
-        List<MutantResult> possible = draw.shuffled(
-                findings.changes().stream()
-                        .filter(other -> !findings.of(other).isEmpty() && !isLong(other.mutant()))
-                        .toList(),
-                other -> label + label(other.mutant()));
-        List<MutantResult> shown = new ArrayList<>();
-        Set<String> lines = new HashSet<>(places(List.of(change.mutant())));
         // Changes of its own kind first: the only one of its kind would be guessed.
-        for (Predicate<MutantResult> wanted : List.<Predicate<MutantResult>>of(
-                other -> other.mutant().kind() == change.mutant().kind(), other -> true)) {
-            for (MutantResult other : possible) {
-                if (shown.size() < ANSWERS - 1 && wanted.test(other)
-                        && lines.addAll(places(List.of(other.mutant())))) {
-                    shown.add(other);
-                }
-            }
-        }
-        if (shown.size() < ANSWERS - 1) {
+        List<MutantResult> shown = among(
+                change,
+                other -> !findings.of(other).isEmpty(),
+                Comparator.comparing(other -> other.mutant().kind() != change.mutant().kind()));
+        if (shown.size() < ANSWERS) {
             return Optional.empty();
         }
-        shown.add(change);
-        shown.sort(Comparator.comparing((MutantResult one) -> one.mutant().file()).thenComparing(one -> one.mutant().start()));
         Question question = new Question(
                 Kind.UNNOTICED,
-                "Three of these changes make a test fail. Which one makes no difference that a test can see?",
+                "Three of these changes to %s make a test fail. Which one makes no difference that a test can see?"
+                        .formatted(ChangeWords.fileName(change.mutant())),
                 Optional.empty(),
                 List.of(),
-                shown.stream().map(one -> ChangeWords.answer(one.mutant())).toList(),
+                shown.stream().map(this::answer).toList(),
                 shown.indexOf(change),
                 new Key(
                         "With this change the program passes every test that it passes now.",
-                        shown.stream().map(one -> one == change ? "" : findings.of(one).getFirst().words()).toList(),
+                        shown.stream().map(one -> one.equals(change) ? "" : instead(one)).toList(),
                         "Why does it make no difference? Could it ever make one?",
                         Optional.empty()));
         return Optional.of(new Candidate(

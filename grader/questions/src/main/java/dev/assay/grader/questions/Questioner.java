@@ -1,5 +1,6 @@
 package dev.assay.grader.questions;
 
+import dev.assay.grader.Parallel;
 import dev.assay.grader.SolutionResult;
 import dev.assay.grader.admit.AdmissionCheck;
 import dev.assay.grader.admit.ReferenceSolution;
@@ -22,16 +23,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Asks questions about submissions to one lab. It changes a submission a little, lets the lab's tests say what each
@@ -39,15 +39,12 @@ import java.util.stream.Collectors;
  * and key give the same questions.
  */
 public final class Questioner implements AutoCloseable {
-    /** So many changes are examined at first, for each question that is wanted, and then again as long as some lack. */
-    private static final int CHANGES_PER_QUESTION = 2;
-    private static final int LEAST_CHANGES = 18;
-    private static final int MOST_ROUNDS = 3;
-    private static final int MOST_SCHEDULES = 10;
-    private static final int QUICK_OF_TEN = 7;
-    private static final int CHANGES_PER_FILE = 10;
-    private static final int MOST_CHANGED_LINES = 4;
-    private static final int SMALL_NUMBER_CHARS = 1;
+    /** For each question that is wanted at least so many changes are examined, and more as long as questions lack. */
+    private static final int LEAST_CHANGES_PER_QUESTION = 2;
+    private static final int MOST_CHANGES_PER_QUESTION = 6;
+    /** A sheet of few questions needs wrong answers all the same. */
+    private static final int SPARE_CHANGES = 24;
+    private static final int QUICK_OF_TEN = 6;
     /** So many runs are tried for a question about what happens next, and so many changed programs in each. */
     private static final int MOST_RUNS = 5;
     private static final int MOST_REPLAYS = 8;
@@ -112,95 +109,61 @@ public final class Questioner implements AutoCloseable {
         ConsequenceReader reader = new ConsequenceReader(manifest, sentences);
         try (ProgramRuns runs = new ProgramRuns(program, lab, compiler, examiner, reference)) {
             List<Outcome> own = own(runs, submission);
-            List<LabManifest.Test> tests = quickest(own);
-            Findings findings = new Findings(
-                    tests.stream().map(LabManifest.Test::id).collect(Collectors.toSet()), reader);
-            List<Mutant> changes = inOrder(submission, draw);
-            int round = Math.max(LEAST_CHANGES, count * CHANGES_PER_QUESTION);
-            List<Candidate> aboutRuns = List.of();
-            List<Candidate> chosen = List.of();
-            for (int from = 0; from < Math.min(changes.size(), MOST_ROUNDS * round) && chosen.size() < count; from += round) {
-                runs.changed(submission, changes.subList(from, Math.min(changes.size(), from + round)), tests)
-                        .forEach(findings::add);
-                if (aboutRuns.isEmpty()) {
-                    aboutRuns = nextSteps(findings, submission, runs, draw);
-                }
-                List<Candidate> all = new ArrayList<>(new QuestionMaker(submission, findings, draw).all());
-                all.addAll(aboutRuns);
-                ownFailure(own, submission, runs, reader, findings, draw).ifPresent(all::add);
-                chosen = new QuestionChoice(manifest, findings, draw, count).from(all);
+            List<LabManifest.Test> passed = quickestFirst(own);
+            // The slowest few take most of the time.
+            List<LabManifest.Test> quick = passed.subList(0, Math.ceilDiv(passed.size() * QUICK_OF_TEN, 10));
+            List<String> ids = manifest.tests().stream().filter(quick::contains).map(LabManifest.Test::id).toList();
+            Findings findings = new Findings(Set.copyOf(ids), reader);
+            own.forEach(findings::exclude);
+            QuestionMaker maker = new QuestionMaker(submission, findings, draw);
+            Iterator<List<Mutant>> batches = ChangeBatches.of(changes(submission), draw).iterator();
+            while (batches.hasNext() && findings.changes().size() < count * LEAST_CHANGES_PER_QUESTION) {
+                runs.changed(submission, batches.next(), quick).forEach(findings::add);
+            }
+            List<Candidate> others = new ArrayList<>(nextSteps(findings, submission, runs, draw));
+            ownFailure(own, submission, runs, reader, findings, draw).ifPresent(others::add);
+            List<LabManifest.Test> slow = passed.subList(quick.size(), passed.size());
+            maker.unnoticed().filter(one -> runs.passes(one.change().in(submission), slow)).ifPresent(others::add);
+            Supplier<List<Candidate>> choice = () -> new QuestionChoice(manifest, findings, draw, count)
+                    .from(Stream.concat(others.stream(), maker.aboutFailures().stream()).toList());
+            List<Candidate> chosen = choice.get();
+            while (chosen.size() < count
+                    && batches.hasNext()
+                    && findings.changes().size() < count * MOST_CHANGES_PER_QUESTION + SPARE_CHANGES) {
+                runs.changed(submission, batches.next(), quick).forEach(findings::add);
+                chosen = choice.get();
             }
             if (chosen.isEmpty()) {
                 throw new NothingToAsk("nothing can be asked: no line of it can be changed so that a test notices");
             }
-            return new QuestionSheet(
-                    manifest.id(), manifest.title(), student, submission.digest(),
-                    tests.stream().map(LabManifest.Test::id).toList(),
-                    chosen.stream().map(one -> recorded(one, submission, runs)).toList());
+            List<Question> questions = Parallel.map(
+                    chosen, Runtime.getRuntime().availableProcessors(), one -> recorded(one, submission, runs));
+            return new QuestionSheet(manifest.id(), manifest.title(), student, submission.digest(), ids, questions);
         }
     }
 
-    /** How the submission itself does in the tests that make few runs. */
-    private List<Outcome> own(ProgramRuns runs, SubmittedSources submission) throws NothingToAsk {
-        List<LabManifest.Test> quick = lab.manifest().tests().stream()
-                .filter(test -> test.schedules() <= MOST_SCHEDULES)
-                .toList();
-        return switch (runs.examined(submission, quick)) {
+    /** How the submission itself does. */
+    private static List<Outcome> own(ProgramRuns runs, SubmittedSources submission) throws NothingToAsk {
+        return switch (runs.original(submission)) {
+            case SolutionResult.Examined examined when examined.outcomes().stream().noneMatch(Outcome::hasPassed) ->
+                throw new NothingToAsk("nothing can be asked: it passes no test");
             case SolutionResult.Examined examined -> examined.outcomes();
             case SolutionResult.Unfit unfit -> throw new NothingToAsk("nothing can be asked: it " + unfit.why());
             case SolutionResult.Unknown unknown -> throw new IllegalStateException(unknown.why());
         };
     }
 
-    /**
-     * The tests that changes are examined by: of those that the submission passes the quicker ones, by the fuel that it
-     * spends there. The slowest few take most of the time.
-     */
-    private List<LabManifest.Test> quickest(List<Outcome> own) {
-        List<String> passed = own.stream()
+    /** The tests that the submission passes, by the fuel that it spends there. */
+    private List<LabManifest.Test> quickestFirst(List<Outcome> own) {
+        return own.stream()
                 .filter(Outcome::hasPassed)
                 .sorted(Comparator.comparingLong(Outcome::fuelSpent))
-                .map(Outcome::testId)
+                .map(outcome -> lab.manifest().test(outcome.testId()).orElseThrow())
                 .toList();
-        List<String> quick = passed.subList(0, passed.size() * QUICK_OF_TEN / 10);
-        return lab.manifest().tests().stream().filter(test -> quick.contains(test.id())).toList();
     }
 
-    /**
-     * The changes that are worth a question, one of each line before the second of any, in an order that chance decides.
-     */
-    private List<Mutant> inOrder(SubmittedSources submission, Draw draw) {
-        List<Mutant> all = (skeleton.isPresent() ? Mutants.of(submission, skeleton.get()) : Mutants.of(submission))
-                .stream().filter(Questioner::isWorthAsking).toList();
-        // Several changes of each file together, so that wrong answers can come from nearby.
-        Map<String, List<Mutant>> files = new TreeMap<>();
-        Map<String, Integer> seen = new HashMap<>();
-        draw.shuffled(all, Mutant::toString).stream()
-                .map(change -> new Ranked(seen.merge(change.file() + ":" + change.line(), 1, Integer::sum), change))
-                .sorted(Comparator.comparingInt(Ranked::round))
-                .forEach(one -> files.computeIfAbsent(one.change().file(), unused -> new ArrayList<>()).add(one.change()));
-        List<Mutant> ordered = new ArrayList<>();
-        for (int from = 0; ordered.size() < all.size(); from += CHANGES_PER_FILE) {
-            for (String file : draw.shuffled(List.copyOf(files.keySet()), file -> file)) {
-                List<Mutant> changes = files.get(file);
-                ordered.addAll(changes.subList(
-                        Math.min(from, changes.size()), Math.min(from + CHANGES_PER_FILE, changes.size())));
-            }
-        }
-        return ordered;
-    }
-
-    /** A change, and how many of its line come before it, itself included. */
-    private record Ranked(int round, Mutant change) {}
-
-    /**
-     * A large number is a bound of the contract, not of the code; that null is no answer is known to everybody; and
-     * nobody reads twenty lines in a minute.
-     */
-    private static boolean isWorthAsking(Mutant change) {
-        boolean isLargeNumber =
-                change.kind() == Mutant.Kind.NUMBER && change.before().replaceAll("\\D", "").length() > SMALL_NUMBER_CHARS;
-        return !isLargeNumber && !change.after().equals("null") && change.before().lines().count() <= MOST_CHANGED_LINES;
+    private List<Mutant> changes(SubmittedSources submission) {
+        return skeleton.map(given -> Mutants.of(submission, given)).orElseGet(() -> Mutants.of(submission));
     }
 
     /** Questions about a run of a public test: students may read all of it. */
@@ -245,14 +208,19 @@ public final class Questioner implements AutoCloseable {
             ConsequenceReader reader,
             Findings findings,
             Draw draw) {
-        return own.stream()
-                .flatMap(outcome -> reader.read(outcome).stream())
+        List<Consequence> failures = own.stream().flatMap(outcome -> reader.read(outcome).stream()).toList();
+        List<Consequence> told = findings.consequences().stream()
+                .filter(one -> !one.isTitle())
+                .filter(one -> own.stream().noneMatch(outcome -> outcome.rule().equals(one.rule())))
+                .toList();
+        List<Consequence> titles = own.stream().filter(Outcome::hasPassed).map(reader::title).toList();
+        return failures.stream()
                 .filter(failure -> test(failure).filter(test -> !test.isHidden() || test.points() > 0).isPresent())
                 .min(Comparator.comparing(one -> test(one).orElseThrow().isHidden()))
                 .flatMap(failure -> OwnFailure.about(
                         failure,
                         test(failure).filter(test -> !test.isHidden()).flatMap(test -> runs.failure(submission, test)),
-                        findings,
+                        failure.isTitle() ? titles : told,
                         draw));
     }
 

@@ -14,6 +14,7 @@ import dev.assay.grader.mutate.MutantResult;
 import dev.assay.grader.questions.Question.Answer;
 import dev.assay.grader.questions.Question.Kind;
 import dev.assay.grader.score.RuleSentences;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,6 +41,8 @@ class QuestionMakerTest {
                             LabManifest.Feedback.HINT, List.of(), "c.T#" + id))
                     .toList());
 
+    private static final ConsequenceReader READER = new ConsequenceReader(LAB, RuleSentences.none());
+
     /** Which tests fail without a line, and what they say then. */
     private static final Map<String, Map<String, String>> WITHOUT = Map.of(
             "adopt();", Map.of("T1", "It stays in an old term."),
@@ -56,21 +59,23 @@ class QuestionMakerTest {
                 Mutant.Kind.STATEMENT_LEFT_OUT, start, line, "");
         List<Outcome> outcomes = LAB.tests().stream()
                 .map(test -> WITHOUT.get(line).containsKey(test.id())
-                        ? new Outcome(test.id(), Outcome.Status.FAILED, "rule of " + test.id(),
-                                WITHOUT.get(line).get(test.id()), "", 0, 0, 1, 1, "")
+                        ? failure(test.id(), WITHOUT.get(line).get(test.id()))
                         : new Outcome(test.id(), Outcome.Status.PASSED, "", "", "", 0, -1, 1, 1, ""))
                 .toList();
         return new MutantResult(change, new SolutionResult.Examined(outcomes));
     }
 
     private static Findings findings(String... sound) {
-        Findings findings = new Findings(Set.of(sound), new ConsequenceReader(LAB, RuleSentences.none()));
+        Findings findings = new Findings(Set.of(sound), READER);
         LINES.forEach(line -> findings.add(without(line)));
         return findings;
     }
 
     private static List<Question> asked(Findings findings, String seed) {
-        return new QuestionMaker(PROGRAM, findings, new Draw(seed)).all().stream().map(Candidate::question).toList();
+        QuestionMaker maker = new QuestionMaker(PROGRAM, findings, new Draw(seed));
+        return Stream.concat(maker.aboutFailures().stream(), maker.unnoticed().stream())
+                .map(Candidate::question)
+                .toList();
     }
 
     @Test
@@ -104,7 +109,7 @@ class QuestionMakerTest {
         for (Question question : lines) {
             String sentence = question.text().replaceFirst("(?s).*\u201c(.*)\u201d.*", "$1");
             List<Boolean> breaks = question.answers().stream()
-                    .map(Answer::code)
+                    .map(answer -> answer.code().substring("- ".length()))
                     .map(line -> WITHOUT.get(line).containsValue(sentence))
                     .toList();
             assertEquals(1, breaks.stream().filter(one -> one).count(), question.toString());
@@ -118,7 +123,78 @@ class QuestionMakerTest {
                 .filter(question -> question.kind() == Kind.UNNOTICED)
                 .toList();
         assertEquals(1, unnoticed.size());
-        assertEquals("trace();", unnoticed.getFirst().answers().get(unnoticed.getFirst().right()).code());
+        assertEquals(
+                new Answer("Line 8, in go(), left out:", "- trace();"),
+                unnoticed.getFirst().answers().get(unnoticed.getFirst().right()));
+    }
+
+    @Test
+    void aTitleIsAskedAboutAndNeverAnAnswer() {
+        Findings findings = new Findings(Set.of("T1", "T2", "T3", "T4", "T5"), READER);
+        for (int i = 0; i < 5; i++) {
+            findings.add(failing(without(LINES.get(i)).mutant(), "T" + (i + 1), "0123456789".repeat(5)));
+        }
+        List<Question> questions = asked(findings, "1");
+        assertEquals(Collections.nCopies(5, Kind.WHICH_LINE), questions.stream().map(Question::kind).toList());
+        assertTrue(questions.getFirst().text().contains("Title of T1"));
+    }
+
+    @Test
+    void aChangeThatBreaksEverythingIsAskedAboutByItsPlainestFailure() {
+        Findings findings = findings("T1", "T2", "T3", "T4", "T5");
+        MutantResult fatal = new MutantResult(without("save();").mutant(), new SolutionResult.Examined(
+                List.of(failure("T1", "It never boots."), failure("T2", "It loses a vote."), failure("T3", "It hangs."),
+                        failure("T4", "It is silent."), failure("T5", "Nobody leads."))));
+        findings.add(fatal);
+        assertEquals(List.of("It never boots."), findings.typical(fatal).stream().map(Consequence::words).toList());
+    }
+
+    @Test
+    void whatGoesWrongWithoutAChangeIsNoAnswerWhicheverTestSaysIt() {
+        Findings findings = new Findings(Set.of("T3", "T5"), READER);
+        findings.exclude(failure("T1", "Nobody leads."));
+        findings.add(without("arm();"));
+        assertEquals(List.of("It hangs."), findings.consequences().stream().map(Consequence::words).toList());
+    }
+
+    @Test
+    void wrongAnswersNeverComeFromAnotherFile() {
+        String other = "tiny/Client.java";
+        SourceFile server = PROGRAM.files().getFirst();
+        Findings findings = new Findings(Set.of("T1", "T2", "T3", "T4"), READER);
+        for (int i = 0; i < 4; i++) {
+            Mutant one = without(LINES.get(i)).mutant();
+            Mutant moved = new Mutant(i < 2 ? FILE : other, one.line(), one.kind(), one.start(), one.before(), "");
+            findings.add(failing(moved, "T" + (i + 1), "It breaks rule " + Question.letter(i) + "."));
+        }
+        SubmittedSources both = SubmittedSources.of(List.of(SourceFile.of(other, server.text()), server), List.of());
+        assertEquals(List.of(), new QuestionMaker(both, findings, new Draw("1")).aboutFailures());
+    }
+
+    @Test
+    void ofLongValuesOnlyWhatTheyAreValuesOfIsTold() {
+        String brief = "The rooms left must be 5, but is 7.";
+        assertEquals(brief, READER.read(failure("T1", brief)).orElseThrow().words());
+        assertEquals(
+                "The rule of a login came out wrong.",
+                READER.read(failure("T1", "The rule of a login must be none, but is " + "Rule[]".repeat(9) + "."))
+                        .orElseThrow()
+                        .words());
+    }
+
+    @Test
+    void theSameSentenceAfterAnotherFaultIsTheSameConsequence() {
+        assertEquals(
+                READER.read(failure("T1", "Room 7 is sold twice.")).orElseThrow().id(),
+                READER.read(failure("T2", "Room 9 is sold twice. (the process dies)")).orElseThrow().id());
+    }
+
+    private static Outcome failure(String test, String sentence) {
+        return new Outcome(test, Outcome.Status.FAILED, "rule of " + test, sentence, "", 0, 0, 1, 1, "");
+    }
+
+    private static MutantResult failing(Mutant change, String test, String sentence) {
+        return new MutantResult(change, new SolutionResult.Examined(List.of(failure(test, sentence))));
     }
 
     @Test
@@ -132,7 +208,7 @@ class QuestionMakerTest {
     void aSheetAsksAboutNoLineTwiceAndStaysTheSame() {
         Findings findings = findings("T1", "T2", "T3", "T4", "T5");
         Draw draw = new Draw("1");
-        List<Candidate> all = new QuestionMaker(PROGRAM, findings, draw).all();
+        List<Candidate> all = new QuestionMaker(PROGRAM, findings, draw).aboutFailures();
         List<Candidate> chosen = new QuestionChoice(LAB, findings, draw, 5).from(all);
         Map<Integer, Integer> lines = new TreeMap<>();
         chosen.forEach(one -> lines.merge(one.change().line(), 1, Integer::sum));

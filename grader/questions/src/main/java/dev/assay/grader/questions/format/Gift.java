@@ -34,7 +34,7 @@ final class Gift {
                 number, escaped(HtmlParts.question(question).toString().strip())));
         for (int i = 0; i < question.answers().size(); i++) {
             text.append(i == question.right() ? '=' : '~')
-                    .append(escaped(HtmlParts.answer(question.answers().get(i)).toString()))
+                    .append(escaped(HtmlParts.answer(question.answers().get(i)).toString().strip()))
                     .append('#')
                     .append(escaped(Element.of("span").text(question.key().others().get(i)).toString()))
                     .append(' ');

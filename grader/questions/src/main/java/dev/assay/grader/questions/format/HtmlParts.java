@@ -45,14 +45,8 @@ final class HtmlParts {
 
     /** An answer. */
     static Element answer(Answer answer) {
-        Element whole = Element.of("span", "answer").text(answer.words());
-        if (!answer.code().isEmpty()) {
-            String between = answer.words().isEmpty() ? "" : " ";
-            for (String line : answer.code().lines().toList()) {
-                whole.text(between).text("code", "", line);
-                between = " ";
-            }
-        }
+        Element whole = Element.of("div", "answer").text(answer.words());
+        answer.code().lines().forEach(line -> whole.add(Element.of("div").text("code", "", line)));
         return whole;
     }
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A sheet of questions in Markdown (CommonMark), and the same with its answers. */
 final class MarkdownSheet {
@@ -80,8 +81,9 @@ final class MarkdownSheet {
     }
 
     private static String answer(Answer answer) {
-        String code = answer.code().lines().map(MarkdownSheet::code).collect(Collectors.joining(" "));
-        return (plain(answer.words()) + " " + code).strip();
+        return Stream.concat(Stream.of(plain(answer.words())), answer.code().lines().map(MarkdownSheet::code))
+                .filter(line -> !line.isEmpty())
+                .collect(Collectors.joining("\\\n  "));
     }
 
     /** Code within a line, between more backticks than it has itself. */
