@@ -25,6 +25,18 @@ final class SimulatedFiles implements SharedFiles {
     private final Map<String, List<Pair>> contents = new HashMap<>();
     private final Set<String> frozen = new HashSet<>();
 
+    /** A worker may catch this to find out whether a file exists; one that does not is told what has happened. */
+    static final class MissingFile extends IllegalArgumentException {
+        private static final long serialVersionUID = 1;
+
+        final String file;
+
+        MissingFile(String file) {
+            super("there is no file " + file);
+            this.file = file;
+        }
+    }
+
     SimulatedFiles(World world, RunLimits limits) {
         this.world = world;
         this.limits = limits;
@@ -92,7 +104,7 @@ final class SimulatedFiles implements SharedFiles {
     /** The pairs of a file, without a call. */
     List<Pair> existing(String file) {
         if (!exists(file)) {
-            throw new IllegalArgumentException("there is no file " + file);
+            throw new MissingFile(file);
         }
         return contents.get(file);
     }

@@ -137,6 +137,9 @@ final class WorkerMonitor implements Coordinator, Time {
         } catch (OutcomeUnknown | Unavailable escaped) {
             throw limits.broken("exit", "Worker " + name + " ends with " + escaped.getClass().getSimpleName()
                     + ", but has to repeat a call of the coordinator until it is answered.");
+        } catch (SimulatedFiles.MissingFile missing) {
+            throw limits.broken("files", "Worker " + name + " reads or renames " + missing.file
+                    + ", which does not exist: nothing was appended to it, or an attempt has renamed it.");
         }
         if (!(pending instanceof Exit)) {
             throw limits.broken("exit", "Worker " + name + " returns from run() although it was not told to exit.");
