@@ -5,7 +5,8 @@ package dev.assay.labs.filestorage;
  * (what device and service last agreed on), what is here, and what is there.
  *
  * <ul>
- *   <li>Equal contents are no conflict, however they came to be equal.
+ *   <li>Equal contents are no conflict, however they came to be equal. A file that is saved with the base's content
+ *       has not changed.
  *   <li>Changed there only: it is written here, if it is still as it was read. Changed here only: it is committed, on
  *   the base's version.
  *   <li>Changed on both sides and different: the version there keeps the path. What was here goes to {@link

@@ -370,6 +370,8 @@ final class Chunking {
         Expect.refused("No parameters", IllegalArgumentException.class, () -> solution.contentChunker(null));
         Expect.refused("No data", NullPointerException.class, () -> solution.fixedChunker(4).cuts(null));
         Expect.refused("No data", NullPointerException.class, () -> solution.contentChunker(PARAMS).cuts(null));
+        Expect.equal("cuts", "The number of cuts of 5 bytes in chunks of 1", 5,
+                cuts(solution.fixedChunker(1), new byte[5]).length);
         Expect.equal("cuts", "The number of cuts of 5 bytes in chunks of Integer.MAX_VALUE", 1,
                 solution.fixedChunker(Integer.MAX_VALUE).cuts(new byte[5]).length);
         Expect.equal("cuts", "The number of cuts of 5 bytes in chunks of at least 2^30 bytes", 1,

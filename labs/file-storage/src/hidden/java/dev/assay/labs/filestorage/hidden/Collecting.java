@@ -130,6 +130,18 @@ final class Collecting {
                     + " each step know of those before?")
     void races(FileStorageSolution solution) {
         races(solution, reference(), Office.setup(solution, Schedule.of(1)));
+        lastMoment(solution);
+    }
+
+    /** Calls take no time here, so the upload has exactly the age that it may have while the collector works. */
+    private static void lastMoment(FileStorageSolution solution) {
+        Cloud cloud = old(new World(Office.setup(solution, Schedule.of(1))));
+        Office office = new Office(reference(), cloud);
+        office.open(Cloud.owner(), Cloud.NS, "up");
+        collect(solution, cloud, "collector", SESSION_MS, 1, 0);
+        cloud.world().runFor(SESSION_MS);
+        Expect.that("upload", cloud.store().committed(Schema.UPLOADS, "up").value().state() == UploadState.OPEN,
+                "An upload that is exactly as old as it may be is aborted.");
     }
 
     /** One party is frozen before each of its calls, for a while in which the other works. */

@@ -6,12 +6,15 @@ import dev.assay.exam.Part;
 import dev.assay.exam.Returned;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Submission;
+import dev.assay.kit.port.NotificationChannel;
+import dev.assay.kit.port.Wake;
 import dev.assay.labs.filestorage.AccessDenied;
 import dev.assay.labs.filestorage.Caller;
 import dev.assay.labs.filestorage.Change;
 import dev.assay.labs.filestorage.CommitRequest;
 import dev.assay.labs.filestorage.CommitResult;
 import dev.assay.labs.filestorage.Committed;
+import dev.assay.labs.filestorage.FileChunk;
 import dev.assay.labs.filestorage.FileEntry;
 import dev.assay.labs.filestorage.FileService;
 import dev.assay.labs.filestorage.FileStorageSolution;
@@ -26,8 +29,6 @@ import dev.assay.labs.filestorage.ShareRow;
 import dev.assay.labs.filestorage.UploadRow;
 import dev.assay.labs.filestorage.UploadState;
 import dev.assay.labs.filestorage.testbed.Cloud;
-import dev.assay.kit.port.NotificationChannel;
-import dev.assay.kit.port.Wake;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
@@ -491,6 +492,18 @@ final class Commits {
         Faults silent = call -> call.port().equals("notifier") ? new Fault.Refused() : Faults.NONE;
         Office deaf = office(solution, Office.setup(solution, Schedule.of(1)).withFaults(silent), 1_000);
         is("A commit when nobody can be told", new Committed(1, 1), deaf.put(ANN, "f", 0, "x", "op"));
+        publishesLast(solution);
+    }
+
+    private static void publishesLast(FileStorageSolution solution) {
+        Office[] office = new Office[1];
+        boolean[] isEarly = new boolean[1];
+        office[0] = office(solution, Office.setup(solution, Schedule.of(1)).withFaults(call -> {
+            isEarly[0] |= call.port().equals("notifier") && office[0].cloud().entry("f") == null;
+            return Faults.NONE;
+        }), 1_000);
+        office[0].put(ANN, "f", 0, "x", "op");
+        Expect.that("commit", !isEarly[0], "A change is published before it is committed: who asks then finds nothing.");
     }
 
     @Test
@@ -507,6 +520,10 @@ final class Commits {
             refused("no upload", () -> service.openUpload(ANN, Cloud.NS, null));
             refused("no hashes", () -> service.missing(ANN, "u", null));
             refused("no request", () -> service.commit(ANN, null));
+            String ofNothing = Cloud.DIGEST.sha256(new byte[0]);
+            Manifest emptyChunk = new Manifest(List.of(new FileChunk(ofNothing, 0)), 0, ofNothing);
+            refused("a chunk of 0 bytes",
+                    () -> service.commit(ANN, new CommitRequest(Cloud.NS, "a", 0, emptyChunk, "o", "u")));
             refused("no caller", () -> service.commit(null, Office.deletion("a", 0, "o")));
             refused("no path", () -> service.commit(ANN, new CommitRequest(Cloud.NS, null, 0, null, "o", null)));
             refused("no opId", () -> service.commit(ANN, new CommitRequest(Cloud.NS, "a", 0, null, null, null)));

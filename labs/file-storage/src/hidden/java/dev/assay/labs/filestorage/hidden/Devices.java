@@ -66,6 +66,8 @@ final class Devices {
             household.requireNoCopies();
         });
         longHistory(solution);
+        new SyncScripts(solution).deletionStays();
+        new SyncScripts(solution).equalContentIsNoChange();
     }
 
     /** A device joins when the journal has more entries than anybody is given at once. */
@@ -125,6 +127,7 @@ final class Devices {
     void concurrent(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> together(solution, schedule, new Household.Trouble(schedule, 0, 0)));
         twice(solution);
+        new SyncScripts(solution).pullsBeforeItPushes();
     }
 
     /** The same content loses twice, and its first copy was edited meanwhile. */
@@ -225,6 +228,7 @@ final class Devices {
             hint = "Between reading a file and replacing it others can write. What was saved while you uploaded is"
                     + " still to be uploaded.")
     void meanwhile(FileStorageSolution solution) {
+        new SyncScripts(solution).survivesVanishingCopy();
         for (Scene scene : Scene.values()) {
             for (boolean isDeletion : new boolean[] {false, true}) {
                 boolean wasDone = true;
@@ -348,6 +352,7 @@ final class Devices {
         household.save(0, "f");
         household.syncAll(2);
         household.requireConverged();
+        new SyncScripts(solution).survivesLastingDamage();
     }
 
     /** The first chunk of the current version of a file, which no other has, is gone as far as a device can see. */

@@ -262,13 +262,18 @@ final class Transfer {
                 new PartLimits(10, 1_000, 2));
         tight(solution, file(10, 10, "a", "x", "b", "c", "y", "d", "z", "e", "f"), eight.subList(0, 6), 3);
         tight(solution, List.of(), eight.subList(0, 5), 2);
+        exact(solution, eight, mixed, new PartLimits(10, 10, 100));
+        List<FileChunk> again = file(10, 10, "a", "b", "a");
+        exact(solution, file(10, 10, "a", "b", "p", "a", "o"), again, new PartLimits(10, 1_000, 2));
+        exact(solution, file(10, 10, "o", "a", "p", "a", "b"), again, new PartLimits(10, 20, 2));
+        tight(solution, eight, file(10, 10, "a", "b", "e", "f", "1", "h", "c", "d"), 4);
         List<FileChunk> striped = file(10, 10, "a", "1", "b", "2", "c", "3", "d", "4", "e", "5", "f", "6");
         PartLimits few = new PartLimits(10, 60, 9);
         long sent = sent(plan(solution, eight, striped, few), eight, striped, few);
         Expect.that("plan", sent <= 90, "With at most 9 parts, the plan uploads " + sent + " bytes; 80 suffice.");
     }
 
-    /** A plan exists, although no two neighbours fit into one part. */
+    /** A plan exists, although few neighbours or none fit into one part. */
     private static void tight(
             FileStorageSolution solution, List<FileChunk> before, List<FileChunk> after, int maxParts) {
         PartLimits limits = new PartLimits(10, 25, maxParts);
