@@ -7,19 +7,19 @@ import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.PortCall;
 import dev.assay.simulator.service.Request;
 import dev.assay.simulator.service.World;
-import java.util.HashMap;
-import java.util.Map;
 
 /** Watches how often a process asks while it cannot go on. */
 final class RetryPace {
     private static final long WAIT_MILLIS = 20_000;
-    /** One try in 10 ms, and the calls that came before the wait. */
-    private static final int MOST_CALLS_OF_A_SERVICE = 2_050;
+    /** More than a whole change may take, so a try is free to read the store as often as it has use for. */
+    private static final int MOST_CALLS_WITHOUT_PAUSE = 50;
+    /** A call of 2 ms, and the shortest pause. */
+    private static final long SHORTEST_GAP_MILLIS = 12;
     /** A time-out of 300 ms, the longest pause, and some room. */
     private static final long LONGEST_GAP_MILLIS = 1_400;
 
     private final World world;
-    private final Map<String, Integer> calls = new HashMap<>();
+    private int callsWithoutPause;
     private long lastMillis;
 
     private RetryPace(World world) {
@@ -42,10 +42,11 @@ final class RetryPace {
 
     private void count(PortCall call) {
         requireShortGap();
+        callsWithoutPause = world.nowMillis() - lastMillis < SHORTEST_GAP_MILLIS ? callsWithoutPause + 1 : 1;
         lastMillis = world.nowMillis();
-        if (calls.merge(call.port(), 1, Integer::sum) > MOST_CALLS_OF_A_SERVICE) {
-            throw new Violation("pause", "While it waits, " + call.instance() + " calls " + call.port()
-                    + " more often than pauses of 10 ms allow.");
+        if (callsWithoutPause > MOST_CALLS_WITHOUT_PAUSE) {
+            throw new Violation("pause", "While it waits, " + call.instance() + " makes " + callsWithoutPause
+                    + " calls in a row without a pause of 10 ms.");
         }
     }
 
