@@ -57,6 +57,9 @@ final class Caching {
         Expect.refused("get(null)", IllegalArgumentException.class, () -> any.get(null));
         Expect.refused("put(null, entry)", IllegalArgumentException.class, () -> any.put(null, entry("e", 1)));
         Expect.refused("put(path, null)", IllegalArgumentException.class, () -> any.put("p", null));
+        SegmentCache least = solution.cache(1);
+        least.put("p", entry("e", 1));
+        Expect.that("admit", least.get("p").isPresent(), "An empty cache of one byte refuses an entry of one byte.");
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("cache");
             long capacity = 1 + random.nextInt(200);

@@ -430,6 +430,9 @@ final class Edges {
         origin.has(LIST, "a", 48_000);
         EdgeSite shield = new EdgeSite(solution, world, "shield", origin, goodCache());
         Body body = new Body("a", 48_000);
+        origin.says(500);
+        asked(world, shield, LIST, "", "A shield's answer when the origin says 500", new OriginResponse(503, null, 0));
+        origin.says(200);
         asked(world, shield, LIST, "", "A shield's answer at first", new OriginResponse(200, body, 30_000));
         world.runFor(10_000);
         asked(world, shield, LIST, "", "A shield's answer 10 s later", new OriginResponse(200, body, 20_000));

@@ -258,6 +258,28 @@ final class Editing {
             judge(site, all);
         });
         twoInstances(solution);
+        overtaken(solution);
+    }
+
+    /** An edit stands still while so many others are made that the playlist remembers none from before them. */
+    private static void overtaken(MusicSolution solution) {
+        Site[] now = new Site[1];
+        List<Edit> remove = List.of(new Remove("a"));
+        Function<World, Request<?>> others = world -> now[0].instances[1].begin("many other edits", () -> {
+            for (int i = 0; i < PlaylistService.MOST_RECENT_OPS; i++) {
+                now[0].edits.put("other" + i, remove);
+                now[0].services[1].edit(new Session(), "p", "other" + i, remove);
+            }
+            return true;
+        });
+        Explorer explorer = new Explorer(setup(solution, Schedule.of(1)).withLatency(Latency.millis(1, 4)));
+        explorer.pauseAtEvery("i0", others, 20_000, world -> {
+            now[0] = new Site(solution, world, 1, () -> 50);
+            Client.Conversation<Long> edit = now[0].edit(new Client(world, 10, 500), new int[] {0}, new Session(), "o1",
+                    List.of(new Add("a", "s", null)));
+            world.runToRest();
+            judge(now[0], Map.of("o1", edit));
+        });
     }
 
     /** A client has waited long enough and asks the other instance, while the first still works. */
@@ -405,6 +427,7 @@ final class Editing {
                 List.of(new Move("d", null)),
                 List.of(new Move("nobody", "a")),
                 List.of(new Add("a", "s9", null)),
+                List.of(new Add("d", "s9", "a")),
                 List.of(new Remove("nobody")),
                 List.of(new Add("e", "s4", "nobody"), new Remove("c"), new Add("f", "s4", "c")),
                 List.of(new Remove("e"), new Add("e", "s5", "d")),

@@ -125,6 +125,21 @@ final class Finding {
         Work many = work(solution, 6_000);
         Expect.that("cost", !few.isCounted() || many.stepsPerStepOf(few) <= 3,
                 "Among ten times as many songs a search for rare words costs more than three times as much.");
+        Work afterFew = workAfterRemoving(solution, 10);
+        Work afterMany = workAfterRemoving(solution, 600);
+        Expect.that("cost", !afterFew.isCounted() || afterMany.stepsPerStepOf(afterFew) <= 3, "A search that finds one"
+                + " song costs more than three times as much after hundreds with similar words were removed.");
+    }
+
+    private static Work workAfterRemoving(MusicSolution solution, int removed) {
+        CatalogSearch search = solution.search(new Alphabet());
+        search.upsert(new Song("kept", "Take", "Band", 1));
+        for (int i = 0; i < removed; i++) {
+            search.upsert(new Song("s" + i, "Take" + i, "Band", 1));
+            search.remove("s" + i);
+        }
+        search.search("take", 10, 0); // an index may tidy up when it searches
+        return Work.of(() -> search.search("take", 10, 0));
     }
 
     private static Work work(MusicSolution solution, int songs) {
@@ -132,10 +147,13 @@ final class Finding {
         for (int i = 0; i < songs; i++) {
             search.upsert(new Song("s" + i, i < 40 ? "The rare" + i % 20 + " song" : "The song", "Band b" + i, i));
         }
+        // A rare word whose neighbour in the alphabet is a word of every song.
+        search.upsert(new Song("solo1", "The solo song", "Band", 1));
+        search.upsert(new Song("solo2", "The solo song", "Band", 2));
         return Work.of(() -> {
             for (int i = 0; i < 20; i++) {
                 for (String query : new String[] {"rare" + i, "the rare" + i, "rare" + i + " the", "rare" + i + " song",
-                        "song rare" + i + " b"}) {
+                        "song rare" + i + " b", "rare" + i + " song b", "the solo"}) {
                     int found = search.search(query, 10, 0).size();
                     if (found < 2) {
                         throw new Violation("search", "For '" + query + "' " + found
@@ -157,6 +175,7 @@ final class Finding {
             hint = "Add up the time between events while it plays. Jumping is not listening, and events come twice.")
     void plays(MusicSolution solution, Schedules schedules) {
         jumped(solution);
+        toTheMillisecond(solution);
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("plays");
             PlayCounter counter = solution.plays();
@@ -197,6 +216,20 @@ final class Finding {
         Expect.equal("plays", "After 9 s of a track of 9 s, what comes of its end",
                 Optional.of(new CountedPlay("q", "u", "s")),
                 counter.accept(new PlayEvent.Ended("q", 2, 9_000)));
+    }
+
+    /** A track of one millisecond, which counts as soon as anything is taken for listening. */
+    private static void toTheMillisecond(MusicSolution solution) {
+        PlayCounter counter = solution.plays();
+        counter.accept(new PlayEvent.Started("p", 1, 100, "u", "s", 1));
+        Expect.equal("plays", "What comes of an event whose number is that of the one before", Optional.empty(),
+                counter.accept(new PlayEvent.Seeked("p", 1, 200, 0)));
+        Expect.equal("plays", "A track of 1 ms begins and the clock steps back; what comes of a pause",
+                Optional.empty(), counter.accept(new PlayEvent.Paused("p", 2, 90)));
+        Expect.equal("plays", "A track of 1 ms has only stood still; what comes of going on", Optional.empty(),
+                counter.accept(new PlayEvent.Resumed("p", 3, 300)));
+        Expect.equal("plays", "After 1 ms of a track of 1 ms, what comes of its end",
+                Optional.of(new CountedPlay("p", "u", "s")), counter.accept(new PlayEvent.Ended("p", 4, 301)));
     }
 
     /** What should come of the events of one play. */

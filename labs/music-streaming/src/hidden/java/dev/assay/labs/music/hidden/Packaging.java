@@ -22,6 +22,7 @@ import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.Request;
 import dev.assay.simulator.service.World;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -140,6 +141,17 @@ final class Packaging {
             wanted.sort((one, other) -> Integer.compare(one.bandwidthBps(), other.bandwidthBps()));
             Expect.equal("master", "What a player reads in the master playlist", wanted, read);
         });
+        List<Variant> least = List.of(new Variant("a", 1, "c"));
+        Expect.equal("master", "What a player reads in the master playlist of the least bandwidth", least,
+                StrictPlaylist.master(writer.master(least)));
+        for (String text : List.of("\na", "\ra", "a\n", "a\r")) {
+            Expect.refused("A URI that begins or ends with a line break", IllegalArgumentException.class,
+                    () -> writer.media(List.of(new Segment(text, 5))));
+        }
+        for (String text : List.of("\"c", "c\"", "\nc", "\rc")) {
+            Expect.refused("A variant whose codecs have a quotation mark or a line break at one end",
+                    IllegalArgumentException.class, () -> writer.master(List.of(new Variant("a", 5, text))));
+        }
         for (Runnable call : List.<Runnable>of(() -> writer.media(List.of()),
                 () -> writer.media(List.of(new Segment("a.ts", 0))),
                 () -> writer.media(List.of(new Segment("a.ts", 5), new Segment("a\nb.ts", 5))),
@@ -210,6 +222,25 @@ final class Packaging {
             song(studio, 1, SongStatus.READY, "The song after its job");
             studio.requirePublished("s", studio.song("s"));
         });
+        longSong(solution);
+    }
+
+    /** A song whose last segment needs all three digits, and whose job comes again when it is ready. */
+    private static void longSong(MusicSolution solution) {
+        World world = new World(setup(solution));
+        Studio studio = studio(solution, world);
+        TranscodeJob job = studio.uploaded("s", 1, "la ".repeat(101));
+        Request<Boolean> first = studio.handle("w0", job);
+        world.runToRest();
+        answered(first);
+        song(studio, 1, SongStatus.READY, "A song of 101 segments after its job");
+        int before = world.calls().size();
+        Request<Boolean> again = studio.handle("w1", job);
+        world.runToRest();
+        answered(again);
+        boolean puts = world.calls().stream().skip(before)
+                .anyMatch(call -> call.port().equals("blobs") && call.operation().startsWith("put"));
+        Expect.that("late", !puts, "The job of a revision that is ready comes again, and its blobs are put again.");
     }
 
     @Test
@@ -325,6 +356,8 @@ final class Packaging {
         Expect.that("catalog", studio.song("nobody") == null,
                 "A song that is not in the catalogue is made by a worker.");
         lateGood(solution);
+        lateNoise(solution);
+        lateSource(solution);
         Studio[] now = new Studio[1];
         new Explorer(setup(solution)).pauseAtEvery("w0", any -> now[0].upload("w1", "s", 2, "la la la", true), 60_000,
                 frozen -> {
@@ -336,6 +369,36 @@ final class Packaging {
                 song(now[0], 2, SongStatus.READY,
                         "The song after revision 2 was published while a worker had noise as revision 1");
             }
+        });
+    }
+
+    /** The job of a bad revision is late: a newer one has been uploaded, and waits for its worker. */
+    private static void lateNoise(MusicSolution solution) {
+        World world = new World(setup(solution));
+        Studio studio = studio(solution, world);
+        TranscodeJob noise = studio.uploaded("s", 1, Studio.NOISE);
+        studio.upload("uploader", "s", 2, "la la", false);
+        world.runToRest();
+        Request<Boolean> late = studio.handle("w0", noise);
+        world.runToRest();
+        answered(late);
+        song(studio, 0, SongStatus.PROCESSING,
+                "The song after revision 2 was uploaded and then revision 1 turned out to be noise");
+    }
+
+    /** One worker misses the source; another finds it a moment later. The studio sees FAILED written over READY. */
+    private static void lateSource(MusicSolution solution) {
+        Studio[] now = new Studio[1];
+        TranscodeJob[] job = new TranscodeJob[1];
+        new Explorer(setup(solution)).pauseAtEvery("w0", world -> {
+            now[0].blobs().seed(job[0].sourceKey(), "la la".getBytes(StandardCharsets.UTF_8));
+            return now[0].handle("w1", job[0]);
+        }, 60_000, world -> {
+            now[0] = studio(solution, world);
+            job[0] = now[0].uploaded("s", 1, null);
+            Request<Boolean> handled = now[0].handle("w0", job[0]);
+            world.runToRest();
+            answered(handled);
         });
     }
 

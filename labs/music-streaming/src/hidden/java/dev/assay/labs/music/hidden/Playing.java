@@ -122,6 +122,9 @@ final class Playing {
             Expect.equal("progress", "Of " + segments + " segments, those that were heard", segments,
                     device.appended());
         });
+        // After the first segment the buffer lacks one millisecond of room for the second.
+        AbrConfig tight = new AbrConfig(OFFER.kbps(), 6_000, 11_999);
+        device(solution, new Stubborn(0, -1), tight, 3, BandwidthTrace.steady(700), Weather.FAIR).listen(HOUR_MS);
     }
 
     private static Optional<Trouble> weather(long seed, int permille, int number, int rendition, int segment) {
@@ -157,11 +160,34 @@ final class Playing {
                 }
             }
         }
+        shortPauses(solution);
+        jumpedFar(solution);
         Expect.refused("A jump to -1 ms", IllegalArgumentException.class, () -> {
             Device device = device(solution, referenceAbr(), segments, BandwidthTrace.steady(300), Weather.FAIR);
             device.later(3_000, () -> device.seek(-1));
             device.listen(HOUR_MS);
         });
+    }
+
+    /** Pauses end while a fetch is under way, and while the player waits after a failure. */
+    private static void shortPauses(MusicSolution solution) {
+        Device device = device(solution, new Stubborn(1, -1), 3, BandwidthTrace.steady(700),
+                (number, rendition, segment) -> number == 0
+                        ? Optional.of(new Trouble(FetchError.SERVER_ERROR, 300))
+                        : Optional.empty());
+        for (long atMs = 100; atMs < 2_000; atMs += 300) {
+            device.later(atMs, device::pause);
+            device.later(atMs + 100, device::resume);
+        }
+        device.listen(HOUR_MS);
+    }
+
+    private static void jumpedFar(MusicSolution solution) {
+        Device device = device(solution, new Stubborn(2, -1), 3, BandwidthTrace.steady(300), Weather.FAIR);
+        device.later(2_000, () -> device.seek(OFFER.segmentMs() << Integer.SIZE));
+        device.beforeEvent(number -> Expect.that("end", device.fetched() <= 1,
+                "After a jump far behind the end of the track, by more segments than an int counts, one is fetched."));
+        device.listen(HOUR_MS);
     }
 
     private static void jump(MusicSolution solution, int segments, BandwidthTrace trace, int at, int kind) {
@@ -229,6 +255,24 @@ final class Playing {
         abandoned(solution);
         jumpedAfterAbandoned(solution);
         jumpedWhileWaiting(solution);
+        failedOnce(solution);
+        missingAfterOutage(solution);
+    }
+
+    private static void failedOnce(MusicSolution solution) {
+        device(solution, new Stubborn(2, -1), 4, BandwidthTrace.steady(700), (number, rendition, segment) -> {
+            Expect.equal("choice", "The rendition of a fetch, with rendition 2 chosen and no two failures in a row,", 2,
+                    rendition);
+            return number % 2 == 0 ? Optional.of(new Trouble(FetchError.SERVER_ERROR, 50)) : Optional.empty();
+        }).listen(HOUR_MS);
+    }
+
+    /** Waits have become long when a rendition turns out to be missing: that is no reason for another one. */
+    private static void missingAfterOutage(MusicSolution solution) {
+        device(solution, new Stubborn(1, -1), 3, BandwidthTrace.steady(700), (number, rendition, segment) -> number > 4
+                ? Optional.empty()
+                : Optional.of(new Trouble(number < 4 ? FetchError.SERVER_ERROR : FetchError.NOT_FOUND, 50)))
+                .listen(HOUR_MS);
     }
 
     private static void unavailable(MusicSolution solution) {
@@ -461,14 +505,28 @@ final class Playing {
     void quality(MusicSolution solution) {
         worth(score(solution), LEAST_WORTH[0]);
         Listening.of(solution.abr(SMALL_OFFER), SMALL_OFFER, BandwidthTrace.steady(700));
+        AbrConfig single = new AbrConfig(List.of(128), 6_000, 30_000);
+        Listening.of(solution.abr(single), single, BandwidthTrace.steady(700));
+        atTheBounds(solution.abr(OFFER));
         Abr abr = solution.abr(OFFER);
         for (Runnable call : List.<Runnable>of(() -> abr.onDownload(-1, 5), () -> abr.onDownload(1, -1),
                 () -> abr.choose(-1, 0),
                 () -> abr.choose(0, 3), () -> abr.choose(0, -2), () -> abr.abandon(3, 1, 2, 500, 0),
                 () -> abr.abandon(1, 3, 2, 500, 0),
                 () -> abr.abandon(1, -1, 2, 500, 0), () -> abr.abandon(1, 1, 2, 0, 0),
+                () -> abr.abandon(-1, 1, 2, 500, 0), () -> abr.abandon(1, 0, 0, 500, 0),
                 () -> abr.abandon(1, 1, 2, 500, -1))) {
             Expect.refused("A number out of its range", IllegalArgumentException.class, call);
+        }
+    }
+
+    private static void atTheBounds(Abr abr) {
+        try {
+            abr.abandon(abr.choose(0, -1), 1, 1, 1, 0);
+            abr.onDownload(1, 0);
+        } catch (IllegalArgumentException | ArithmeticException thrown) {
+            throw new Violation("abr", "A fetch may have a single byte, all bytes may have come after 1 ms, and a"
+                    + " download may take 0 ms; one of these throws " + thrown.getClass().getSimpleName() + ".");
         }
     }
 
