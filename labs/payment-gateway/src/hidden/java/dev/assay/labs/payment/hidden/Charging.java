@@ -68,6 +68,11 @@ final class Charging {
             Expect.equal("reason", "The reason of a declined order", Cards.CODE, shop.audit().view("oc2_0").reason());
             shop.settle(120_000);
             shop.audit().creates(1, 3);
+            for (int feeBps : new int[] {0, 10_000}) {
+                Shop other = Orders.plan(solution, schedule).config(Orders.keeping(feeBps)).open();
+                other.pay(Orders.single("c1", Cards.GOOD, "s1", "5.00"));
+                other.settle(120_000);
+            }
         });
     }
 
@@ -290,7 +295,33 @@ final class Charging {
             }
             shop.settle(900_000);
             shop.audit().creates(6, 6);
+            answersWhatIsStored(solution, schedule);
         });
+    }
+
+    /**
+     * A request that the provider refuses, and its repetition when the next try is due. There is no tick and no event,
+     * so the order stays as each of them has left it.
+     */
+    private static void answersWhatIsStored(PaymentSolution solution, Schedule schedule) {
+        Shop.Plan plan = Orders.plan(solution, schedule).withoutTicks()
+                .events(new Webhooks.Manner(600_000, 600_000, 1));
+        plan.trouble().whenever(call -> call.operation().startsWith("create") && plan.now() < 3_000,
+                new Fault.Refused());
+        Shop shop = plan.open();
+        for (int time = 0; time < 2; time++) {
+            Request<PayReply> pay = shop.payAt(0, Orders.single("c1", Cards.GOOD, "s1", "5.00"));
+            shop.world().runUntil(() -> pay.state() != Request.State.RUNNING, 60_000);
+            Request<OrderView> status = shop.status("oc1_0");
+            shop.world().runFor(5_000);
+            if (pay.isAnswered()) { // the provider's exception may escape
+                OrderStatus answered = shop.audit().view("oc1_0").status();
+                OrderView stored = Shop.answer(status);
+                Expect.that("answer", stored != null && stored.status() == answered, "pay answers that an order is "
+                        + answered + ", but has left it as " + stored
+                        + "; the answer shows what is stored at the end.");
+            }
+        }
     }
 
     // ------------------------------------------------------------------------------------------------------- B5, B6
@@ -298,7 +329,15 @@ final class Charging {
     /** A process that dies at each call in turn, from the beginning of a request until its effect is in the books. */
     private static void atEveryCall(PaymentSolution solution, Schedule schedule, int tries) {
         RandomStream random = schedule.stream("checkout");
-        PaymentRequest request = Orders.checkout("c1", random.chance(300) ? Cards.DECLINED : Cards.GOOD, 2, random);
+        boolean isDeclined = random.chance(300);
+        atEveryCall(solution, schedule, tries,
+                Orders.checkout("c1", isDeclined ? Cards.DECLINED : Cards.GOOD, 2, random));
+        if (isDeclined) { // under every schedule something has to reach the books
+            atEveryCall(solution, schedule, tries, Orders.single("c1", Cards.GOOD, "s1", "5.00"));
+        }
+    }
+
+    private static void atEveryCall(PaymentSolution solution, Schedule schedule, int tries, PaymentRequest request) {
         Shop quiet = Orders.plan(solution, schedule).open();
         int first = quiet.server(0).instance().calls();
         quiet.pay(request);

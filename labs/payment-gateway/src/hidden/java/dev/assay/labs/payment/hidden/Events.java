@@ -4,6 +4,7 @@ import dev.assay.exam.Check;
 import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
+import dev.assay.kit.port.PspPayment;
 import dev.assay.labs.payment.OrderStatus;
 import dev.assay.labs.payment.PaymentRequest;
 import dev.assay.labs.payment.PaymentSolution;
@@ -101,7 +102,7 @@ final class Events {
     void signed(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("events");
-            long tolerance = random.chance(500) ? 300_000 : 100_000;
+            long tolerance = random.chance(500) ? 400_000 : 100_000;
             Shop shop = Orders.plan(solution, schedule).instances(2).skew(2_000).config(Orders.tolerating(tolerance))
                     .open();
             shop.runFor(400_000 + random.nextInt(1_000));
@@ -141,10 +142,17 @@ final class Events {
                             then,
                             shop.signature(then, processing), processing);
                 }
-                String unknown = new WebhookEvent("e3", WebhookEvent.CAPTURED, "nobody", "pay_9", 1_200, "USD").body();
+                for (String name : List.of("nobody", "", "x".repeat(300))) {
+                    String unknown = new WebhookEvent("e3_" + name.length(), WebhookEvent.CAPTURED, name, "pay_9",
+                            1_200, "USD").body();
+                    now = clock(shop, instance);
+                    says(shop, WebhookReply.OK, "an event about an unknown order", instance, now,
+                            shop.signature(now, unknown), unknown);
+                }
                 now = clock(shop, instance);
-                says(shop, WebhookReply.OK, "an event about an unknown order", instance, now, shop.signature(now,
-                        unknown), unknown);
+                WebhookReply toNull = reply(shop, shop.webhook(instance, now, shop.signature(now, "null"), null));
+                Expect.that("webhook", toNull == bad || toNull == WebhookReply.OK,
+                        "The answer to a body that is null, signed as the text 'null', is " + toNull + ".");
                 String other = new WebhookEvent("e4", "payment.disputed", "oc1_0", "pay_0", 1_200, "USD").body();
                 now = clock(shop, instance);
                 says(shop, WebhookReply.OK, "an event of another type", instance, now, shop.signature(now, other),
@@ -179,6 +187,11 @@ final class Events {
             shop.pay(Orders.single("c4", Cards.TOO_LITTLE, "s1", "5.00"));
             shop.pay(Orders.single("c5", Cards.CANCELED, "s1", "5.00"));
             shop.runFor(10_000);
+            String late = new WebhookEvent("late", WebhookEvent.PROCESSING, "oc4_0",
+                    shop.psp().payments("oc4_0").stream().map(PspPayment::id).findFirst().orElse("pay_0"), 500, "USD")
+                    .body();
+            long now = clock(shop, 0);
+            shop.webhook(0, now, shop.signature(now, late), late);
             shop.settle(120_000);
             shop.audit().requireStatus("oc1_0", OrderStatus.NEEDS_REVIEW);
             shop.audit().requireStatus("oc2_0", OrderStatus.NEEDS_REVIEW);
@@ -218,7 +231,20 @@ final class Events {
                     });
                 }
             }
+            beforeTheTimeout(solution, schedule, Cards.GOOD);
+            beforeTheTimeout(solution, schedule, Cards.DECLINED);
         });
+    }
+
+    /** An event tells how it has ended while the call waits for an answer that never comes. */
+    private static void beforeTheTimeout(PaymentSolution solution, Schedule schedule, String card) {
+        Shop.Plan plan = Orders.plan(solution, schedule);
+        plan.trouble().whenever(call -> call.operation().startsWith("create") && plan.now() < 20_000,
+                new Fault.LostReply());
+        Shop shop = plan.open();
+        shop.pay(Orders.single("c1", card, "s1", "12.00"));
+        shop.runFor(10_000);
+        shop.settle(320_000);
     }
 
     @Test

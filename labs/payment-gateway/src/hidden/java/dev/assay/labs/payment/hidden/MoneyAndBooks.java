@@ -300,6 +300,8 @@ final class MoneyAndBooks {
                 leg("c", 2, "USD")));
         refused(ledger, "an entry whose sum overflows to zero, of accounts that are new,", type,
                 entry("e1", leg("x", Long.MAX_VALUE, "USD"), leg("y", Long.MAX_VALUE, "USD"), leg("z", 2, "USD")));
+        refused(ledger, "an entry that is balanced but for a leg at which its sum overflows", type,
+                entry("e1", leg("x", Long.MAX_VALUE, "USD"), leg("y", 1, "USD"), leg("z", -Long.MAX_VALUE, "USD")));
         Expect.equal("ledger", "The answer to an entry in two currencies, balanced in each", Posted.POSTED,
                 ledger.post(entry("e1", leg("a", 3, "USD"), leg("b", -3, "USD"), leg("a", 4, "EUR"),
                         leg("c", -4, "EUR"))));

@@ -12,8 +12,11 @@ import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.PortCall;
+import dev.assay.simulator.service.SimulatedPsp;
+import dev.assay.simulator.service.Webhooks;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -52,6 +55,12 @@ final class Orders {
                 AGREED.webhookToleranceMillis());
     }
 
+    /** The same, but an order is tried so often, and others take over after so long. */
+    static PaymentConfig trying(int maxAttempts, long leaseMillis) {
+        return new PaymentConfig(AGREED.feeBps(), AGREED.retryBaseMillis(), AGREED.retryCapMillis(), maxAttempts,
+                leaseMillis, AGREED.pspKeyTtlMillis(), AGREED.webhookSecret(), AGREED.webhookToleranceMillis());
+    }
+
     static MoneyCodec reference() {
         return Submission.reference(PaymentSolution.class).money();
     }
@@ -70,6 +79,26 @@ final class Orders {
     /** One order of a known amount. */
     static PaymentRequest single(String name, String card, String seller, String amount) {
         return new PaymentRequest(name, "b1", card, List.of(new OrderSpec("o" + name + "_0", seller, amount, "USD")));
+    }
+
+    /**
+     * A shop that goes down while its first try waits for an answer, and is back when the provider has forgotten the
+     * key. No event has come.
+     *
+     * @param operation the provider's, whose first call is lost
+     * @param request leads to that call
+     */
+    static Shop downAfterFirstTry(
+            PaymentSolution solution, Schedule schedule, String operation, Fault lost, Consumer<Shop> request) {
+        long down = SimulatedPsp.KEY_MILLIS + 3_600_000;
+        Shop.Plan plan = plan(solution, schedule).events(new Webhooks.Manner(2 * down, 2 * down, 1));
+        plan.trouble().whenever(call -> call.operation().startsWith(operation) && plan.now() < down, lost);
+        Shop shop = plan.open();
+        request.accept(shop);
+        shop.world().runFor(4_000);
+        shop.server(0).downFor(down);
+        shop.world().runFor(down + 1_000);
+        return shop;
     }
 
     /** A call that something happened at, for the sentence that tells of it. */

@@ -78,6 +78,9 @@ final class Posting {
             Shop shop = Orders.plan(solution, schedule).instances(2).open();
             refusals(shop);
             shop.fund("s0", usd(900));
+            var full = shop.server(0).request("balance", service -> service.balance("s0", "USD"));
+            shop.world().runFor(1_000);
+            Expect.equal("balance", "The balance of a wallet with 9.00", usd(900), Shop.answer(full));
             List<Client.Conversation<PayoutStatus>> answers = new ArrayList<>();
             for (int i = 0; i < 6; i++) {
                 for (int twice = 0; twice < 2; twice++) {
@@ -187,6 +190,7 @@ final class Posting {
                 shop.runFor(random.nextInt(5_000));
             }
             shop.settle(600_000);
+            firstWaits(solution, schedule);
             if (random.chance(200)) {
                 patience(solution, schedule);
                 waits(solution, schedule);
@@ -207,10 +211,35 @@ final class Posting {
         shop.fund("s0", usd(1_000));
         shop.payout("p1", "s0", "bank", usd(400));
         shop.world().runFor(300_000);
-        List<Long> times = shop.psp().asked().stream().filter(call -> call.operation().equals("transfer"))
-                .map(SimulatedPsp.Asked::atMillis).toList();
+        List<Long> times = transferTimes(shop);
         Expect.that("backoff", times.size() >= 49, "The provider refused every transfer for 300 s, and was asked "
                 + times.size() + " times; with waits of " + cap + " ms at most, and a tick, it is at least 49.");
+        requireWaits(times, base, cap);
+    }
+
+    /** The first three tries, far below the cap, with two instances that tick at the same moments. */
+    private static void firstWaits(PaymentSolution solution, Schedule schedule) {
+        long base = 3_000;
+        long cap = 60_000;
+        Shop.Plan plan = Orders.plan(solution, schedule).instances(2).withoutTicks().config(Orders.waiting(base, cap));
+        plan.trouble().whenever(call -> call.operation().startsWith("transfer"), new Fault.Refused());
+        Shop shop = plan.open();
+        shop.fund("s0", usd(1_000));
+        shop.payout("p1", "s0", "bank", usd(400));
+        for (int second = 0; second < 60 && transferTimes(shop).size() < 3; second++) {
+            shop.tick(0);
+            shop.tick(1);
+            shop.world().runFor(1_000);
+        }
+        requireWaits(transferTimes(shop), base, cap);
+    }
+
+    private static List<Long> transferTimes(Shop shop) {
+        return shop.psp().asked().stream().filter(call -> call.operation().equals("transfer"))
+                .map(SimulatedPsp.Asked::atMillis).toList();
+    }
+
+    private static void requireWaits(List<Long> times, long base, long cap) {
         for (int n = 1; n < times.size(); n++) {
             long wait = times.get(n) - times.get(n - 1);
             long agreed = Math.min(cap, base << Math.min(n - 1, 30));
@@ -275,6 +304,13 @@ final class Posting {
                                 + answer.answer().orElse(null) + " and never taken from the wallet.");
                     });
                 }
+            }
+            for (Fault lost : List.of(new Fault.LostReply(), new Fault.LostRequest())) {
+                Shop once = Orders.downAfterFirstTry(solution, schedule, "transfer", lost, shop -> {
+                    shop.fund("s0", usd(1_000));
+                    shop.payout("p1", "s0", "bank", usd(400));
+                });
+                once.settle(310_000);
             }
         });
     }

@@ -37,6 +37,9 @@ final class Retrying {
     private static final long CALLS_MILLIS = 50;
     private static final PaymentConfig AGREED =
             new PaymentConfig(290, 3_000, 10_000, 5, 13_000, 86_400_000, "whsec_lab", 300_000);
+    /** So many tries that doubling the wait each time does not fit a {@code long}. */
+    private static final PaymentConfig MANY_TRIES =
+            new PaymentConfig(290, 3_000, 3_000, 66, 13_000, 86_400_000, "whsec_lab", 300_000);
 
     @Test
     @Check(
@@ -99,7 +102,45 @@ final class Retrying {
             backoff(solution, schedule, new Fault.LostRequest(), SimulatedPsp.TIMEOUT_MILLIS, "got no answer for 10 s");
             backoff(solution, schedule, new Fault.CrashBefore(), AGREED.leaseMillis() + RESTART_MILLIS,
                     "ended with the process");
+            manyTries(solution, schedule);
+            takenOver(solution, schedule);
         });
+    }
+
+    private static void manyTries(PaymentSolution solution, Schedule schedule) {
+        Shop.Plan plan = Orders.plan(solution, schedule).config(MANY_TRIES);
+        plan.trouble().whenever(call -> call.operation().startsWith("create"), new Fault.Refused());
+        Shop shop = plan.open();
+        shop.pay(Orders.single("c1", Cards.GOOD, "s1", "5.00"));
+        shop.world().runFor(6 * MINUTE); // 65 waits of 5 s at most
+        requireWaits(shop, 0, "was refused");
+    }
+
+    /** A request stands before each of its calls in turn until another instance can have made the only try. */
+    private static void takenOver(PaymentSolution solution, Schedule schedule) {
+        int calls = 0;
+        int first = 0;
+        for (int k = -1; k < calls; k++) {
+            Orders.Spot spot = new Orders.Spot("a", first + k);
+            Shop.Plan plan = Orders.plan(solution, schedule).instances(2).eventsTo(1).withoutTicks()
+                    .config(Orders.trying(1, 11_000));
+            plan.trouble().whenever(spot.hit(), new Fault.Pause(15_000));
+            Shop shop = plan.open();
+            int before = shop.server(0).instance().calls();
+            Request<?> running = shop.payAt(0, Orders.single("c1", Cards.GOOD, "s1", "5.00"));
+            shop.server(1).tickEvery(1_000);
+            spot.in("a stood for 15 s before",
+                    () -> shop.world().runUntil(() -> running.state() != Request.State.RUNNING, MINUTE));
+            if (k < 0) {
+                first = before;
+                calls = Math.min(20, shop.server(0).instance().calls() - before);
+            }
+            shop.server(0).tickEvery(1_000);
+            spot.in("a stood for 15 s before", () -> {
+                shop.settle(5 * MINUTE);
+                shop.audit().creates(0, 1);
+            });
+        }
     }
 
     /** Every try ends in the same way, at most so long after it began. */
@@ -121,12 +162,19 @@ final class Retrying {
             shop.pay(request); // an impatient client makes nothing go faster
         }
         shop.runFor(3 * MINUTE);
+        requireWaits(shop, lasts, what);
+        shop.settle(5 * MINUTE);
+        shop.audit().requireStatus("oc1_0", OrderStatus.NEEDS_REVIEW);
+    }
+
+    private static void requireWaits(Shop shop, long lasts, String what) {
+        PaymentConfig config = shop.config();
         List<Long> times = shop.psp().asked().stream().map(SimulatedPsp.Asked::atMillis).toList();
-        Expect.equal("tries", "The calls of create for an order that was never answered", AGREED.maxAttempts(),
+        Expect.equal("tries", "The calls of create for an order that was never answered", config.maxAttempts(),
                 times.size());
         for (int n = 1; n < times.size(); n++) {
             long wait = times.get(n) - times.get(n - 1);
-            long agreed = Math.min(AGREED.retryCapMillis(), AGREED.retryBaseMillis() << (n - 1));
+            long agreed = Math.min(config.retryCapMillis(), config.retryBaseMillis() << Math.min(n - 1, 30));
             long most = agreed + 2_000 + lasts;
             String sentence = "Try " + (n + 1) + " came " + wait + " ms after try " + n + " had begun, which " + what;
             Expect.that("backoff", wait >= agreed / 2 - CALLS_MILLIS, sentence + "; expected at least " + agreed / 2
@@ -158,6 +206,11 @@ final class Retrying {
             shop.server(1).downFor(down);
             shop.world().runFor(down + 1_000);
             shop.settle(10 * MINUTE);
+            for (Fault lost : List.of(new Fault.LostReply(), new Fault.LostRequest())) {
+                Shop once = Orders.downAfterFirstTry(solution, schedule, "create", lost,
+                        opened -> opened.pay(Orders.single("c1", Cards.GOOD, "s1", "5.00")));
+                once.settle(10 * MINUTE);
+            }
         });
     }
 
@@ -169,8 +222,14 @@ final class Retrying {
             hint = "An index of what is due, by time. What is finished is not in it.")
     void idle(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            Shop shop = Orders.plan(solution, schedule).bank(new Cards(schedule, 1, 2)).open();
+            Shop.Plan plan = Orders.plan(solution, schedule).bank(new Cards(schedule, 1, 2));
+            plan.trouble().whenever(call -> call.operation().startsWith("create olost"), new Fault.Refused());
+            Shop shop = plan.open();
             shop.fund("rich", new Money(100, "JPY"));
+            for (int i = 0; i < 3; i++) {
+                shop.pay(Orders.single("lost" + i, Cards.GOOD, "s1", "5.00"));
+                shop.payout("refused" + i, "rich", Cards.NO_ACCOUNT, new Money(1, "JPY"));
+            }
             for (int i = 0; i < 25; i++) {
                 List<OrderSpec> orders = new ArrayList<>();
                 for (int j = 0; j < 20; j++) {
