@@ -262,6 +262,7 @@ final class Counting {
             arena.append(new ScoreEvent("first", "u1", 4, february));
             arena.append(new ScoreEvent("leap", "u2", 4, 1_709_251_199_999L)); // 2024-02-29T23:59:59.999Z
             arena.append(new ScoreEvent("old", "u2", 4, 946_684_800_000L)); // 2000-01-01T00:00Z
+            arena.append(new ScoreEvent("most", "champion", (1 << 21) - 1, february - 1)); // the largest score
             arena.world().runFor(3_100);
             Truth truth = Truth.of(arena);
             truth.requireAtRest(arena, "3 s after the last event");

@@ -182,6 +182,8 @@ final class Packing {
         Expect.refused("An empty period", IllegalArgumentException.class, () -> solution.codec(5, 5, 1));
         Expect.refused("A period that ends before it starts", IllegalArgumentException.class,
                 () -> solution.codec(5, 4, 1));
+        Expect.refused("A period that ends so long before it starts that its length overflows",
+                IllegalArgumentException.class, () -> solution.codec(Long.MAX_VALUE, Long.MIN_VALUE, 1));
         Expect.refused("A resolution of 0", IllegalArgumentException.class, () -> solution.codec(0, 5, 0));
         Expect.refused("A resolution of -1", IllegalArgumentException.class, () -> solution.codec(0, 5, -1));
         Expect.refused("A period that leaves no bit", IllegalArgumentException.class,

@@ -187,7 +187,13 @@ final class Publishing {
             boolean[] isFailing = {false};
             Faults chance = Faults.sometimes(schedule, 500, List.of(new Fault.Refused()));
             String port = random.chance(500) ? "push" : "store";
-            Faults faults = call -> isFailing[0] && call.port().equals(port) ? chance.at(call) : Faults.NONE;
+            boolean[] isDown = {false};
+            Faults faults = call -> {
+                if (!call.port().equals(port)) {
+                    return Faults.NONE;
+                }
+                return isDown[0] ? new Fault.Refused() : isFailing[0] ? chance.at(call) : Faults.NONE;
+            };
             Arena arena = arena(solution, schedule, faults, Arena.MID_JANUARY);
             arena.publishing("a");
             arena.world().runFor(1_500 + random.nextInt(600));
@@ -207,6 +213,15 @@ final class Publishing {
             arena.world().runFor(pushedAfter(arena));
             requireOrderly(arena, "After some wins");
             requireTrue(arena, "4.6 s after the last of " + wins + " wins, which came " + pause + " ms apart or less");
+            if (port.equals("push")) {
+                isDown[0] = true;
+                arena.win("unheard", "u0", 1);
+                arena.world().runFor(2_000);
+                isDown[0] = false;
+                arena.world().runFor(2_000 + pushedAfter(arena));
+                requireOrderly(arena, "After every push was refused for 2 s");
+                requireTrue(arena, "6.6 s after the 2 s in which somebody won and every push was refused");
+            }
         });
     }
 
@@ -233,10 +248,7 @@ final class Publishing {
             requireTrue(arena, "After twelve have won");
             arena.win("more", "u0", 1 + random.nextInt(2));
             Server<LeaderboardService> server = arena.servers().getFirst();
-            for (int i = 0; i < 150 && top(arena, server) == 100; i++) {
-                arena.world().runFor(20);
-            }
-            arena.world().runFor(shownAfter(arena));
+            awaitShown(arena, server, 100);
             requireTrue(arena, "1.6 s after the first one's score has changed on the board, and no place");
             arena.win("last", "u11", 1);
             arena.world().runFor(pushedAfter(arena));
@@ -246,8 +258,35 @@ final class Publishing {
             arena.store().seed(Schema.USERS, "u3", new UserRow("Third"));
             arena.world().runFor(arena.config().nicknameTtlMillis() + shownAfter(arena));
             requireTrue(arena, "5.6 s after a nickname has changed, and another user has got one");
+            rightAfterPushes(arena, server);
             requireOrderly(arena, "With changes of scores and nicknames");
         });
+    }
+
+    /** Changes at the worst moment: when the publisher has only just looked. */
+    private static void rightAfterPushes(Arena arena, Server<LeaderboardService> server) {
+        long renamedAfter = arena.config().nicknameTtlMillis() + shownAfter(arena);
+        int pushes = arena.frames().size();
+        arena.store().seed(Schema.USERS, "u2", new UserRow("Once"));
+        arena.world().runUntil(() -> arena.frames().size() > pushes, renamedAfter);
+        arena.store().seed(Schema.USERS, "u2", new UserRow("Twice"));
+        arena.world().runFor(renamedAfter);
+        requireTrue(arena, "5.6 s after a nickname has changed right after it was pushed");
+        int later = arena.frames().size();
+        arena.win("once", "u0", 1);
+        arena.world().runUntil(() -> arena.frames().size() > later, pushedAfter(arena));
+        long best = top(arena, server);
+        arena.win("twice", "u0", 1);
+        awaitShown(arena, server, best);
+        requireTrue(arena, "1.6 s after a score has changed on the board right after a push");
+    }
+
+    /** Waits until the best score on the board is another than this one, and then as long as a push may take. */
+    private static void awaitShown(Arena arena, Server<LeaderboardService> server, long best) {
+        for (int i = 0; i < 150 && top(arena, server) == best; i++) {
+            arena.world().runFor(20);
+        }
+        arena.world().runFor(shownAfter(arena));
     }
 
     /** The best score on an instance's board. */
@@ -266,24 +305,27 @@ final class Publishing {
             hint = "The period is the clock's month. A board of another period is another board, whatever is on it.")
     void newMonth(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RandomStream random = schedule.stream("traffic");
             long february = 1_769_904_000_000L;
-            boolean hasWins = random.chance(500);
-            Arena arena = arena(solution, schedule, Faults.none(), february - 7_000);
-            arena.publishing("a");
-            if (hasWins) {
-                arena.win("e1", "u1", 5);
-            }
-            arena.world().runFor(6_000);
-            requireTrue(arena, "Before the month ends");
-            arena.world().runFor(1_000 + shownAfter(arena));
-            requireTrue(arena, "1.6 s after the month has ended");
-            arena.win("e2", "u2", 5);
-            arena.world().runFor(pushedAfter(arena));
-            requireTrue(arena, "After the first win of the new month");
-            requireOrderly(arena, "When a month ends");
+            published(solution, schedule, february, false);
+            published(solution, schedule, february, true);
             unpublished(solution, schedule, february);
         });
+    }
+
+    private static void published(LeaderboardSolution solution, Schedule schedule, long february, boolean hasWins) {
+        Arena arena = arena(solution, schedule, Faults.none(), february - 7_000);
+        arena.publishing("a");
+        if (hasWins) {
+            arena.win("e1", "u1", 5);
+        }
+        arena.world().runFor(6_000);
+        requireTrue(arena, "Before the month ends");
+        arena.world().runFor(1_000 + shownAfter(arena));
+        requireTrue(arena, "1.6 s after the month has ended");
+        arena.win("e2", "u2", 5);
+        arena.world().runFor(pushedAfter(arena));
+        requireTrue(arena, "After the first win of the new month");
+        requireOrderly(arena, "When a month ends");
     }
 
     /** Nobody publishes, somebody has won, and the month ends. */
