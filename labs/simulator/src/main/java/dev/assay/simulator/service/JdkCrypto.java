@@ -13,6 +13,7 @@ import java.security.PublicKey;
 import java.security.spec.NamedParameterSpec;
 import java.security.spec.XECPrivateKeySpec;
 import java.security.spec.XECPublicKeySpec;
+import java.util.Arrays;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.KDF;
@@ -37,6 +38,17 @@ public final class JdkCrypto implements Crypto {
     private static final NamedParameterSpec CURVE = NamedParameterSpec.X25519;
     /** The u-coordinate of the base point: RFC 7748, section 4.1. */
     private static final BigInteger BASE_POINT = BigInteger.valueOf(9);
+    /** How many multiplications are kept at most. */
+    private static final int REMEMBERED = 8_192;
+
+    /**
+     * Tests ask for the same multiplications again and again. Each has one slot, by its hash, and takes it from the one
+     * before. Entries never change, so threads need no lock. The price is the same whether one is found or not.
+     */
+    private final Agreement[] recent = new Agreement[REMEMBERED];
+
+    /** A multiplication on the curve and its result; nobody else has these arrays. */
+    private record Agreement(byte[] privateKey, BigInteger point, byte[] secret) {}
 
     @Override
     public byte[] publicKey(byte[] privateKey) {
@@ -62,7 +74,17 @@ public final class JdkCrypto implements Crypto {
         return agree(privateKey, new BigInteger(1, bigEndian));
     }
 
-    private static byte[] agree(byte[] privateKey, BigInteger point) throws BadMessage {
+    private byte[] agree(byte[] privateKey, BigInteger point) throws BadMessage {
+        int slot = Math.floorMod(31 * Arrays.hashCode(privateKey) + point.hashCode(), REMEMBERED);
+        Agreement known = recent[slot];
+        if (known == null || !known.point().equals(point) || !Arrays.equals(known.privateKey(), privateKey)) {
+            known = new Agreement(privateKey.clone(), point, multiply(privateKey, point));
+            recent[slot] = known;
+        }
+        return known.secret().clone();
+    }
+
+    private static byte[] multiply(byte[] privateKey, BigInteger point) throws BadMessage {
         try {
             KeyFactory keys = KeyFactory.getInstance("XDH");
             PrivateKey ours = keys.generatePrivate(new XECPrivateKeySpec(CURVE, privateKey));

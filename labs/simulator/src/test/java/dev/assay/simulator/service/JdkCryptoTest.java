@@ -154,6 +154,22 @@ final class JdkCryptoTest {
         Fuel.refill(10_000_000);
     }
 
+    @Test
+    void nobodyCanTellThatAMultiplicationIsRemembered() {
+        byte[] key = sequence(3, 32);
+        Fuel.refill(10_000_000);
+        byte[] first = crypto.publicKey(key);
+        long price = Fuel.spent();
+        byte[] expected = first.clone();
+        first[0]++;
+        assertArrayEquals(expected, crypto.publicKey(key));
+        assertEquals(2 * price, Fuel.spent());
+        // Another key with the same hash, in the same array.
+        key[10] += 1;
+        key[11] -= 31;
+        assertArrayEquals(new JdkCrypto().publicKey(key), crypto.publicKey(key));
+    }
+
     private static byte[] repeated(int value, int length) {
         byte[] bytes = new byte[length];
         Arrays.fill(bytes, (byte) value);
