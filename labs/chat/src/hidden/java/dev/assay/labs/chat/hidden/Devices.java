@@ -11,6 +11,7 @@ import dev.assay.labs.chat.Frame;
 import dev.assay.labs.chat.Message;
 import dev.assay.labs.chat.Presence;
 import dev.assay.labs.chat.Reply;
+import dev.assay.labs.chat.Request;
 import dev.assay.labs.chat.Tick;
 import dev.assay.labs.chat.testbed.Messenger;
 import dev.assay.labs.chat.testbed.Phone;
@@ -111,6 +112,38 @@ final class Devices {
                     tick);
         });
         busy(solution);
+        reconnects(solution);
+    }
+
+    /** A fresh connection opens while a call of each kind waits for an answer that never comes. */
+    private static void reconnects(ChatSolution solution) {
+        Messenger messenger = new Messenger(setup(solution), Schedule.of(8));
+        String g = messenger.conversation("g", "u0", "u1");
+        Phone phone = unheard(messenger, g, 1, 3);
+        phone.reads(g, 1);
+        phone.write(g, "hello");
+        messenger.world().runFor(2_100);
+        messenger.calm();
+        phone.online();
+        messenger.world().runFor(REST_MILLIS);
+        complete(phone, g, 4, "reconnect", "A fresh connection opened while calls had no answer. The number of messages"
+                + " that the phone shows long after");
+        Expect.equal("reconnect", "A fresh connection opened while calls had no answer. Long after, the tick of a"
+                + " message that was read before", Tick.READ, tick(messenger, g, 1));
+        Expect.equal("reconnect", "A fresh connection opened while calls had no answer. Long after, the tick of a"
+                + " message that was shown since", Tick.DELIVERED, tick(messenger, g, 3));
+    }
+
+    /** A phone of u1 that is pushed these of three messages, while all of its calls are lost. */
+    private static Phone unheard(Messenger messenger, String conversation, int... seqs) {
+        seed(messenger, conversation, 0, 3);
+        List<Message> transcript = messenger.audit().transcript(conversation, "u0");
+        messenger.world().runFor(1_000);
+        Phone phone = messenger.lose(1_000).phone("u1", "d0").online();
+        for (int seq : seqs) {
+            phone.receive(new Frame.Deliver(transcript.get(seq - 1)));
+        }
+        return phone;
     }
 
     /** A timer that moves whenever something happens never comes where something always happens. */
@@ -288,6 +321,27 @@ final class Devices {
                                 + where + ", is " + tick + ".");
             }
         });
+        diesUnheard(solution);
+        input(solution);
+    }
+
+    /** A phone dies after it has shown the last messages, and before a server has heard of that. */
+    private static void diesUnheard(ChatSolution solution) {
+        Messenger messenger = new Messenger(setup(solution), Schedule.of(9));
+        String g = messenger.conversation("g", "u0", "u1");
+        unheard(messenger, g, 1, 2, 3).crash(500);
+        messenger.calm();
+        messenger.world().runFor(REST_MILLIS);
+        Expect.equal("ack", "A phone died before a server had heard what it shows. Long after its restart, the tick of"
+                + " the last message", Tick.DELIVERED, tick(messenger, g, 3));
+    }
+
+    /** The edges of what a device takes from its user. */
+    private static void input(ChatSolution solution) {
+        Phone phone = new Messenger(setup(solution), Schedule.of(9)).phone("u0", "d0");
+        phone.refuses("userSends without a text (null)", there -> there.userSends("c-g", null));
+        phone.refuses("userReads of what is no name", there -> there.userReads("c/g", 1));
+        phone.reads("c-g", 0); // must not throw: 0 is not negative
     }
 
     @Test
@@ -344,6 +398,22 @@ final class Devices {
                     + " removed and has come back");
             messenger.audit().settle(g, "u0", true);
         });
+        emptyPage(solution);
+    }
+
+    /** A page may cover nothing but messages from before its reader's stay. */
+    private static void emptyPage(ChatSolution solution) {
+        Messenger messenger = new Messenger(setup(solution), Schedule.of(10));
+        String g = messenger.conversation("g", "u0");
+        seed(messenger, g, 0, 2);
+        messenger.now("add", service -> service.add("u0", g, "u1"));
+        messenger.world().runFor(1_000);
+        messenger.rewriteReplies((request, reply) ->
+                request instanceof Request.Sync sync && sync.after() < 2 ? new Reply.Page(List.of(), 2, true) : reply);
+        Phone phone = messenger.phone("u1", "d0").online();
+        messenger.world().runFor(5_000);
+        complete(phone, g, 1, "catch-up", "The first page has no message, and says how far it covers and that there is"
+                + " more. The number of messages that the phone shows 5 s after coming online");
     }
 
     @Test

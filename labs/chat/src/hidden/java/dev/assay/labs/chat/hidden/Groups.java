@@ -39,7 +39,8 @@ final class Groups {
     /** How long a server stands still: what others store meanwhile has been pushed by then. */
     private static final long STILL_MILLIS = 2_000;
 
-    private static final int SENT_BEFORE = 3;
+    /** How many messages u0 has sent before the request of {@link #atEveryCall}. */
+    static final int SENT_BEFORE = 3;
     /** Which of five servers pushes for c-g, and one that pushes for nobody: all that it does is requests. */
     private static final int PUSHING = ChatPorts.FANOUT.partitionOf("c-g");
 
@@ -147,6 +148,21 @@ final class Groups {
             pages(messenger, "u3", g, transcript);
         });
         removedWhileReading(solution);
+        namedThenAdded(new Messenger(setup(solution), Schedule.of(3)));
+    }
+
+    /** A text that is a user's name is nothing for this user to see; the JOINED is, also while it is the newest. */
+    private static void namedThenAdded(Messenger messenger) {
+        String g = messenger.conversation("g", "u0");
+        Phone phone = messenger.phone("u1", "d0").online();
+        messenger.world().runFor(1_000);
+        messenger.now("send", service -> service.send("u0", "d0", g, "x1", "u1"));
+        messenger.world().runFor(2_000);
+        Expect.that("I6", !isPushed(phone, "x1"),
+                "A message whose text is a user's name was pushed to this user, who is no member.");
+        messenger.now("add", service -> service.add("u0", g, "u1"));
+        messenger.world().runFor(2_000);
+        heads(messenger, "u1", g, 2);
     }
 
     /** From wherever somebody asks: what they may see up to some place, and whether there is more after it. */
@@ -234,7 +250,7 @@ final class Groups {
      * Asks server 0 for something in a conversation of u0 and u1, once for each port call that it takes: before this
      * call the server stands still, and server 1 does something else.
      */
-    private static void atEveryCall(
+    static void atEveryCall(
             ChatSolution solution,
             Function<ChatService, Reply> asked,
             Function<ChatService, Reply> meanwhile,
@@ -608,6 +624,22 @@ final class Groups {
                     "u2 was removed before " + begin + " ms and added after it; their messages say " + left.at()
                             + " and " + joined.at() + ".");
         });
+        atTheLimits(solution);
+    }
+
+    /** The longest id, and a group that is full from the beginning. */
+    private static void atTheLimits(ChatSolution solution) {
+        ChatConfig limits = new ChatConfig(2, 50, 30_000, 60_000, 4_096);
+        Messenger messenger = new Messenger(setup(solution).withConfig(limits), Schedule.of(3));
+        String id = "g".repeat(50);
+        Reply made = messenger.now("create", service -> service.create(id, "u0", List.of("u1")));
+        Expect.that("create", made instanceof Reply.Accepted,
+                "create with an id of 50 characters and just maxMembers members answers " + made + ".");
+        Reply tooMany = new Reply.Rejected(Reply.Code.TOO_MANY_MEMBERS);
+        reply(messenger, "The reply to add of a third member where maxMembers is 2", tooMany,
+                service -> service.add("u0", "c-" + id, "u2"));
+        reply(messenger, "The reply to create with three members where maxMembers is 2", tooMany,
+                service -> service.create("h", "u0", List.of("u1", "u2")));
     }
 
     /** u2, who has left, had no answer and asks once more: both replies say that it is done. */

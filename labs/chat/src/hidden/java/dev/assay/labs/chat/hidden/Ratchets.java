@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -188,14 +189,13 @@ final class Ratchets {
                 IllegalStateException.class,
                 () -> bob.encrypt(new byte[1], AD));
         Expect.refused("encrypt of null", IllegalArgumentException.class, () -> alice.encrypt(null, AD));
-        Expect.refused("decrypt of null", IllegalArgumentException.class, () -> {
-            try {
-                alice.decrypt(null, AD);
-            } catch (BadMessage e) {
-                return; // which is another refusal
-            }
-        });
+        Expect.refused("encrypt with associated data that is null", IllegalArgumentException.class,
+                () -> alice.encrypt(new byte[1], null));
+        misuse("decrypt of null", alice, null, AD);
+        misuse("decrypt with associated data that is null", bob, vector(0).envelope(), null);
         byte[] bobsPublic = CRYPTO.publicKey(bobs);
+        needsBoth("an initiator", (crypto, keys) -> solution.initiator(crypto, secret, bobsPublic, keys));
+        needsBoth("a responder", (crypto, keys) -> solution.responder(crypto, secret, bobs, keys));
         for (byte[] wrong : Arrays.asList(null, new byte[31], new byte[33])) {
             Expect.refused("a responder whose shared secret has not 32 bytes", IllegalArgumentException.class,
                     () -> solution.responder(CRYPTO, wrong, bobs, plainKeys(2)));
@@ -219,6 +219,22 @@ final class Ratchets {
                 opens(session, vector(number), "What decrypt answers to one of twelve envelopes that are known");
             }
         }
+    }
+
+    private static void misuse(String what, Session session, Envelope envelope, byte[] ad) {
+        Expect.refused(what, IllegalArgumentException.class, () -> {
+            try {
+                session.decrypt(envelope, ad);
+            } catch (BadMessage e) {
+                return; // which is another refusal
+            }
+        });
+    }
+
+    private static void needsBoth(String what, BiConsumer<Crypto, Supplier<byte[]>> make) {
+        Expect.refused(what + " whose crypto is null", IllegalArgumentException.class,
+                () -> make.accept(null, plainKeys(3)));
+        Expect.refused(what + " whose keys are null", IllegalArgumentException.class, () -> make.accept(CRYPTO, null));
     }
 
     private static Sealed vector(int number) {
@@ -349,6 +365,22 @@ final class Ratchets {
             pair.open(0, pair.seal(1));
             pair.warmUp(2);
         });
+        incomplete(new Pair(solution, solution, Schedule.of(4)));
+    }
+
+    /** An envelope with a null in it is misuse or a forgery, as the solution likes. */
+    private static void incomplete(Pair pair) {
+        Sealed sealed = pair.seal(0);
+        Envelope real = sealed.envelope();
+        for (Envelope envelope :
+                List.of(new Envelope(null, 0, 0, real.ciphertext()), new Envelope(real.ratchetKey(), 0, 0, null))) {
+            Expect.refused("decrypt of an envelope with a null in it", IllegalArgumentException.class, () -> {
+                if (!isOpened(pair.sides.get(1), envelope, AD)) {
+                    throw new IllegalArgumentException("BadMessage is as good");
+                }
+            });
+        }
+        pair.open(1, sealed);
     }
 
     private static void attack(Pair pair, int side, Sealed sealed, String what) {
@@ -430,32 +462,36 @@ final class Ratchets {
             }
             opens(pair.sides.get(1), pair.seal(0), "What decrypt answers to a message with 60 missing before it, and"
                     + " 100 of the chain before");
-            Pair other = new Pair(solution, solution, schedule.part("previous chain"));
-            other.warmUp(1);
-            int missing = Session.MAX_SKIP + (int) (schedule.seed() & 1);
-            List<Sealed> before = new ArrayList<>();
-            other.open(1, other.seal(0));
-            Sealed reply = other.seal(1);
-            for (int i = 0; i < missing; i++) {
-                before.add(other.seal(0));
-            }
-            other.open(0, reply);
-            Sealed first = other.seal(0);
-            if (missing > Session.MAX_SKIP) {
-                refuses(
-                        other.sides.get(1),
-                        first.envelope(),
-                        AD,
-                        "A message of a new chain is opened although " + missing + " of the one before are missing.");
-                opens(other.sides.get(1), before.getFirst(), "What decrypt answers to a message after one of the next"
-                        + " chain was refused");
-                before.removeFirst();
-            }
-            opens(other.sides.get(1), first, "What decrypt answers to a message with " + Session.MAX_SKIP + " missing"
-                    + " in the chain before it");
-            opens(other.sides.get(1), before.getLast(), "What decrypt answers to a message that comes late, of the"
-                    + " chain before");
         });
+        missingBefore(new Pair(solution, solution, Schedule.of(5)), Session.MAX_SKIP);
+        missingBefore(new Pair(solution, solution, Schedule.of(5)), Session.MAX_SKIP + 1);
+    }
+
+    /** A new chain begins while so many messages are missing at the end of the one before. */
+    private static void missingBefore(Pair pair, int missing) {
+        pair.warmUp(1);
+        List<Sealed> before = new ArrayList<>();
+        pair.open(1, pair.seal(0));
+        Sealed reply = pair.seal(1);
+        for (int i = 0; i < missing; i++) {
+            before.add(pair.seal(0));
+        }
+        pair.open(0, reply);
+        Sealed first = pair.seal(0);
+        if (missing > Session.MAX_SKIP) {
+            refuses(
+                    pair.sides.get(1),
+                    first.envelope(),
+                    AD,
+                    "A message of a new chain is opened although " + missing + " of the one before are missing.");
+            opens(pair.sides.get(1), before.getFirst(), "What decrypt answers to a message after one of the next"
+                    + " chain was refused");
+            before.removeFirst();
+        }
+        opens(pair.sides.get(1), first, "What decrypt answers to a message with " + Session.MAX_SKIP + " missing"
+                + " in the chain before it");
+        opens(pair.sides.get(1), before.getLast(), "What decrypt answers to a message that comes late, of the"
+                + " chain before");
     }
 
     @Test
@@ -489,6 +525,9 @@ final class Ratchets {
                     () -> solution.restored(CRYPTO, new byte[3], keys(schedule, "nobody")));
             Expect.refused("a saved session that is null", IllegalArgumentException.class,
                     () -> solution.restored(CRYPTO, null, keys(schedule, "nobody")));
+            Expect.refused("the first 20 bytes of a saved session", IllegalArgumentException.class,
+                    () -> solution.restored(CRYPTO, Arrays.copyOf(saved, 20), keys(schedule, "nobody")));
+            needsBoth("a restored session", (crypto, keys) -> solution.restored(crypto, saved.clone(), keys));
             for (Sealed one : old) {
                 Session thief = made(solution.restored(CRYPTO, saved.clone(), keys(schedule, "thief")));
                 refuses(thief, one.envelope(), AD, "A stolen state opens an old message.");
@@ -503,6 +542,28 @@ final class Ratchets {
                     0, made(solution.restored(CRYPTO, pair.sides.get(0).save(), keys(schedule, "alice, again"))));
             pair.warmUp(2);
         });
+        restoredAtEveryStep(solution);
+    }
+
+    /** The conversation of {@link #STEPS} between sessions that are saved and restored before all that they do. */
+    private static void restoredAtEveryStep(ChatSolution solution) {
+        Schedule schedule = Schedule.of(6);
+        Pair pair = new Pair(solution, solution, schedule);
+        Supplier<byte[]> keys = keys(schedule, "both, again");
+        List<Sealed> written = new ArrayList<>();
+        for (String step : STEPS) {
+            int side = Character.toLowerCase(step.charAt(0)) - 'a';
+            pair.sides.set(side, made(solution.restored(CRYPTO, pair.sides.get(side).save(), keys)));
+            if (step.length() == 1) {
+                written.add(pair.seal(side));
+                Expect.equal("restored", "The previousCount of an envelope of a session that was saved and restored",
+                        vector(written.size() - 1).envelope().previousCount(),
+                        written.getLast().envelope().previousCount());
+            } else {
+                opens(pair.sides.get(side), written.get(Integer.parseInt(step.substring(1))),
+                        "What decrypt answers where both sessions are saved and restored before each call");
+            }
+        }
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Submission;
 import dev.assay.labs.chat.ChatConfig;
+import dev.assay.labs.chat.ChatPorts;
 import dev.assay.labs.chat.ChatService;
 import dev.assay.labs.chat.ChatSolution;
 import dev.assay.labs.chat.Frame;
@@ -17,12 +18,21 @@ import dev.assay.labs.chat.testbed.Phone;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
+import dev.assay.simulator.service.Latency;
+import dev.assay.simulator.service.Request;
+import dev.assay.simulator.service.Server;
+import dev.assay.simulator.service.SimulatedIds;
+import dev.assay.simulator.service.SimulatedLog;
+import dev.assay.simulator.service.SimulatedPush;
+import dev.assay.simulator.service.SimulatedStore;
+import dev.assay.simulator.service.World;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -187,6 +197,39 @@ final class Receipts {
             alone(messenger);
         });
         crowd(solution);
+        newcomer(new Messenger(setup(solution), Schedule.of(4)));
+        acknowledgedDuring(solution, service -> service.ack("u1", "d0", "c-g", 1),
+                "The tick of a message that was acknowledged while an older ack of the same user was being stored");
+        acknowledgedDuring(solution, service -> service.remove("u0", "c-g", "u1"),
+                "The tick of a message that was acknowledged while its reader was being removed");
+    }
+
+    /** A newcomer has nothing, and who comes back has what was read before. */
+    private static void newcomer(Messenger messenger) {
+        String g = messenger.conversation("g", "u0");
+        messenger.now("add", service -> service.add("u0", g, "u1"));
+        Expect.equal("tick", "The tick of a JOINED that the newcomer has not acknowledged", Tick.SENT,
+                tick(messenger, g, 1));
+        marked(messenger, g, "u1", "d0", 1, true);
+        messenger.now("remove", service -> service.remove("u0", g, "u1"));
+        messenger.now("add", service -> service.add("u0", g, "u1"));
+        Expect.equal("tick", "The tick of a message whose reader has left and come back", Tick.READ,
+                tick(messenger, g, 1));
+    }
+
+    /** An ack that was answered holds, between whichever two calls of another request it came. */
+    private static void acknowledgedDuring(ChatSolution solution, Function<ChatService, Reply> other, String what) {
+        Reply[] answer = new Reply[1];
+        Function<ChatService, Reply> asked = service -> {
+            answer[0] = null;
+            return other.apply(service);
+        };
+        Function<ChatService, Reply> ack = service -> answer[0] = service.ack("u1", "d1", "c-g", Groups.SENT_BEFORE);
+        Groups.atEveryCall(solution, asked, ack, (messenger, reply) -> {
+            if (answer[0] instanceof Reply.Done) { // otherwise a port's exception has escaped
+                Expect.equal("tick", what, Tick.DELIVERED, tick(messenger, "c-g", Groups.SENT_BEFORE));
+            }
+        });
     }
 
     private static Tick tick(Messenger messenger, String conversation, long seq) {
@@ -479,6 +522,57 @@ final class Receipts {
             refused(messenger, "connected of what is no name", service -> service.connected("u/0", "d0", "a1"));
             refused(messenger, "disconnected of what is no name", service -> service.disconnected("u0", "", "a1"));
         });
+        noSigns(new Messenger(setup(solution), Schedule.of(4)));
+        toTheMillisecond(solution);
+    }
+
+    /** A connection that is only closed was never heard of, and what is refused opens and closes nothing. */
+    private static void noSigns(Messenger messenger) {
+        Presence never = new Presence(false, 0);
+        messenger.now("disconnected", service -> {
+            service.disconnected("u0", "d0", "a1");
+            return true;
+        });
+        Expect.equal("presence", "Somebody of whom nothing but a disconnected has come", never, presence(messenger));
+        beat(messenger, "d0", "no name");
+        Expect.equal("presence", "Somebody whose only heartbeat was INVALID", never, presence(messenger));
+        refused(messenger, "connected of what is no name", service -> service.connected("u0", "d0", "no name"));
+        Expect.equal("presence", "Somebody whose only connected was refused", never, presence(messenger));
+        connect(messenger, "d0", "a2");
+        refused(messenger, "disconnected of what is no name", service -> service.disconnected("u0", "d0", "no name"));
+        online(messenger, true, "Whether u0 is online, connected, after a disconnected that was refused,");
+    }
+
+    /**
+     * The end of being online, where port calls take no time: it does not matter when the clock is read. No fan-out
+     * runs, for one that polls without a pause would keep time from passing.
+     */
+    private static void toTheMillisecond(ChatSolution solution) {
+        Schedule schedule = Schedule.of(4);
+        World world = new World(World.Setup.quiet(schedule, solution.getClass().getPackageName()));
+        ChatConfig limits = new ChatConfig(100, 50, 20_000, 45_000, 4_096);
+        Server<ChatService> server = new Server<>(world, "s0", 0, instance -> solution.service(new ChatPorts(
+                new SimulatedStore(world, "store"),
+                new SimulatedLog(world, "log"),
+                new SimulatedPush(world, schedule, Latency.NONE),
+                instance.clock(),
+                new SimulatedIds(schedule),
+                limits)));
+        server.boot();
+        world.runFor(1_000);
+        long seen = world.nowMillis();
+        server.request("beat", service -> service.beat("u0", "d0", "a1"));
+        world.runFor(limits.offlineMillis() - 1);
+        Request<Presence> before = server.request("presence", service -> service.presence("u0"));
+        world.runFor(1);
+        Request<Presence> then = server.request("presence", service -> service.presence("u0"));
+        world.runFor(Messenger.TIMEOUT_MILLIS);
+        Expect.that("answer", before.isAnswered() && then.isAnswered(),
+                "A request (presence) has no answer although nothing went wrong.");
+        Expect.equal("presence", "Somebody whose heartbeat came a millisecond less than offlineMillis ago",
+                new Presence(true, seen), before.result());
+        Expect.equal("presence", "Somebody whose heartbeat came exactly offlineMillis ago",
+                new Presence(false, seen), then.result());
     }
 
     @Test

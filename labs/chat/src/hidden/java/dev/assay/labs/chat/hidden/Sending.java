@@ -287,6 +287,15 @@ final class Sending {
             oneAtATime(messenger, g, h);
             alike(messenger);
         });
+        muchLater(new Messenger(setup(solution), Schedule.of(5)));
+    }
+
+    /** An id names its message for ever. */
+    private static void muchLater(Messenger messenger) {
+        String g = messenger.conversation("g", "u0");
+        accepted(messenger, "u0", "d0", g, 1, "The seq of the first message");
+        messenger.world().runFor(600_000);
+        accepted(messenger, "u0", "d0", g, 1, "The seq of the first message, sent again ten minutes later");
     }
 
     /** What send refuses after message x1 of u0's device d0; where two reasons hold, the first of them counts. */

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -55,6 +56,7 @@ public final class Messenger {
     private int lossPermille;
     private int repeatPermille;
     private long ids;
+    private BiFunction<Request, Reply, Reply> rewriting = (request, reply) -> reply;
 
     /** Faults of ports, until it is calm. */
     private static final class Weather implements Faults {
@@ -188,6 +190,12 @@ public final class Messenger {
     /** From now on so many of 1,000 requests are done twice, the second time up to 2 s later. */
     public Messenger repeat(int permille) {
         repeatPermille = permille;
+        return this;
+    }
+
+    /** From now on phones get what this makes of a request and its reply: what other correct servers might say. */
+    public Messenger rewriteReplies(BiFunction<Request, Reply, Reply> how) {
+        rewriting = how;
         return this;
     }
 
@@ -329,7 +337,7 @@ public final class Messenger {
         var done = someServer().request(what, service -> dispatched(service, phone, connection, request));
         done.whenEnded(() -> world.after(0, () -> {
             if (done.isAnswered()) { // otherwise an internal error, of which the phone hears nothing
-                Reply reply = PlainData.copy(done.result());
+                Reply reply = PlainData.copy(rewriting.apply(request, done.result()));
                 audit.answered(phone, request, reply);
                 if (!network.chance(lossPermille)) {
                     world.after(wayMillis(), () -> back.accept(reply));
