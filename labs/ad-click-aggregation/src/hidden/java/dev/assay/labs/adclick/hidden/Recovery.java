@@ -43,6 +43,7 @@ final class Recovery {
                 Explorer.tryOne(schedule, () -> zombieSaves(scene, schedule, k, 20_000, Old.KEPT));
             }
             Explorer.tryOne(schedule, () -> neighbours(scene, schedule));
+            Explorer.tryOne(schedule, () -> opensLate(scene, schedule));
         });
     }
 
@@ -90,6 +91,19 @@ final class Recovery {
         owner.instance().crash();
         isStarting[0] = true;
         finish(site, "the worker was started again");
+    }
+
+    /** The old owner goes on until the new one has opened the partition: what that loads earlier may be old. */
+    private static void opensLate(Scene scene, Schedule schedule) {
+        Faults slow = call -> call.instance().equals("second") && call.operation().startsWith("open")
+                ? new Fault.Pause(8_000)
+                : Faults.NONE;
+        Site site = scene.site(new World(Scene.setup(scene.solution(), schedule).withFaults(slow))).load(scene.log());
+        site.own(0, "first");
+        committed(site, 1, Old.KEPT);
+        site.own(0, "second");
+        site.runFor(10_000);
+        finish(site, "the old owner had gone on while the new one stood still before it opened the partition");
     }
 
     private static void zombieSaves(Scene scene, Schedule schedule, int k, long pauseMillis, Old old) {
