@@ -60,6 +60,8 @@ public final class Cluster<M, N extends Node<M, C>, C extends Context<M>> {
     private final Nodes<M, N, C> nodes;
     /** Null unless states are compared. */
     private final NodeHistories histories;
+    /** Null unless somebody plays. */
+    private final ClusterControls<M> controls;
 
     private long deadlineNanos;
 
@@ -74,6 +76,7 @@ public final class Cluster<M, N extends Node<M, C>, C extends Context<M>> {
         this.network = new Network(setup.size(), setup.links(), schedule, observation::fault);
         this.nodes = new Nodes<>(this, setup, observation);
         this.histories = schedule.comparesStates() ? new NodeHistories(setup.size()) : null;
+        this.controls = trial().listener() == null ? null : new ClusterControls<>(this, timeline, nodes, trial());
         schedule.trial().clusterBegins(this);
     }
 
@@ -92,6 +95,13 @@ public final class Cluster<M, N extends Node<M, C>, C extends Context<M>> {
     /** Tells the recording, if there is one, what a node's state is now: a record of the lab's contract. */
     public void show(int id, Object state) {
         observation.state(id, state);
+    }
+
+    /** Tells a player, if there is one, where the disk of each node is: its fields are shown. */
+    public void showDisks(IntFunction<?> disks) {
+        if (controls != null) {
+            controls.showDisks(disks);
+        }
     }
 
     /** The network between the nodes. */
@@ -134,6 +144,7 @@ public final class Cluster<M, N extends Node<M, C>, C extends Context<M>> {
 
     /** Starts a node that does not run. */
     public void boot(int id) {
+        beforeEvent();
         nodes.requireBootable(id);
         if (trial().isAbsent(id)) {
             return;
@@ -155,6 +166,7 @@ public final class Cluster<M, N extends Node<M, C>, C extends Context<M>> {
 
     /** Crashes a node between two handlers. Nothing happens if it does not run. */
     public void crash(int id) {
+        beforeEvent();
         nodes.crash(id);
     }
 
@@ -233,7 +245,7 @@ public final class Cluster<M, N extends Node<M, C>, C extends Context<M>> {
         if (condition.getAsBoolean()) {
             return true;
         }
-        for (Event<M> event = timeline.next(until); event != null; event = timeline.next(until)) {
+        for (Event<M> event = next(until); event != null; event = next(until)) {
             try {
                 happen(event);
             } catch (Violation broken) {
@@ -253,7 +265,18 @@ public final class Cluster<M, N extends Node<M, C>, C extends Context<M>> {
         timeline.act(millis * Timeline.NANOS_PER_MILLI, action);
     }
 
-    private void happen(Event<M> event) {
+    private Event<M> next(long untilNanos) {
+        beforeEvent();
+        return timeline.next(untilNanos);
+    }
+
+    private void beforeEvent() {
+        if (controls != null) {
+            controls.beforeEvent();
+        }
+    }
+
+    void happen(Event<M> event) {
         switch (event.kind) {
             case DELIVERY -> {
                 int from = event.from;
@@ -318,12 +341,14 @@ public final class Cluster<M, N extends Node<M, C>, C extends Context<M>> {
 
     /** Sends a message in a puppet's name, over the network. */
     public void sendAs(int from, int to, M message) {
+        beforeEvent();
         transmit(from, to, message);
         observation.throwIfBroken();
     }
 
     /** Hands a message to a node at once, past the network; its handler has run when this returns. */
     public void deliver(int from, int to, M message) {
+        beforeEvent();
         int recorded = observation.sent(from, to, message, false);
         if (histories != null) {
             histories.handles(to, from, message, nowNanos());
@@ -338,6 +363,7 @@ public final class Cluster<M, N extends Node<M, C>, C extends Context<M>> {
      * @return the node's answer; null if a crash struck inside it
      */
     public <T> T request(int id, String what, Function<N, T> request) {
+        beforeEvent();
         return nodes.request(id, what, request);
     }
 

@@ -73,6 +73,11 @@ public final class Machine<M> {
         plannedEffects = effectsBefore;
     }
 
+    /** After how many effects the next handler crashes, or {@link #NO_CRASH}. */
+    int effectsBeforeNextCrash() {
+        return handlers == plannedHandler ? plannedEffects : NO_CRASH;
+    }
+
     void forgetPlannedCrash() {
         plannedHandler = NO_CRASH;
         crashAfterEffects = NO_CRASH;
@@ -82,7 +87,7 @@ public final class Machine<M> {
         handling = true;
         Chance.use(unseeded);
         effects = 0;
-        crashAfterEffects = handlers == plannedHandler ? plannedEffects : NO_CRASH;
+        crashAfterEffects = effectsBeforeNextCrash();
         handlers++;
     }
 

@@ -141,6 +141,19 @@ public final class Network {
         return carries(a, b) && carries(b, a);
     }
 
+    /** Cuts or repairs one direction of one link, also that of an isolated node; all others stay as they are. */
+    void setCarries(int from, int to, boolean carries) {
+        for (int link = 0; link < cut.length; link++) {
+            cut[link] = !carries(link / size, link % size);
+        }
+        Arrays.fill(isolated, false);
+        if (carries) {
+            mend(from, to);
+        } else {
+            cut(from, to);
+        }
+    }
+
     /** Begins the draws for the next message of a link. */
     void nextMessage(int from, int to) {
         draw = Mix.mix(linkState[from * size + to] += 0x9E3779B97F4A7C15L);

@@ -38,6 +38,11 @@ final class Nodes<M, N extends Node<M, C>, C extends Context<M>> {
         return machines.get(id);
     }
 
+    /** Null while it does not run. */
+    N node(int id) {
+        return nodes.get(id);
+    }
+
     boolean isAlive(int id) {
         return machines.get(id).alive;
     }

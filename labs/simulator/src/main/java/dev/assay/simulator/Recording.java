@@ -327,6 +327,16 @@ public final class Recording {
         return List.copyOf(messages);
     }
 
+    /** How many events there are. */
+    public int eventCount() {
+        return events.size();
+    }
+
+    /** What was last shown of a node's state. */
+    List<Field> stateOf(int node) {
+        return states.get(node);
+    }
+
     /** All events, in order. */
     public List<Event> events() {
         return List.copyOf(events);

@@ -3,6 +3,7 @@ package dev.assay.simulator;
 import dev.assay.simulator.EventQueue.Event;
 import dev.assay.simulator.EventQueue.Kind;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * What will happen, and when: the virtual clock, the events to come, and which of them is next. Without a scheduler
@@ -208,5 +209,51 @@ final class Timeline<M> {
     /** Gives back an event that was taken out, for reuse. */
     void recycle(Event<M> event) {
         queue.recycle(event);
+    }
+
+    // --------------------------------------------------------------------------------------------------- for a player
+
+    /** From now on all nodes have the time of the one that is furthest ahead. */
+    void useOneClock() {
+        keepOrderOfTime();
+        passUntil(Arrays.stream(clocks).reduce(nowNanos, Math::max));
+    }
+
+    /** Takes all events out. */
+    void drainTo(List<Event<M>> events) {
+        while (!queue.isEmpty()) {
+            events.add(queue.take());
+        }
+        while (pending != null && pending.count() > 0) {
+            events.add(pending.take(0));
+        }
+    }
+
+    /** Whether an event that was taken out is still to come; that of a timer gets the timer's present deadline. */
+    static boolean refresh(Event<?> event) {
+        if (event.kind != Kind.TIMER) {
+            return true;
+        }
+        Timer timer = event.timer;
+        if (event.generation != timer.generation) {
+            return false;
+        }
+        timer.queued = timer.isRunning();
+        timer.queuedNanos = timer.deadlineNanos;
+        event.timeNanos = timer.deadlineNanos;
+        event.order = timer.order;
+        return timer.queued;
+    }
+
+    /** An event that was taken out happens: at its time, or now if that has passed. */
+    void advanceTo(long timeNanos) {
+        passUntil(Math.max(nowNanos, timeNanos));
+        pace.event(nowNanos);
+    }
+
+    /** An event that was taken out comes at its time after all, or at once if that has passed. */
+    void putBack(Event<M> event) {
+        event.timeNanos = Math.max(nowNanos, event.timeNanos);
+        add(event);
     }
 }

@@ -49,6 +49,11 @@ public record Trace(int size, List<Recording.Event> events, List<Recording.Messa
                 : of(recording, new TreeSet<>(slice));
     }
 
+    /** All events from one number up to, but without, another. */
+    public static Trace between(Recording recording, int first, int end) {
+        return of(recording, new TreeSet<>(IntStream.range(first, end).boxed().toList()));
+    }
+
     /** The last events that changed something, and those that sent the messages which did. */
     private static Set<Integer> walkedBack(
             Recording recording, Violation violation, boolean isOfServices, Set<Integer> repeated, int mostEvents) {

@@ -1,5 +1,6 @@
 package dev.assay.simulator;
 
+import dev.assay.simulator.play.Controls;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -51,6 +52,7 @@ public final class Trial {
     private final Components components = new Components();
     private final List<RunDigest<?>> runs = new ArrayList<>();
     private Recording recording;
+    private Controls.Listener listener;
     private long events;
     private int nodes;
     private int worlds;
@@ -101,6 +103,18 @@ public final class Trial {
     /** Like {@link #only}, with everything that happens written down. */
     public static Trial recorded(Set<Long> acts) {
         return new Trial(Set.copyOf(acts), new LinkedHashMap<>(), true, false, Long.MAX_VALUE);
+    }
+
+    /** Like {@link #recorded(Set)}, for somebody who may take the run over. */
+    public static Trial played(Set<Long> acts, Controls.Listener listener) {
+        Trial trial = recorded(acts);
+        trial.listener = listener;
+        return trial;
+    }
+
+    /** Who may take the run over; null unless it is {@link #played}. */
+    public Controls.Listener listener() {
+        return listener;
     }
 
     /** Like {@link #plain}, with everything that happens written down. */

@@ -21,6 +21,7 @@ public final class Instance {
     private int life;
     private Lease lease;
     private int calls;
+    private boolean comesBack;
     private Runnable whenDead = () -> {};
 
     Instance(World world, String name, long skewMillis) {
@@ -90,6 +91,21 @@ public final class Instance {
     /** Has this done at once whenever the process dies: to forget it, and to start it again later. */
     public void whenDead(Runnable action) {
         whenDead = action;
+        comesBack = true;
+    }
+
+    /** Whether none of its requests is under way. */
+    public boolean isIdle() {
+        return running.isEmpty();
+    }
+
+    /** Whether the testbed provides for its death. */
+    boolean comesBack() {
+        return comesBack;
+    }
+
+    List<Request<?>> running() {
+        return running;
     }
 
     /** How many port calls it has made, over all its lives. */

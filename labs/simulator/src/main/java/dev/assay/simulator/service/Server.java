@@ -41,6 +41,7 @@ public final class Server<S extends Service> {
         this.instance = world.instance(name, skewMillis);
         this.build = build;
         instance.whenDead(this::died);
+        world.show(name, () -> service);
     }
 
     /** It ticks again so long after a tick has ended; 0: never. Takes effect after the next tick. */

@@ -13,6 +13,8 @@ public final class Service {
     private final boolean isSilent;
     private final Latency latency;
     private final List<Outage> outages = new ArrayList<>();
+    private boolean isNeverLate;
+    private boolean isReliable;
 
     /**
      * A service that can always be reached.
@@ -52,6 +54,26 @@ public final class Service {
     /** How long one way takes; the other one where it has none of its own. */
     Latency latencyOr(Latency other) {
         return latency == null ? other : latency;
+    }
+
+    /** It works only for a caller who still waits, so a player cannot make a call of it late. */
+    public Service neverLate() {
+        isNeverLate = true;
+        return this;
+    }
+
+    /** Its contract promises an answer, so a player can neither lose a call of it nor make one late. */
+    public Service reliable() {
+        isReliable = true;
+        return neverLate();
+    }
+
+    boolean isReliable() {
+        return isReliable;
+    }
+
+    boolean canBeLate() {
+        return !isSilent && !isNeverLate;
     }
 
     boolean isSilent() {

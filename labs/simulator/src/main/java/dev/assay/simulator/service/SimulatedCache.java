@@ -21,6 +21,7 @@ public final class SimulatedCache implements Cache {
     public SimulatedCache(World world, String name) {
         this.world = world;
         this.service = new Service(name);
+        world.show(name + ", with times of expiry", () -> expiries);
     }
 
     /** It cannot be reached in this time, in virtual milliseconds. */

@@ -69,6 +69,12 @@ public final class SimulatedCounters implements Counters {
     public SimulatedCounters(World world, long skewMillis) {
         this.world = world;
         this.skewMillis = skewMillis;
+        world.show(service.name(), () -> {
+            Map<String, Object> shown = new TreeMap<>();
+            entries.forEach(
+                    (key, entry) -> shown.put(key, entry.set == null ? entry.number : entry.set.members.keySet()));
+            return shown;
+        });
     }
 
     /** It cannot be reached in this time, in virtual milliseconds. */

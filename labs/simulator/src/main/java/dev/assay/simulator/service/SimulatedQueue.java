@@ -4,6 +4,7 @@ import dev.assay.kit.port.Leased;
 import dev.assay.kit.port.Queue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -43,6 +44,7 @@ public final class SimulatedQueue<J> implements Queue<J> {
     public SimulatedQueue(World world, String name) {
         this.world = world;
         this.service = new Service(name);
+        world.show(name, () -> Map.of("jobs", jobs.stream().map(waiting -> waiting.job).toList()));
     }
 
     /** It cannot be reached in this time, in virtual milliseconds. */

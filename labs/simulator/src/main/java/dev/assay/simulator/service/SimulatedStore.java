@@ -119,6 +119,7 @@ public final class SimulatedStore implements Store {
     /** Puts a row there, before anything runs: whatever was there is replaced, at version 1. */
     public <V extends Record> void seed(Table<V> table, String id, V value) {
         relation(table).write(requireId(id), new Relation.Version(PlainData.copy(value), 1), ++commits);
+        world.showRow(table.name(), id, value);
     }
 
     /** Is told what every commit has done, in the order of commits, at the moment of each. */

@@ -82,6 +82,8 @@ public final class World {
     private final Trial trial;
     private final int number;
     private final Chronicle chronicle;
+    /** Null unless somebody plays. */
+    private final WorldControls controls;
 
     private long nowNanos;
     private long nextOrder;
@@ -112,6 +114,7 @@ public final class World {
         this.trial = setup.schedule().trial();
         this.number = trial.worldBegins();
         this.chronicle = new Chronicle(trial, () -> nowNanos);
+        this.controls = trial.listener() == null ? null : new WorldControls(this, trial);
     }
 
     // -------------------------------------------------------------------------------------------------- for tests
@@ -137,7 +140,36 @@ public final class World {
      * @param skewMillis how far ahead its machine's clock is
      */
     public Instance instance(String name, long skewMillis) {
-        return new Instance(this, name, skewMillis);
+        Instance instance = new Instance(this, name, skewMillis);
+        if (controls != null) {
+            controls.add(instance);
+        }
+        return instance;
+    }
+
+    /**
+     * Tells a player, if there is one, what an instance or a service holds.
+     *
+     * @param state gives a map, or an object whose fields are shown; of an instance, null while it is down
+     */
+    public void show(String name, Supplier<?> state) {
+        if (controls != null) {
+            controls.show(name, state);
+        }
+    }
+
+    /** Tells a player, if there is one, what a row is now; null if it is gone. */
+    void showRow(String place, String id, Object value) {
+        if (controls != null) {
+            controls.showRow(place, id, value);
+        }
+    }
+
+    /** Where a player has taken over, runs after every step what tests run now and then; it throws what it finds. */
+    public void checkInPlays(Runnable rule) {
+        if (controls != null) {
+            controls.monitor(rule);
+        }
     }
 
     /** All port calls so far. */
@@ -206,6 +238,9 @@ public final class World {
         Monitors.use(locks);
         try {
             while (!holds.getAsBoolean() && !queue.isEmpty() && queue.peek().timeNanos() <= untilNanos) {
+                if (controls != null) {
+                    controls.beforeStep();
+                }
                 step(chosen());
                 if (++steps > MOST_STEPS) {
                     throw new Violation("livelock", "After " + MOST_STEPS + " steps the service has not come to rest.");
@@ -381,7 +416,7 @@ public final class World {
                 new PortCall(calls.size(), task.name(), task.instance().nextCall(), port.name(), operation);
         calls.add(call);
         int message = chronicle.calls(task, call);
-        Fault fault = faultAt(port, call);
+        Fault fault = faultAt(task, port, call, timeoutMillis);
         pauseBefore(task, fault);
         return new RoundTrip<>(
                         this,
@@ -397,7 +432,11 @@ public final class World {
                 .under(fault);
     }
 
-    private Fault faultAt(Service port, PortCall call) {
+    private Fault faultAt(Task task, Service port, PortCall call, long timeoutMillis) {
+        if (controls != null && controls.isTakenOver()) {
+            Fault chosen = controls.faultAt(task, port, call, timeoutMillis);
+            return port.isSilent() ? silent(chosen) : chosen;
+        }
         Fault drawn = setup.faults().at(call);
         if (drawn instanceof Fault.None || !trial.allowsFault(number, call.instance(), call.index(), call)) {
             return Faults.NONE;
@@ -460,6 +499,7 @@ public final class World {
      */
     public void writes(String place, String id, Object before, Object after) {
         chronicle.writes(current, place, id, before, after);
+        showRow(place, id, after);
     }
 
     /** While this runs, student code that it calls may call no port. */
@@ -534,6 +574,11 @@ public final class World {
     /** Who runs; null when it is the test. */
     Task current() {
         return current;
+    }
+
+    /** Whether a request will go on by itself, without being woken. */
+    boolean isScheduled(Task task) {
+        return queue.stream().anyMatch(step -> step.task() == task);
     }
 
     void wake(Task task) {
