@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  */
 final class ChildFactory implements ChildProcess.Source {
     private static final String MAIN = "dev.assay.exam.box.ChildMain";
+    private static final String PLAY_MAIN = "dev.assay.exam.box.PlayMain";
     private static final String FLAGS_PROPERTY = "assay.box.flags";
 
     private final Installation stage;
@@ -55,6 +56,14 @@ final class ChildFactory implements ChildProcess.Source {
         } catch (IOException e) {
             return CacheUse.none(e.toString());
         }
+    }
+
+    /** A child that plays. The hidden tests are neither on its class path nor among the files that it may read. */
+    ChildProcess startForPlays(Lab lab) throws IOException {
+        JvmStart usual = start(lab);
+        List<Path> classPath = usual.classPath().stream().filter(jar -> !jar.equals(lab.hiddenJar())).toList();
+        return JvmChildProcess.start(
+                walls, new JvmStart(usual.flags(), classPath, PLAY_MAIN), CacheUse.none("it has fewer jars"));
     }
 
     private JvmStart start(Lab lab) throws IOException {

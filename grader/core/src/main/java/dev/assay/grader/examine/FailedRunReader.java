@@ -21,19 +21,25 @@ final class FailedRunReader {
      * @throws MalformedTrace if no honest child would say this
      */
     static FailedRun of(Traced traced, Outcome outcome) throws MalformedTrace {
+        return of(traced, outcome.rule(), outcome.message(), Math.max(0, outcome.schedule()), outcome.hasPassed());
+    }
+
+    /** The run of a play, which has its verdict in it. */
+    static FailedRun of(Traced traced) throws MalformedTrace {
+        return of(traced, name(traced.rule()), line(traced.message()), 0, traced.rule().isEmpty());
+    }
+
+    private static FailedRun of(Traced traced, String rule, String message, int schedule, boolean hasPassed)
+            throws MalformedTrace {
         FailedRun run = new FailedRun(
-                new FailedRun.Verdict(
-                        outcome.rule(),
-                        outcome.message(),
-                        Math.max(0, outcome.schedule()),
-                        optional(traced.failedAt())),
+                new FailedRun.Verdict(rule, message, schedule, optional(traced.failedAt())),
                 traced.lanes().stream().map(FailedRunReader::lane).toList(),
                 traced.messages().stream().map(FailedRunReader::message).toList(),
                 traced.events().stream().map(FailedRunReader::event).toList(),
                 traced.omitted(),
                 Optional.of(new FailedRun.Replay(
                         traced.replay().seed(), traced.replay().acts(), traced.steps(), traced.course())));
-        if (outcome.hasPassed()) {
+        if (hasPassed) {
             TraceRules.checkRepeated(run);
         } else {
             TraceRules.check(run);

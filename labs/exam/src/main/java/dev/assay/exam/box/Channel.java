@@ -3,6 +3,8 @@ package dev.assay.exam.box;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Frame;
 import dev.assay.exam.protocol.FrameCodec;
+import dev.assay.exam.protocol.PlayCodec;
+import dev.assay.exam.protocol.PlayOrder;
 import java.io.BufferedOutputStream;
 import java.io.EOFException;
 import java.io.FileDescriptor;
@@ -49,6 +51,16 @@ final class Channel {
             return order;
         }
         throw new IOException("the grader sent a %s in place of an order".formatted(frame.getClass().getSimpleName()));
+    }
+
+    /** Waits for the next play, as {@link #order} does for an order. */
+    PlayOrder play() throws IOException {
+        return PlayCodec.read(in, PlayOrder.class);
+    }
+
+    /** Sends what a child that plays has to say. */
+    void answer(Record answer) throws IOException {
+        PlayCodec.write(out, answer);
     }
 
     synchronized void send(Frame frame) throws IOException {

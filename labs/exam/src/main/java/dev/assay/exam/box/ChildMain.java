@@ -18,7 +18,7 @@ import java.util.logging.Logger;
  */
 public final class ChildMain {
     /** Enough for any honest recursion; how deep student code gets is a matter of fuel, not of this. */
-    private static final long STACK_BYTES = 64L << 20;
+    static final long STACK_BYTES = 64L << 20;
 
     private static final int DONE = 0;
     private static final int FAILED = 1;

@@ -33,6 +33,11 @@ final class RunFingerprints {
         return digits + ":" + HexFormat.of().toHexDigits(digest);
     }
 
+    /** A number that stands for one event, and for what it wrote in a service. */
+    static long withData(Recording.Event event, List<Recording.Message> messages) {
+        return fields(digest(event, messages), event.written());
+    }
+
     private static long digest(Recording.Event event, List<Recording.Message> messages) {
         long digest = Mix.mix(event.timeNanos(), event.kind().ordinal() << 16 | event.node() + 1);
         digest = text(digest, event.what());

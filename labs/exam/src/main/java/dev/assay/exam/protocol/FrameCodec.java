@@ -51,6 +51,10 @@ public final class FrameCodec {
             throw new IllegalArgumentException(
                     "a frame of %d bytes is too long; at most %d".formatted(bytes.size(), most));
         }
+        writeBytes(out, bytes);
+    }
+
+    static void writeBytes(OutputStream out, ByteArrayOutputStream bytes) throws IOException {
         out.write(ByteBuffer.allocate(Integer.BYTES).putInt(bytes.size()).array());
         bytes.writeTo(out);
         out.flush();
@@ -147,6 +151,15 @@ public final class FrameCodec {
      * @throws IOException if the stream fails
      */
     public static Frame read(InputStream in) throws IOException {
+        FrameReader source = new FrameReader(readBytes(in));
+        Frame frame = frame(source);
+        if (source.remaining() > 0) {
+            throw new MalformedFrame("%d bytes follow the end of a frame".formatted(source.remaining()));
+        }
+        return frame;
+    }
+
+    static byte[] readBytes(InputStream in) throws IOException {
         byte[] head = in.readNBytes(Integer.BYTES);
         if (head.length < Integer.BYTES) {
             throw new EOFException("the stream ends where a frame should begin");
@@ -159,12 +172,7 @@ public final class FrameCodec {
         if (bytes.length < length) {
             throw new EOFException("the stream ends within a frame");
         }
-        FrameReader source = new FrameReader(bytes);
-        Frame frame = frame(source);
-        if (source.remaining() > 0) {
-            throw new MalformedFrame("%d bytes follow the end of a frame".formatted(source.remaining()));
-        }
-        return frame;
+        return bytes;
     }
 
     private static Frame frame(FrameReader source) throws MalformedFrame {

@@ -1,0 +1,11 @@
+package dev.assay.exam.protocol;
+
+import java.util.List;
+
+/**
+ * The first answer of a child that plays: it has the submission.
+ *
+ * @param hasPlayground whether a play can begin from nothing
+ * @param scenarios those of the playground
+ */
+public record PlayReady(boolean hasPlayground, List<PreparedPlay> scenarios) {}
