@@ -50,7 +50,7 @@ public final class Line implements RemoteFiles {
         this.blobs = cloud.blobs();
         this.service = service;
         this.who = who;
-        this.port = new Service(NAME, latency);
+        this.port = new Service(NAME, latency).neverLate();
     }
 
     // -------------------------------------------------------------------------------------------------- for tests

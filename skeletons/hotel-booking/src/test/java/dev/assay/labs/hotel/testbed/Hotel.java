@@ -78,6 +78,7 @@ public final class Hotel {
         this.psp = new SimulatedPsp(world, bank);
         this.ids = new SimulatedIds(schedule);
         this.witness = new Witness(store, config.overbookBp(), this::now);
+        world.checkInPlays(witness::require);
     }
 
     /** Puts nights on sale, before anything runs. */

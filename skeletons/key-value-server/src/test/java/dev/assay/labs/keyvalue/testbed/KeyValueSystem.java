@@ -42,6 +42,7 @@ public final class KeyValueSystem {
         this.clerks = clerks;
         this.server = servers.server();
         this.ids = new SimulatedIds(schedule);
+        world.show("server", () -> server);
     }
 
     /** What worlds of this lab are made of, for a student's solution. */

@@ -232,7 +232,7 @@ public final class Audit {
                 .toList();
     }
 
-    private void chargedOnce() {
+    void chargedOnce() {
         for (String name : orders.keySet()) {
             if (captured(name).size() > 1) {
                 List<String> keys = shop.psp().asked().stream()

@@ -175,6 +175,7 @@ public final class Shop {
         }
         webhooks = psp.tell(schedule, plan.manner, this::deliver);
         audit = new Audit(this, plan.tries);
+        world.checkInPlays(audit::chargedOnce);
         world.runFor(1_000);
     }
 

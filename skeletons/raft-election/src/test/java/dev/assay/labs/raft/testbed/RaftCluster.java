@@ -46,6 +46,7 @@ public final class RaftCluster {
                 LinkOptions.LAN,
                 solution.getClass().getPackageName(),
                 schedule));
+        world.showDisks(id -> disks[id]);
         world.watch(new Census());
         this.elections = new ElectionRules<>(world, new View());
     }

@@ -1,0 +1,93 @@
+package dev.assay.labs.chat.testbed;
+
+import dev.assay.exam.play.ClientMoves;
+import dev.assay.exam.play.Playground;
+import dev.assay.exam.protocol.PreparedPlay;
+import dev.assay.labs.chat.ChatSolution;
+import dev.assay.labs.chat.Message;
+import dev.assay.simulator.Schedule;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** For {@code assay explore}: one server, and two phones in one conversation. */
+public final class Plays implements Playground<ChatSolution> {
+    @Override
+    public void open(ChatSolution solution, Schedule schedule, ClientMoves clients) {
+        Messenger messenger = new Messenger(Messenger.Setup.of(solution, solution).withServers(0L), schedule);
+        String conversation = messenger.conversation("g", "ann", "bob");
+        AtomicInteger texts = new AtomicInteger();
+        Set<String> offline = new HashSet<>();
+        for (String user : List.of("ann", "bob")) {
+            Phone phone = messenger.phone(user, "d0").online();
+            messenger.world().show("screen of " + user, () -> screen(phone, conversation));
+            clients.request(user + " writes", () -> phone.write(conversation, "t" + texts.incrementAndGet()));
+            clients.request(user + " goes offline", () -> !offline.contains(user), () -> {
+                offline.add(user);
+                phone.offline(true);
+            });
+            clients.request(user + " comes back", () -> offline.contains(user), () -> {
+                offline.remove(user);
+                phone.online();
+            });
+        }
+        messenger.world().runFor(500);
+        clients.check("both see every message once", () -> {
+            messenger.phones().stream().filter(phone -> offline.contains(phone.user())).forEach(Phone::online);
+            offline.clear();
+            messenger.world().runFor(120_000);
+            messenger.audit().settle(conversation, "ann", true);
+        });
+    }
+
+    private static Map<Integer, Message> screen(Phone phone, String conversation) {
+        Map<Integer, Message> lines = new TreeMap<>();
+        phone.history(conversation).forEach(shown -> lines.put(lines.size() + 1, shown.message()));
+        return lines;
+    }
+
+    @Override
+    public List<PreparedPlay> scenarios() {
+        return List.of(
+                new PreparedPlay("lost-push", "A push is lost", """
+                        # Ann writes.
+                        ask ann writes
+                        # The message is stored, and is about to be pushed.
+                        until s0 push
+                        # A push is sent at most once. Nobody learns that this one is lost.
+                        lose-call s0 push
+                        # Bob writes too.
+                        ask bob writes
+                        # A phone that finds a gap in the numbers asks for what it has missed.
+                        run 1000
+                        check both see every message once
+                        """),
+                new PreparedPlay("dies-sending", "The server dies in the middle of a send", """
+                        # Ann writes.
+                        ask ann writes
+                        # The server is about to hand the message on for delivery.
+                        until s0 log append
+                        # It dies, and Ann's phone gets no answer.
+                        die-before s0 log append
+                        # The phone sends again, with the same id.
+                        check both see every message once
+                        """),
+                new PreparedPlay("offline", "A phone catches up", """
+                        # Bob's phone loses its connection.
+                        ask bob goes offline
+                        # Ann writes.
+                        ask ann writes
+                        # What Bob writes waits on his phone.
+                        ask bob writes
+                        # The screens differ.
+                        run 500
+                        # Bob's phone connects again.
+                        ask bob comes back
+                        # Both screens show the server's order.
+                        run 1000
+                        """));
+    }
+}

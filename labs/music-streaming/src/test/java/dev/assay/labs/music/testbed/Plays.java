@@ -1,0 +1,65 @@
+package dev.assay.labs.music.testbed;
+
+import dev.assay.exam.Expect;
+import dev.assay.exam.play.ClientMoves;
+import dev.assay.exam.play.Playground;
+import dev.assay.exam.protocol.PreparedPlay;
+import dev.assay.labs.music.MusicSolution;
+import dev.assay.labs.music.SongStatus;
+import dev.assay.simulator.Schedule;
+import dev.assay.simulator.service.Latency;
+import dev.assay.simulator.service.World;
+import java.util.ArrayList;
+import java.util.List;
+
+/** For {@code assay explore}: two workers that publish songs from one queue. */
+public final class Plays implements Playground<MusicSolution> {
+    @Override
+    public void open(MusicSolution solution, Schedule schedule, ClientMoves clients) {
+        World world = new World(
+                World.Setup.quiet(schedule, solution.getClass().getPackageName()).withLatency(Latency.millis(1, 5)));
+        Studio studio = new Studio(solution, solution.hlsWriter(), world);
+        studio.worker("w0");
+        studio.worker("w1");
+        List<String> songs = new ArrayList<>();
+        clients.request("upload a song", () -> {
+            songs.add("s" + (songs.size() + 1));
+            studio.queue().add(studio.uploaded(songs.getLast(), 1, "la la "));
+        });
+        clients.check("every song is published", () -> {
+            world.runUntil(() -> studio.queue().size() == 0, 120_000);
+            for (String song : songs) {
+                Expect.equal("published", "The song's status", SongStatus.READY, studio.song(song).status());
+            }
+        });
+    }
+
+    @Override
+    public List<PreparedPlay> scenarios() {
+        return List.of(
+                new PreparedPlay("dies-publishing", "A worker dies with half of a song stored", """
+                        # A song is uploaded, and its job is in the queue.
+                        ask upload a song
+                        # A worker has taken the job, and begins to store what it has encoded.
+                        until * blobs put
+                        # It dies. The catalogue must not lead listeners to this song yet.
+                        die-after * blobs put
+                        # Nobody has acknowledged the job, so after 30 s it comes again.
+                        check every song is published
+                        """),
+                new PreparedPlay("slow-worker", "Two workers do the same job", """
+                        # A song is uploaded, and its job is in the queue.
+                        ask upload a song
+                        # A worker has taken the job.
+                        until * blobs put
+                        # It stands still, for longer than the queue waits.
+                        hold * blobs put
+                        # The other one gets the same job, and publishes the song.
+                        until * queue ack
+                        # The first one goes on as if nothing had happened.
+                        release * blobs put
+                        # What it writes must not harm a song that is being played.
+                        run 400
+                        """));
+    }
+}

@@ -1,0 +1,69 @@
+package dev.assay.labs.ratelimiter.testbed;
+
+import dev.assay.exam.Expect;
+import dev.assay.exam.play.ClientMoves;
+import dev.assay.exam.play.Playground;
+import dev.assay.exam.protocol.PreparedPlay;
+import dev.assay.labs.ratelimiter.Algorithm;
+import dev.assay.labs.ratelimiter.RateLimiterSolution;
+import dev.assay.labs.ratelimiter.Request;
+import dev.assay.labs.ratelimiter.Rule;
+import dev.assay.labs.ratelimiter.Verdict;
+import dev.assay.simulator.Schedule;
+import dev.assay.simulator.service.Latency;
+import dev.assay.simulator.service.World;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** For {@code assay explore}: two machines that share a limit of one request a day. */
+public final class Plays implements Playground<RateLimiterSolution> {
+    private static final long DAY_MILLIS = 86_400_000;
+    private static final Rule RULE = new Rule("api", List.of(), Algorithm.FIXED_WINDOW, 1, DAY_MILLIS);
+
+    @Override
+    public void open(RateLimiterSolution solution, Schedule schedule, ClientMoves clients) {
+        World world = new World(
+                World.Setup.quiet(schedule, solution.getClass().getPackageName()).withLatency(Latency.millis(1, 5)));
+        Fleet fleet = new Fleet(solution, solution.rules(), world, 2);
+        AtomicInteger passed = new AtomicInteger();
+        for (int machine : List.of(0, 1)) {
+            clients.request("request at n" + machine, () -> world.nowMillis() < DAY_MILLIS / 2, () -> {
+                var check = fleet.check(machine, List.of(RULE), RULE, new Request("api", Map.of(), 1));
+                check.whenEnded(() -> {
+                    if (check.isAnswered() && check.result() instanceof Verdict verdict && !verdict.degraded()) {
+                        passed.addAndGet(verdict.allowed() ? 1 : 0);
+                    }
+                });
+            });
+        }
+        world.checkInPlays(() -> Expect.that("limit", passed.get() <= 1, "With one permit, two requests pass."));
+    }
+
+    @Override
+    public List<PreparedPlay> scenarios() {
+        return List.of(
+                new PreparedPlay("last-permit", "Two machines want the last permit", """
+                        # One permit is left, and n0 gets a request.
+                        ask request at n0
+                        # So does n1.
+                        ask request at n1
+                        # n1 reaches the store first. Does it read and count in one call?
+                        pass n1
+                        # If not, n0 reads the same number.
+                        pass n0
+                        # Only one of the two verdicts may allow its request.
+                        run 100
+                        """),
+                new PreparedPlay("lost-answer", "The store counts, and its answer is lost", """
+                        # n0 gets a request.
+                        ask request at n0
+                        # The store gives no answer in time. n0 needs a verdict all the same.
+                        lose-answer n0
+                        # n1 gets a request.
+                        ask request at n1
+                        # The store has counted the first one, although n0 never heard that.
+                        run 100
+                        """));
+    }
+}

@@ -1,0 +1,82 @@
+package dev.assay.labs.filestorage.testbed;
+
+import dev.assay.exam.Expect;
+import dev.assay.exam.play.ClientMoves;
+import dev.assay.exam.play.Playground;
+import dev.assay.exam.protocol.PreparedPlay;
+import dev.assay.labs.filestorage.FileService;
+import dev.assay.labs.filestorage.FileStorageSolution;
+import dev.assay.simulator.Schedule;
+import dev.assay.simulator.service.Latency;
+import dev.assay.simulator.service.World;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** For {@code assay explore}: two devices that share a file, and synchronise when they are told to. */
+public final class Plays implements Playground<FileStorageSolution> {
+    @Override
+    public void open(FileStorageSolution solution, Schedule schedule, ClientMoves clients) {
+        World world = new World(
+                World.Setup.quiet(schedule, solution.getClass().getPackageName()).withLatency(Latency.millis(1, 5)));
+        Cloud cloud = new Cloud(world, schedule);
+        AtomicInteger edits = new AtomicInteger();
+        List<Device> devices = new ArrayList<>();
+        for (String name : List.of("laptop", "phone")) {
+            FileService service = cloud.service(solution, world.instance("service of " + name));
+            Device device = new Device(cloud, name, service, Latency.millis(1, 20),
+                    data -> solution.uploader(data, solution.fixedChunker(16), Cloud.DIGEST), solution::syncEngine);
+            devices.add(device);
+            world.show("files of " + name, device.folder()::tree);
+            clients.request(
+                    name + " edits", () ->
+                            device.folder().save("a.txt", Cloud.bytes("text " + edits.incrementAndGet())));
+            clients.request(name + " syncs", device.instance()::isIdle, device::sync);
+        }
+        clients.check("both have the same files", () -> {
+            for (int turn = 0; turn < 12; turn++) {
+                devices.get(turn % 2).sync();
+                world.runFor(5_000);
+            }
+            Expect.equal("J3", "The files of the other device",
+                    devices.getFirst().folder().tree(), devices.getLast().folder().tree());
+        });
+    }
+
+    @Override
+    public List<PreparedPlay> scenarios() {
+        return List.of(
+                new PreparedPlay("conflict", "Two devices edit one file", """
+                        # A file is saved on the laptop.
+                        ask laptop edits
+                        # And with another text on the phone.
+                        ask phone edits
+                        # The laptop begins to synchronise.
+                        ask laptop syncs
+                        # Its chunks are uploaded.
+                        until laptop remote commit
+                        # It stands still before its commit.
+                        hold laptop
+                        # The phone is faster.
+                        ask phone syncs
+                        # Its text is version 1.
+                        run 1000
+                        # The laptop commits on a version that is gone.
+                        pass laptop
+                        # Neither text may be lost: one becomes a copy.
+                        check both have the same files
+                        """),
+                new PreparedPlay("dies-committing", "A device dies before it hears of its commit", """
+                        # A file is saved on the laptop.
+                        ask laptop edits
+                        # The laptop begins to synchronise.
+                        ask laptop syncs
+                        # Its chunks are uploaded.
+                        until laptop remote commit
+                        # The service has the new version, and the laptop's disk does not say so.
+                        die-after laptop
+                        # The laptop must not take its own edit for a conflict.
+                        check both have the same files
+                        """));
+    }
+}

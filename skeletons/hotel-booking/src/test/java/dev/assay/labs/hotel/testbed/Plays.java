@@ -1,0 +1,84 @@
+package dev.assay.labs.hotel.testbed;
+
+import dev.assay.exam.play.ClientMoves;
+import dev.assay.exam.play.Playground;
+import dev.assay.exam.protocol.PreparedPlay;
+import dev.assay.labs.hotel.HotelConfig;
+import dev.assay.labs.hotel.HotelSolution;
+import dev.assay.simulator.Schedule;
+import dev.assay.simulator.service.Latency;
+import dev.assay.simulator.service.World;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/** For {@code assay explore}: one room for one night, and two guests who ask different instances. */
+public final class Plays implements Playground<HotelSolution> {
+    private static final LocalDate NIGHT = Hotel.TODAY.plusDays(3);
+    private static final List<String> GUESTS = List.of("ann", "bob");
+
+    @Override
+    public void open(HotelSolution solution, Schedule schedule, ClientMoves clients) {
+        World world = new World(
+                World.Setup.quiet(schedule, solution.getClass().getPackageName()).withLatency(Latency.millis(1, 5)));
+        HotelConfig config = new HotelConfig(0, 60_000, 86_400_000, 30, 10);
+        Hotel hotel = new Hotel(solution, solution.stays(), world, schedule, config, new CardBank())
+                .sell(1, 1, NIGHT, 1, 1, 10_000)
+                .open();
+        for (String guest : GUESTS) {
+            int server = GUESTS.indexOf(guest);
+            BooleanSupplier isUp = hotel.server(server)::isUp;
+            clients.request(guest + " holds", isUp, () -> hotel.hold(server, Hotel.stay(guest, NIGHT, 1, 1)));
+            clients.request(guest + " pays", isUp, () -> hotel.pay(server, guest, "visa"));
+            clients.request(guest + " cancels", isUp, () -> hotel.cancel(server, guest));
+        }
+        clients.check("rooms and money are right", hotel::settle);
+    }
+
+    @Override
+    public List<PreparedPlay> scenarios() {
+        return List.of(
+                new PreparedPlay("last-room", "Two guests want the last room", """
+                        # One room is left. Ann asks the instance a for it.
+                        ask ann holds
+                        # a has found the room free, and is about to commit.
+                        until a store tx commit
+                        # There it stands still, as in a long garbage collection.
+                        hold a
+                        # Bob asks the instance b.
+                        ask bob holds
+                        # Nothing is committed yet. What does b read, and what does it wait for?
+                        run 100
+                        # a commits: the room is Ann's.
+                        pass a
+                        # b goes on. It has to notice that the night has changed.
+                        run 500
+                        """),
+                new PreparedPlay("dies-paying", "The process dies when the card has been authorized", """
+                        # Ann asks for the room.
+                        ask ann holds
+                        # It is held for a minute.
+                        run 200
+                        # She pays.
+                        ask ann pays
+                        # a is about to call the provider. What has it written down?
+                        until a psp
+                        # The provider does its part, and a dies before it hears that.
+                        die-after a psp
+                        # Somebody has to finish the payment, without a second authorization.
+                        check rooms and money are right
+                        """),
+                new PreparedPlay("unknown-commit", "The answer to a commit is lost", """
+                        # Ann asks for the room.
+                        ask ann holds
+                        # a is about to commit.
+                        until a store tx commit
+                        # The store has committed, and a does not know.
+                        lose-answer a store tx commit
+                        # Ann asks again, with the same id.
+                        ask ann holds
+                        # The room is taken, but by her: she must not be told that it is sold out.
+                        run 500
+                        """));
+    }
+}

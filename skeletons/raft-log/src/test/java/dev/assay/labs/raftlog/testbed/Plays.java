@@ -1,0 +1,88 @@
+package dev.assay.labs.raftlog.testbed;
+
+import dev.assay.exam.play.ClientMoves;
+import dev.assay.exam.play.Playground;
+import dev.assay.exam.protocol.PreparedPlay;
+import dev.assay.labs.raftlog.RaftSolution;
+import dev.assay.simulator.Schedule;
+import java.util.List;
+
+/** For {@code assay explore}: three servers that take a snapshot every five entries. */
+public final class Plays implements Playground<RaftSolution> {
+    @Override
+    public void open(RaftSolution solution, Schedule schedule, ClientMoves clients) {
+        RaftCluster cluster = new RaftCluster(solution, 3, schedule).compactEvery(5).boot();
+        for (int id : cluster.everybody()) {
+            clients.request(
+                    "submit to S" + id, () -> cluster.world().isAlive(id), () -> cluster.submit(id, cluster.command()));
+        }
+        clients.check("all agree on one more command", () -> cluster.agree("the trouble ended"));
+    }
+
+    @Override
+    public List<PreparedPlay> scenarios() {
+        return List.of(
+                new PreparedPlay("commit", "One command, from the client to all state machines", """
+                        # S0 has heard of no leader, and campaigns.
+                        timer S0
+                        # The others vote for it, and hear from their new leader.
+                        run 50
+                        # S2 is cut off.
+                        isolate S2
+                        # A client brings a command. It is in one log, behind the bar: not committed.
+                        ask submit to S0
+                        # S1 writes it to its disk, and answers.
+                        until S1 S0 AppendEntriesReply
+                        # Two disks of three have it: S0 commits it.
+                        deliver S1 S0 AppendEntriesReply
+                        # S2 is back.
+                        heal
+                        # The next messages bring S2 the entry, and tell both followers that it is committed.
+                        run 200
+                        """),
+                new PreparedPlay("overwritten", "What a cut-off leader appends gives way", """
+                        # S0 has heard of no leader, and campaigns.
+                        timer S0
+                        # The others vote for it, and hear from their new leader.
+                        run 50
+                        # S0 is cut off.
+                        isolate S0
+                        # It still takes a command, but cannot commit it.
+                        ask submit to S0
+                        # S1 campaigns.
+                        timer S1
+                        # S1 leads term 2.
+                        run 50
+                        # Its log and that of S0 differ at one index.
+                        ask submit to S1
+                        # S1 and S2 are a majority, and commit theirs.
+                        run 150
+                        # S0 is back.
+                        heal
+                        # S0 steps down, and its entry is overwritten. No client was told that it was committed.
+                        run 300
+                        """),
+                new PreparedPlay("snapshot", "A follower has missed what the leader has discarded", """
+                        # S0 has heard of no leader, and campaigns.
+                        timer S0
+                        # The others vote for it, and hear from their new leader.
+                        run 50
+                        # S2 is cut off.
+                        isolate S2
+                        # Clients bring five commands.
+                        ask submit to S0
+                        ask submit to S0
+                        ask submit to S0
+                        ask submit to S0
+                        ask submit to S0
+                        # S0 and S1 commit them, and replace the entries by a snapshot.
+                        run 120
+                        # S2 is back, and needs entries that nobody has any more.
+                        heal
+                        # So the leader sends its snapshot.
+                        until * S2 InstallSnapshot
+                        # S2 takes the state as a whole.
+                        deliver * S2 InstallSnapshot
+                        """));
+    }
+}
