@@ -41,6 +41,7 @@
     <module>grader/publish</module>
     <module>grader/course</module>
     <module>grader/questions</module>
+    <module>grader/explore</module>
     <module>grader/cli</module>
   </modules>
 
@@ -85,7 +86,7 @@
 
     <!-- Folders, as a regular expression, that the profile "error-prone" looks at. A new module or package comes here
          on its first day. -->
-    <error-prone.new>labs/sharded-key-value|labs/raft-log|labs/raft-key-value|labs/map-reduce|labs/key-value-server|dev/assay/simulator/history|grader/questions|dev/assay/grader/mutate|dev/assay/grader/coverage</error-prone.new>
+    <error-prone.new>labs/sharded-key-value|labs/raft-log|labs/raft-key-value|labs/map-reduce|labs/key-value-server|dev/assay/simulator/history|grader/questions|dev/assay/grader/mutate|dev/assay/grader/coverage|grader/explore|dev/assay/simulator/play|dev/assay/exam/play</error-prone.new>
   </properties>
 
   <dependencyManagement>
@@ -130,6 +131,11 @@
       <dependency>
         <groupId>dev.assay</groupId>
         <artifactId>assay-grader-questions</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.assay</groupId>
+        <artifactId>assay-grader-explore</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -1,0 +1,40 @@
+package dev.assay.grader.explore;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.exam.protocol.PlayOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PlayFileTest {
+    private static final PlayFile PLAY = new PlayFile(
+            "lab",
+            "1.0",
+            new Branch("ü", new PlayOrder.Start("P6", 1, Long.MIN_VALUE, List.of(Long.MAX_VALUE)),
+                    List.of(new Branch.Turn("run 5", "<note>"))),
+            new PlayOutcome(List.of("0", "1"), "M1", "Broken."));
+    private static final String TEXT = new String(PLAY.bytes(), StandardCharsets.UTF_8);
+
+    private static String refusal(String text) {
+        return assertThrows(PlayRefused.class, () -> PlayFile.read(text.getBytes(StandardCharsets.UTF_8))).getMessage();
+    }
+
+    @Test
+    void whatIsWrittenIsRead() throws PlayRefused {
+        assertTrue(PlayFile.isOne(PLAY.bytes()));
+        assertEquals(PLAY, PlayFile.read(PLAY.bytes()));
+    }
+
+    @Test
+    void whatIsWrongIsNamed() {
+        for (String field : List.of("schema", "lab", "version", "name", "start", "steps", "outcome")) {
+            assertTrue(refusal(TEXT.replace('"' + field + "\":", "\"other\":")).contains(field), field);
+        }
+        assertTrue(refusal(TEXT.replace("/v1", "/v2")).contains("schema"));
+        assertTrue(refusal(TEXT.replace("run 5", "run \\\"")).startsWith("step 1 has no move"));
+        assertTrue(refusal(TEXT.substring(0, 40)).startsWith("its JSON is malformed at line 3"));
+    }
+}
