@@ -104,7 +104,8 @@ public final class Assay {
                 .addSubcommand(new LabsCommand(terminal, stage))
                 .addSubcommand(new GradeCommand(terminal, stage, System.getenv()))
                 .addSubcommand(new CheckCommand(terminal, stage))
-                .addSubcommand(new ReplayCommand(terminal, stage));
+                .addSubcommand(new ReplayCommand(terminal, stage))
+                .addSubcommand(new ExploreCommand(terminal, stage));
         if (hasCheckout) {
             all.addSubcommand(new VerifyCommand(terminal, stage))
                     .addSubcommand(new SkeletonCommand(terminal, stage))

@@ -7,13 +7,11 @@ import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.isolate.SandboxStatus;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
-import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -99,24 +97,17 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     /** What is checked. */
-    private record Subject(Lab lab, String path, Optional<EarlierSolution> earlier) {
-        Subject(Lab lab, String path) {
-            this(lab, path, Optional.empty());
-        }
-    }
+    private record Subject(Lab lab, String path, Optional<EarlierSolution> earlier) {}
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         Installation program = packs.on(stage.get());
-        Subject named = subject(program.shelf());
+        LabAndPath named = LabAndPath.named(first, second, program.shelf(), spec);
         Subject subject = new Subject(named.lab(), named.path(), on.of(named.lab(), program.shelf()));
         subject.earlier().ifPresent(own -> terminal.say("running on your %s in %s; a grade runs on the given one"
                 .formatted(own.lab().manifest().id(), own.path())));
-        if (watch && !Files.exists(Path.of(subject.path().startsWith("git:") ? "" : subject.path()))) {
-            throw usage("there is no %s to watch".formatted(subject.path()));
-        }
-        if (watch && subject.path().startsWith("git:")) {
-            throw usage("--watch needs a folder; a revision in git does not change");
+        if (watch) {
+            named.requireWatchable(spec);
         }
         OutputFolder folder = OutputFolder.asked(spec, out);
         ProgressLine line = new ProgressLine(terminal, verbose);
@@ -134,33 +125,6 @@ final class CheckCommand implements Callable<Integer> {
         } finally {
             line.clear();
         }
-    }
-
-    // ------------------------------------------------------------------------------------------------------ subject
-
-    private Subject subject(LabFolders shelf) throws IOException {
-        if (second != null) {
-            return new Subject(shelf.lab(first).withPublicTests(), second);
-        }
-        if (first == null) {
-            return guessed(shelf, new LabGuess(shelf).wayToProject(Path.of("")));
-        }
-        // A skeleton's folder is called like its lab, so whether something lies there is asked first.
-        boolean isPath = first.startsWith("git:") || Files.exists(Path.of(first));
-        if (!isPath) {
-            return new Subject(shelf.lab(first).withPublicTests(), ".");
-        }
-        return shelf.ids().contains(first) && !(new LabGuess(shelf).of(first) instanceof LabGuess.Answer.Found)
-                ? new Subject(shelf.lab(first).withPublicTests(), first)
-                : guessed(shelf, first);
-    }
-
-    private Subject guessed(LabFolders shelf, String path) throws IOException {
-        return switch (new LabGuess(shelf).of(path)) {
-            case LabGuess.Answer.Found(String labId) -> new Subject(shelf.lab(labId).withPublicTests(), path);
-            case LabGuess.Answer.Unknown(String why) ->
-                throw usage("nobody can tell which lab %s is of: %s".formatted(path.equals(".") ? "this" : path, why));
-        };
     }
 
     private ParameterException usage(String message) {

@@ -2,6 +2,7 @@ package dev.assay.grader.cli;
 
 import dev.assay.grader.ReplayResult;
 import dev.assay.grader.Replayer;
+import dev.assay.grader.explore.PlayFile;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
@@ -40,7 +41,7 @@ import picocli.CommandLine.Spec;
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:FIXED, or the steps were printed",
+            "0:FIXED, HOLDS (a play that broke no rule still breaks none), or the steps were printed",
             "1:REPRODUCED or DIVERGED",
             "2:there is no such trace or path, or the trace is not of a lab that is here",
             "3:the code does not compile, or uses what a submission may not use",
@@ -74,7 +75,10 @@ final class ReplayCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(index = "0", paramLabel = "TRACE", description = "A file that grade or check has written into traces/.")
+    @Parameters(
+            index = "0",
+            paramLabel = "TRACE",
+            description = "A file that grade or check has written into traces/, or explore into plays/.")
     private Path file;
 
     @Parameters(
@@ -100,8 +104,12 @@ final class ReplayCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException {
-        TraceFile trace = trace();
+    public Integer call() throws IOException, InterruptedException {
+        byte[] bytes = bytes();
+        if (PlayFile.isOne(bytes)) {
+            return replayPlay();
+        }
+        TraceFile trace = trace(bytes);
         boolean hasReplay = trace.run().replay().isPresent();
         if (debug && !hasReplay || path != null && !hasReplay && !steps) {
             throw usage("%s cannot be run again, because %s is a hidden test; --steps prints what it shows".formatted(
@@ -117,11 +125,32 @@ final class ReplayCommand implements Callable<Integer> {
         return answer(trace, replay(program, lab, test(lab, trace), trace));
     }
 
-    private TraceFile trace() {
+    private int replayPlay() throws InterruptedException {
+        if (spec.commandLine().getParseResult().hasMatchedOption("--on")) {
+            throw usage("%s is a play, which runs on the given solution; leave out --on".formatted(file));
+        }
+        if (debug) {
+            throw usage(
+                    "%s is a play; to debug it, run the test that was saved beside it in your editor".formatted(file));
+        }
+        Installation program = packs.on(stage.get());
+        PlayReplay replay = new PlayReplay(terminal, (PlaySource.Saved) PlaySource.read(file, program.shelf(), spec));
+        return path == null && steps
+                ? replay.list()
+                : PlayErrors.explaining(terminal, spec, () -> replay.run(program, path == null ? "." : path, steps));
+    }
+
+    private byte[] bytes() {
         try {
-            return TraceJson.read(Files.readAllBytes(file));
+            return Files.readAllBytes(file);
         } catch (IOException e) {
             throw usage("%s cannot be read; is it a file that grade or check has written?".formatted(file));
+        }
+    }
+
+    private TraceFile trace(byte[] bytes) {
+        try {
+            return TraceJson.read(bytes);
         } catch (MalformedTrace e) {
             throw usage("%s is no trace: %s".formatted(file, e.getMessage()));
         }

@@ -34,7 +34,7 @@ final class SourceWatch implements AutoCloseable {
     private static final int MOST_LOOKS_FOR_QUIET = 50;
     private static final int MOST_SOURCES = 10_000;
     private static final int MOST_DEPTH = 30;
-    private static final Set<String> SKIPPED = Set.of("target", "build", "out", "bin");
+    private static final Set<String> SKIPPED = Set.of("target", "build", "out", "bin", "assay-out");
 
     private final Path project;
     private final Optional<WatchService> notices;

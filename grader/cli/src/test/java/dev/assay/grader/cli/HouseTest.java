@@ -158,7 +158,7 @@ class HouseTest {
                 .resideInAnyPackage(
                         room("coverage"),
                         room("verify"), room("mutate"), room("skeleton"), room("handout"), room("publish"),
-                        room("course"), room("questions"), room("cli"))
+                        room("course"), room("questions"), room("explore"), room("cli"))
                 .check(GRADER);
     }
 

@@ -26,7 +26,9 @@ public record ProgramFiles(Bundle bundle, String prefix) {
      * that the grader gets one day, is in no package before somebody has written it here.
      */
     private static final List<String> GRADES = List.of(
-            "archunit", "assay-exam", "assay-grader-cli", "assay-grader-core", "gson", "picocli", "slf4j-api",
+            "archunit", "assay-exam", "assay-grader-cli", "assay-grader-core", "assay-grader-explore", "gson",
+            "picocli",
+            "slf4j-api",
             "slf4j-nop");
 
     /** What is needed besides for submissions in archives that are no zips. */

@@ -29,6 +29,11 @@ final class FailureSections {
     private Element told(TestScore test, String file, TraceFile trace) {
         String command = trace.run().replay().isPresent() ? file : "";
         Element story = new FailureSection(test.id(), trace.run()).told(chars == 0, command);
+        if (!command.isEmpty() && !trace.test().isHidden()) {
+            story.add(Element.of("p", "again")
+                    .text("Step through it in the browser, and try other ways: ")
+                    .text("code", "", "assay explore " + file));
+        }
         int length = story.toString().length();
         if (chars + length > MOST_CHARS) {
             return Element.of("p", "quiet").text("How it happened stands in ").text("code", "", file).text(".");

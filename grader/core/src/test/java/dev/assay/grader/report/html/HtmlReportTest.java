@@ -38,6 +38,17 @@ class HtmlReportTest {
     }
 
     @Test
+    @DisplayName("says how to explore the failure of a public test, and of no hidden one")
+    void explore() {
+        List<FailedRun> runs = List.of(SampleRuns.doubleVote());
+        TraceFile hidden = SamplePages.traces(runs).get("T1");
+        TraceFile open = new TraceFile(hidden.lab(), new TraceFile.TestName("T1", "A title", false), hidden.run());
+        byte[] page = HtmlReport.bytes(SamplePages.card(MESSAGE, runs), SamplePages.SOURCES, Map.of("T1", open));
+        assertTrue(new String(page, StandardCharsets.UTF_8).contains("assay explore traces/T1.json"));
+        assertFalse(SamplePages.page(MESSAGE, runs).contains("assay explore"));
+    }
+
+    @Test
     @DisplayName("tells of a failed test its rule, sentence, place with the marked line, schedule and hint")
     void failure() {
         String page = SamplePages.page(MESSAGE, List.of(SampleRuns.doubleVote()));

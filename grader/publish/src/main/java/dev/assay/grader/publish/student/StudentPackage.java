@@ -64,7 +64,7 @@ public final class StudentPackage {
     /** What there is to read lies as it does in the checkout, so that its links lead somewhere. */
     private void addPages(Bundle bundle) throws IOException {
         Path checkout = stage.checkout();
-        for (String page : List.of("docs/reading-a-failure.md", "docs/what-you-may-use.md")) {
+        for (String page : List.of("docs/reading-a-failure.md", "docs/what-you-may-use.md", "docs/explore.md")) {
             bundle.add(page, Files.readString(checkout.resolve(page)));
         }
         if (hasHandout()) {

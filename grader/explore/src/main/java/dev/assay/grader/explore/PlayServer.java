@@ -1,0 +1,177 @@
+package dev.assay.grader.explore;
+
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonParseException;
+import com.google.gson.TypeAdapter;
+import com.google.gson.stream.JsonReader;
+import com.google.gson.stream.JsonWriter;
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.assay.grader.intake.PrintableText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/**
+ * Serves the page of a session, on the loopback address and a free port. Other users of the machine are kept out by a
+ * secret in the address, and other pages in the browser also by the headers {@code Host} and {@code Origin}.
+ */
+public final class PlayServer implements AutoCloseable {
+    private static final String LOOPBACK = "127.0.0.1";
+    private static final int SECRET_BYTES = 16;
+    private static final int MOST_REQUEST_BYTES = 4_096;
+    private static final int MOST_TEXT_CHARS = 20_000;
+    private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; "
+            + "img-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+    private static final String SCRIPT = "text/javascript";
+    private static final Map<String, Resource> FILES = Map.of(
+            "", new Resource("index.html", "text/html"),
+            "colours.css", new Resource("/dev/assay/grader/report/html/colours.css", "text/css"),
+            "explore.css", new Resource("explore.css", "text/css"),
+            "explore.js", new Resource("explore.js", SCRIPT),
+            "elements.js", new Resource("elements.js", SCRIPT),
+            "diagram.js", new Resource("diagram.js", SCRIPT),
+            "panels.js", new Resource("panels.js", SCRIPT));
+    private static final Gson JSON = new GsonBuilder()
+            .registerTypeAdapter(String.class, new LegibleText().nullSafe())
+            .create();
+
+    private record Resource(String name, String type) {}
+
+    private record Asked(String action, String text, int number) {}
+
+    private record Response(int status, String type, byte[] body) {
+        static Response text(int status, String text) {
+            return new Response(status, "text/plain", text.getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    /** Spells out what would be invisible, or would turn the direction of writing. */
+    private static final class LegibleText extends TypeAdapter<String> {
+        @Override
+        public void write(JsonWriter out, String text) throws IOException {
+            for (int i = 0; i < text.length(); i++) {
+                if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
+                    out.value(PrintableText.lines(text, MOST_TEXT_CHARS));
+                    return;
+                }
+            }
+            out.value(text);
+        }
+
+        @Override
+        public String read(JsonReader in) throws IOException {
+            return in.nextString();
+        }
+    }
+
+    private final PlaySession session;
+    private final HttpServer server;
+    private final ExecutorService threads = Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
+    private final String host;
+    private final String root;
+
+    /**
+     * Begins to serve.
+     *
+     * @throws IOException if no port is to be had
+     */
+    public PlayServer(PlaySession session) throws IOException {
+        // Otherwise the body of every answer waits 40 ms for the acknowledgement of its head.
+        System.setProperty("sun.net.httpserver.nodelay", "true");
+        byte[] secret = new byte[SECRET_BYTES];
+        new SecureRandom().nextBytes(secret);
+        this.session = session;
+        this.server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), 0), 0);
+        this.host = LOOPBACK + ":" + server.getAddress().getPort();
+        this.root = "/" + HexFormat.of().formatHex(secret) + "/";
+        server.createContext("/", this::serve);
+        server.setExecutor(threads);
+        server.start();
+    }
+
+    /** Where the page is, secret included. */
+    public URI address() {
+        return URI.create("http://" + host + root);
+    }
+
+    private void serve(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            Response response = isOwn(exchange)
+                    ? answer(exchange)
+                    : Response.text(403, "Open the address that assay explore has printed.");
+            Headers headers = exchange.getResponseHeaders();
+            headers.set("Content-Type", response.type() + "; charset=utf-8");
+            headers.set("Content-Security-Policy", POLICY);
+            headers.set("Cross-Origin-Resource-Policy", "same-origin");
+            headers.set("X-Content-Type-Options", "nosniff");
+            headers.set("Referrer-Policy", "same-origin");
+            headers.set("Cache-Control", "no-store");
+            exchange.sendResponseHeaders(response.status(), response.body().length);
+            exchange.getResponseBody().write(response.body());
+        }
+    }
+
+    private boolean isOwn(HttpExchange exchange) {
+        Headers headers = exchange.getRequestHeaders();
+        byte[] path = exchange.getRequestURI().getRawPath().getBytes(StandardCharsets.UTF_8);
+        return List.of(host).equals(headers.get("Host"))
+                && (!headers.containsKey("Origin") || List.of("http://" + host).equals(headers.get("Origin")))
+                && MessageDigest.isEqual(Arrays.copyOf(path, root.length()), root.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Response answer(HttpExchange exchange) throws IOException {
+        String name = exchange.getRequestURI().getRawPath().substring(root.length());
+        if (!exchange.getRequestMethod().equals(name.equals("act") ? "POST" : "GET")) {
+            return Response.text(405, "Actions are posted, and nothing else is.");
+        }
+        return switch (name) {
+            case "act" -> act(exchange.getRequestBody().readNBytes(MOST_REQUEST_BYTES));
+            case "revision" -> Response.text(200, Long.toString(session.revision()));
+            default -> FILES.containsKey(name) ? file(FILES.get(name)) : Response.text(404, "There is no such file.");
+        };
+    }
+
+    private static Response file(Resource resource) throws IOException {
+        try (InputStream in = PlayServer.class.getResourceAsStream(resource.name())) {
+            return new Response(200, resource.type(), in.readAllBytes());
+        }
+    }
+
+    private Response act(byte[] body) {
+        try {
+            Asked asked = JSON.fromJson(new String(body, StandardCharsets.UTF_8), Asked.class);
+            if (asked == null || asked.action() == null) {
+                return Response.text(400, "The request names no action.");
+            }
+            PageState state = session.act(asked.action(), Objects.toString(asked.text(), ""), asked.number());
+            return new Response(200, "application/json", JSON.toJson(state).getBytes(StandardCharsets.UTF_8));
+        } catch (JsonParseException e) {
+            return Response.text(400, "The request is no JSON of an action, or is too long.");
+        } catch (PlayRefused refused) {
+            return Response.text(409, refused.getMessage());
+        } catch (IOException e) {
+            return Response.text(500, "Assay has failed, which says nothing about your code: " + e.getMessage());
+        }
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,256 @@
+package dev.assay.grader.explore;
+
+import dev.assay.exam.protocol.PlayOrder;
+import dev.assay.exam.protocol.PlayView;
+import dev.assay.grader.explore.PageState.Comparison;
+import dev.assay.grader.explore.PageState.Side;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.OptionalInt;
+
+/**
+ * What one player has before them: branches, and a step of one of them. No state of a run is kept. Whatever is shown is
+ * what comes of running the moves up to it again, on the present code. Safe for use by several threads.
+ */
+public final class PlaySession implements AutoCloseable {
+    private static final int MOST_NAME_CHARS = 60;
+    private static final int VIEWS_KEPT = 8;
+
+    /** Keeps plays. */
+    public interface Saver {
+        /** Writes one, and says where the play is, and where its test. */
+        List<Path> save(Branch branch, PlayOutcome outcome) throws IOException;
+    }
+
+    private final String title;
+    private final Saver saver;
+    private final List<Branch> branches = new ArrayList<>();
+    /** A step is shown beside the one before it, which has usually just been shown. */
+    private final LinkedHashMap<PlayOrder, PlayView> views = new LinkedHashMap<>();
+    private PlayRunner runner;
+    private int current;
+    private int step;
+    private int eventsBack;
+    private long revision;
+    private Comparison comparison;
+    private String notice = "";
+    private String codeProblems = "";
+
+    /** A session without a branch yet, see {@link #open}. It closes its runner. */
+    public PlaySession(String title, PlayRunner runner, Saver saver) {
+        this.title = title;
+        this.runner = runner;
+        this.saver = saver;
+    }
+
+    /**
+     * Adds a branch, and goes to a step of it, or to an earlier one that breaks a rule.
+     *
+     * @throws PlayRefused if it begins in a playground and the lab has none
+     * @throws IOException as {@link PlayRunner#run} does
+     */
+    public synchronized void open(Branch branch, int at) throws PlayRefused, IOException {
+        if (branch.start().test().isEmpty() && !runner.ready().hasPlayground()) {
+            throw new PlayRefused("the lab \"%s\" offers no cluster and no services to play with".formatted(title));
+        }
+        step = view(branch, at).lastStep();
+        if (!branches.contains(branch)) {
+            branches.add(branch.named(unused(branch.name())));
+            current = branches.size() - 1;
+        } else {
+            current = branches.indexOf(branch);
+        }
+    }
+
+    /** Does what the page asks for. What is refused changes nothing. */
+    synchronized PageState act(String action, String text, int number) throws PlayRefused, IOException {
+        if (action.equals("look")) {
+            return state();
+        }
+        Comparison compared = null;
+        String said = "";
+        switch (action) {
+            case "move" -> said = move(Branch.turn(text.strip(), ""));
+            case "go" -> step = view(branch(), number).lastStep();
+            case "branch" -> open(branch(number), Branch.MOST_MOVES);
+            case "fresh" -> open(Branch.fresh(), 0);
+            case "scenario" -> open(Branch.ofScenario(runner.ready(), text), 0);
+            case "rename" -> rename(text.strip());
+            case "compare" -> compared = compare(branch(), branch(number));
+            case "save" -> said = save();
+            case "events" -> {}
+            default -> throw new PlayRefused("There is no such action.");
+        }
+        changed(compared, said);
+        eventsBack = action.equals("events") ? Math.max(0, number) : 0;
+        return state();
+    }
+
+    private void changed(Comparison compared, String said) {
+        comparison = compared;
+        notice = said;
+        revision++;
+    }
+
+    synchronized long revision() {
+        return revision;
+    }
+
+    private PageState state() throws IOException {
+        return new PageState(
+                revision,
+                title,
+                runner.ready(),
+                branches.stream().map(one -> new PageState.Listed(one.name(), one.turns().size())).toList(),
+                current,
+                branch().turns(),
+                view(branch().upTo(step, eventsBack)),
+                view(branch(), step - 1).parties(),
+                comparison,
+                notice,
+                codeProblems);
+    }
+
+    private PlayView view(Branch branch, int at) throws IOException {
+        return view(branch.upTo(Math.clamp(at, 0, branch.turns().size()), 0));
+    }
+
+    private PlayView view(PlayOrder order) throws IOException {
+        PlayView known = views.get(order);
+        PlayView view = known == null ? runner.run(order) : known;
+        views.putLast(order, view);
+        if (views.size() > VIEWS_KEPT) {
+            views.pollFirstEntry();
+        }
+        return view;
+    }
+
+    // ------------------------------------------------------------------------------------------------------- branches
+
+    private Branch branch() {
+        return branches.get(current);
+    }
+
+    private Branch branch(int number) throws PlayRefused {
+        if (number < 0 || number >= branches.size()) {
+            throw new PlayRefused("There is no such branch.");
+        }
+        return branches.get(number);
+    }
+
+    private String move(Branch.Turn turn) throws PlayRefused, IOException {
+        if (step == Branch.MOST_MOVES) {
+            throw new PlayRefused("A play has 10,000 moves at most.");
+        }
+        Branch old = branch();
+        Branch longer = old.continuedAt(step, turn);
+        PlayView view = view(longer, step + 1);
+        if (view.lastStep() <= step) {
+            throw new PlayRefused("A broken rule ends the play. Go back a step to try something else.");
+        }
+        if (!view.steps().getLast().refusal().isEmpty()) {
+            throw new PlayRefused(view.steps().getLast().refusal());
+        }
+        if (step == old.turns().size()) {
+            branches.set(current, longer);
+        } else if (!old.turns().get(step).move().equals(turn.move())) {
+            open(longer, step + 1);
+            return "This is a new branch. \"%s\" is kept as it was.".formatted(old.name());
+        }
+        step++;
+        return "";
+    }
+
+    private String unused(String name) {
+        String candidate = name;
+        for (int number = 2; isTaken(candidate); number++) {
+            candidate = name.replaceFirst(" [0-9]+$", "") + " " + number;
+        }
+        return candidate;
+    }
+
+    private boolean isTaken(String name) {
+        return branches.stream().anyMatch(one -> one.name().equals(name));
+    }
+
+    private void rename(String name) throws PlayRefused {
+        if (name.isEmpty() || name.length() > MOST_NAME_CHARS || (isTaken(name) && !name.equals(branch().name()))) {
+            throw new PlayRefused("A name has 1 to 60 characters, and no other branch has it.");
+        }
+        branches.set(current, branch().named(name));
+    }
+
+    private Comparison compare(Branch one, Branch other) throws IOException {
+        int mismatch = Arrays.mismatch(one.moves().toArray(), other.moves().toArray());
+        int shared = !one.start().equals(other.start()) ? 0 : mismatch < 0 ? one.turns().size() : mismatch;
+        String start =
+                shared == 0 ? "The branches share no move." : "The branches are the same up to step " + shared + ".";
+        return new Comparison(start + " This is how they end.", end(one, shared), end(other, shared));
+    }
+
+    private Side end(Branch branch, int shared) throws IOException {
+        PlayView end = view(branch, Branch.MOST_MOVES);
+        return new Side(branch.name(), branch.moves().subList(shared, branch.turns().size()), end, end);
+    }
+
+    private String save() throws PlayRefused, IOException {
+        PlayOutcome outcome = PlayOutcome.of(view(branch().whole()));
+        try {
+            List<Path> files = saver.save(branch(), outcome);
+            return "Saved as %s, for replay and explore, and as the test %s, to keep in src/test/java/plays."
+                    .formatted(files.getFirst(), files.getLast());
+        } catch (IOException e) {
+            throw new PlayRefused("The play cannot be saved: " + e);
+        }
+    }
+
+    // ------------------------------------------------------------------------------------------------------- new code
+
+    /**
+     * Runs the present branch on new code, and goes to the first step that differs. The session closes the runner.
+     *
+     * @return what has come of it, in a sentence
+     * @throws IOException as {@link PlayRunner#run} does; the old code then stays
+     */
+    public synchronized String codeChanged(PlayRunner next) throws IOException {
+        try {
+            PlayView was = view(branch().whole());
+            PlayView is = next.run(branch().whole());
+            OptionalInt parting = PlayOutcome.of(was).parting(PlayOutcome.of(is));
+            if (parting.isEmpty()) {
+                changed(null, "With the new code this play goes the same way.");
+            } else {
+                int at = parting.getAsInt();
+                changed(new Comparison(
+                        "With the new code this play goes another way from step %d on.".formatted(at),
+                        new Side("Old code", List.of(), view(branch(), at), was),
+                        new Side("New code", List.of(), next.run(branch().upTo(at, 0)), is)), "");
+                step = at;
+            }
+        } catch (IOException e) {
+            next.close();
+            throw e;
+        }
+        runner.close();
+        runner = next;
+        views.clear();
+        eventsBack = 0;
+        codeProblems = "";
+        return comparison == null ? notice : comparison.sentence();
+    }
+
+    /** Shows why new code cannot run. The old code stays. */
+    public synchronized void codeCannotRun(String problems) {
+        codeProblems = problems;
+        changed(null, "");
+    }
+
+    @Override
+    public synchronized void close() {
+        runner.close();
+    }
+}

@@ -1,0 +1,5 @@
+/**
+ * {@code assay explore}: plays on a student's code, their branches and files, and the page that shows them. Begin with
+ * {@link dev.assay.grader.explore.PlaySession}.
+ */
+package dev.assay.grader.explore;
