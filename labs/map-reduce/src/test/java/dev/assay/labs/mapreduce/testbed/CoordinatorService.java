@@ -29,6 +29,7 @@ final class CoordinatorService implements Coordinator {
         this.studentPackage = solution.getClass().getPackageName();
         this.monitor = new CoordinatorMonitor(world, limits, inputs, outputs);
         this.coordinator = solution.coordinator(inputs, outputs, clockWithoutSleep());
+        world.show("memory of the coordinator", () -> coordinator);
     }
 
     @Override

@@ -21,7 +21,7 @@ final class SimulatedFiles implements SharedFiles {
 
     private final World world;
     private final RunLimits limits;
-    private final Service service = new Service("files");
+    private final Service service = new Service("files").reliable();
     private final Map<String, List<Pair>> contents = new HashMap<>();
     private final Set<String> frozen = new HashSet<>();
 
