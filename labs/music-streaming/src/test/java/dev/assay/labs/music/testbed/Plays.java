@@ -41,9 +41,9 @@ public final class Plays implements Playground<MusicSolution> {
                         # A song is uploaded, and its job is in the queue.
                         ask upload a song
                         # A worker has taken the job, and begins to store what it has encoded.
-                        until * blobs put
+                        until * blobs putIfAbsent
                         # It dies. The catalogue must not lead listeners to this song yet.
-                        die-after * blobs put
+                        die-after * blobs putIfAbsent
                         # Nobody has acknowledged the job, so after 30 s it comes again.
                         check every song is published
                         """),
@@ -51,13 +51,13 @@ public final class Plays implements Playground<MusicSolution> {
                         # A song is uploaded, and its job is in the queue.
                         ask upload a song
                         # A worker has taken the job.
-                        until * blobs put
+                        until * blobs putIfAbsent
                         # It stands still, for longer than the queue waits.
-                        hold * blobs put
+                        hold * blobs putIfAbsent
                         # The other one gets the same job, and publishes the song.
                         until * queue ack
                         # The first one goes on as if nothing had happened.
-                        release * blobs put
+                        release * blobs putIfAbsent
                         # What it writes must not harm a song that is being played.
                         run 400
                         """));

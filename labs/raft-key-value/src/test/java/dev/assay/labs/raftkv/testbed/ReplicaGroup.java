@@ -86,6 +86,7 @@ public final class ReplicaGroup<C, A> {
         }
         world.watch(new ExecutionOrder<>(this));
         world.watch(replies);
+        world.showDisks(this::disk);
     }
 
     /** Before the boot: it is judged too how often snapshots are taken. */

@@ -83,6 +83,10 @@ public final class Participant<T> {
         return this;
     }
 
+    Instance process() {
+        return process;
+    }
+
     Optional<Fault> faultAt(PortCall call) {
         if (planned.isEmpty() || !planned.peek().isDue().test(call)) {
             return Optional.empty();

@@ -63,7 +63,7 @@ public final class ShardedSystem {
     private final List<String> struck = new ArrayList<>();
     private Faults network = Faults.none();
 
-    private ShardedSystem(Schedule schedule, Deployment deployment) {
+    ShardedSystem(Schedule schedule, Deployment deployment) {
         this.deployment = deployment;
         studentPackage = deployment.groups().getClass().getPackageName();
         world = new World(World.Setup.quiet(schedule, studentPackage)
@@ -84,15 +84,19 @@ public final class ShardedSystem {
         ShardedSystem system = new ShardedSystem(schedule, deployment);
         try {
             scenario.accept(system);
-            system.awaitAll();
-            system.world.runToRest();
-            system.requireSettled();
-            system.history.requireLinearizable("linearizable");
+            system.finish();
         } catch (Violation violation) {
             throw system.struck.isEmpty()
                     ? violation
                     : violation.saying(violation.sentence() + " (" + String.join("; ", system.struck) + ")");
         }
+    }
+
+    void finish() {
+        awaitAll();
+        world.runToRest();
+        requireSettled();
+        history.requireLinearizable("linearizable");
     }
 
     /** A fault: the process stands still until something has ended that begins at that moment. */
