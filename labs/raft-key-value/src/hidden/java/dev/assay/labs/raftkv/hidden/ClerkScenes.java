@@ -35,7 +35,7 @@ final class ClerkScenes {
     @Check(id = "E1", title = "Each server leads in turn", points = 4,
             hint = "Remember who replied DONE, for reads and writes alike. ELSEWHERE leaves no doubt.")
     void turns(RaftKeyValueSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> List.of(1, 3, 7).forEach(size -> Explorer.tryOne(schedule, () -> {
+        schedules.forEach(schedule -> List.of(1, 4, 7).forEach(size -> Explorer.tryOne(schedule, () -> {
             ClerkBench bench = new ClerkBench(solution, machine(), size, schedule);
             bench.client("clerk", clerk -> {
                 for (int turn = 0; turn < 2 * size; turn++) {
