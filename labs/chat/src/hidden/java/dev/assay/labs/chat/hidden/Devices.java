@@ -616,5 +616,20 @@ final class Devices {
                     + " a second after the first");
             messenger.audit().settle(g, "u0", true);
         });
+        overtaken(solution);
+    }
+
+    /** A missing frame comes while the page that was asked for in its place is on its way. */
+    private static void overtaken(ChatSolution solution) {
+        Messenger messenger = new Messenger(setup(solution), Schedule.of(11));
+        String g = messenger.conversation("g", "u0", "u1");
+        seed(messenger, g, 0, 3);
+        List<Message> transcript = messenger.audit().transcript(g, "u0");
+        messenger.world().runFor(1_000);
+        Phone phone = messenger.phone("u1", "d0").online();
+        phone.receive(new Frame.Deliver(transcript.getLast()));
+        phone.receive(new Frame.Deliver(transcript.getFirst()));
+        messenger.world().runFor(5_000);
+        messenger.audit().settle(g, "u0", true);
     }
 }

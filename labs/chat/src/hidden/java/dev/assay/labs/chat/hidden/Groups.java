@@ -149,6 +149,22 @@ final class Groups {
         });
         removedWhileReading(solution);
         namedThenAdded(new Messenger(setup(solution), Schedule.of(3)));
+        shortStays(solution);
+    }
+
+    /** Three stays of two messages, and pages of three: a page ends within a stay, or with one. */
+    private static void shortStays(ChatSolution solution) {
+        ChatConfig limits = new ChatConfig(100, 3, 30_000, 60_000, 4_096);
+        Messenger messenger = new Messenger(setup(solution).withConfig(limits), Schedule.of(3));
+        String g = messenger.conversation("g", "u0");
+        for (int stay = 0; stay < 3; stay++) {
+            messenger.now("add", service -> service.add("u0", g, "u1"));
+            messenger.now("remove", service -> service.remove("u0", g, "u1"));
+        }
+        List<Message> transcript = messenger.audit().transcript(g, "u0");
+        Expect.equal("membership", "The number of messages after a user has come and gone three times", 6,
+                transcript.size());
+        pages(messenger, "u1", g, transcript);
     }
 
     /** A text that is a user's name is nothing for this user to see; the JOINED is, also while it is the newest. */
@@ -176,6 +192,9 @@ final class Groups {
             if (!(reply instanceof Reply.Page page) || page.messages() == null) {
                 throw new Violation("API", "sync of who has left answers " + reply + ".");
             }
+            int most = messenger.config().pageSize();
+            Expect.that("page", page.messages().size() <= most,
+                    "A page has " + page.messages().size() + " messages; at most " + most + " are agreed on.");
             long covered = page.coveredUpTo();
             List<Message> wanted = visible.stream()
                     .filter(message -> message.seq() > after && message.seq() <= covered)
