@@ -268,9 +268,9 @@ final class StaticState {
         });
     }
 
-    /** Whether an object of a class of the submission cannot change if nothing that its constructor is given can. */
+    /** Whether an object of the submission or the contract cannot change if nothing that its constructor is given can. */
     boolean keepsWhatItIsGiven(String name) {
-        ClassModel model = models.get(name);
+        ClassModel model = models.containsKey(name) ? models.get(name) : world.ofContract(name).orElse(null);
         if (model == null) {
             return WITHOUT_STATE.contains(name);
         }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
 import java.lang.reflect.AccessFlag;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,14 +42,17 @@ final class VisibleClasses {
     }
 
     private final Map<String, ClassOutline> contract;
+    private final Map<String, byte[]> contractFiles;
     private final Map<String, Optional<ClassOutline>> jdk;
     private final Map<String, ClassOutline> students;
 
     private VisibleClasses(
             Map<String, ClassOutline> contract,
+            Map<String, byte[]> contractFiles,
             Map<String, Optional<ClassOutline>> jdk,
             Map<String, ClassOutline> students) {
         this.contract = contract;
+        this.contractFiles = contractFiles;
         this.jdk = jdk;
         this.students = students;
     }
@@ -60,13 +64,15 @@ final class VisibleClasses {
      */
     static VisibleClasses of(List<Path> contract) {
         Map<String, ClassOutline> shapes = new HashMap<>();
+        Map<String, byte[]> files = new HashMap<>();
         for (Path path : contract) {
             for (byte[] one : classes(path)) {
                 ClassOutline shape = ClassOutline.of(ClassFile.of().parse(one));
                 shapes.put(shape.name(), shape);
+                files.put(shape.name(), one);
             }
         }
-        return new VisibleClasses(shapes, new ConcurrentHashMap<>(), Map.of());
+        return new VisibleClasses(shapes, files, new ConcurrentHashMap<>(), Map.of());
     }
 
     private static List<byte[]> classes(Path path) {
@@ -99,7 +105,7 @@ final class VisibleClasses {
 
     /** This world with the classes of a submission in it. What has been learnt of the JDK is shared. */
     VisibleClasses with(Map<String, ClassOutline> shapes) {
-        return new VisibleClasses(contract, jdk, shapes);
+        return new VisibleClasses(contract, contractFiles, jdk, shapes);
     }
 
     /** Whose a class is; what is not known to be anybody else's is the JDK's. */
@@ -107,6 +113,11 @@ final class VisibleClasses {
         return students.containsKey(name) ? Origin.STUDENT
                 : contract.containsKey(name) ? Origin.CONTRACT
                 : Origin.JDK;
+    }
+
+    /** A class of the contract, with its code; nothing if the contract has none of this name. */
+    Optional<ClassModel> ofContract(String name) {
+        return Optional.ofNullable(contractFiles.get(name)).map(ClassFile.of()::parse);
     }
 
     /** The shapes of all classes but the JDK's. */
