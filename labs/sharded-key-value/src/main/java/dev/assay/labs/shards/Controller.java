@@ -3,7 +3,8 @@ package dev.assay.labs.shards;
 /**
  * Moves shards and publishes configurations. A controller can die at any call that it makes, or stand still there for
  * any length of time and then go on. So several can be at work at once, and none waits for another. They share the
- * store, where all keys but {@link Configuration#KEY} are yours to use. One controller is asked one thing at a time.
+ * store, where all keys but {@link Configuration#KEY} are yours to use, as many as you like. One
+ * controller is asked one thing at a time.
  *
  * <p>At every moment these rules hold:
  *
@@ -18,7 +19,8 @@ package dev.assay.labs.shards;
  * It is settled whenever {@code initialize} or {@code recover} returns or {@code change} gives true, provided that no
  * other controller's call has arrived anywhere meanwhile.
  *
- * <p>A controller asks a group again until it has an answer. Between two tries it pauses 10 to 1,000 ms.
+ * <p>A controller asks a group again until it has an answer, however long that takes. Between two tries it
+ * pauses 10 to 1,000 ms.
  */
 public interface Controller {
     /**
@@ -41,7 +43,7 @@ public interface Controller {
      *
      * <p>It may give false for two reasons only: the number does not follow the published one, or another controller's
      * change is unfinished at some time during the call. Of changes that compete for the following number one is
-     * published, unless a controller dies.
+     * published, unless a controller dies. Two that ask for equal configurations may both give true.
      *
      * @param next any owners: they need not be balanced, nor differ from the present ones
      * @return true only if {@code next} has been published, by whichever controller; after false nothing more comes of
