@@ -33,8 +33,8 @@ final class QuestionSurvey {
         List<String> named = List.of(arguments).subList(2, arguments.length);
         int asked = 0;
         int full = 0;
-        for (String lab : named.isEmpty() ? program.shelf().ids() : named) {
-            try (Questioner questioner = new Questioner(program, program.shelf().lab(lab), System.err::println)) {
+        for (String lab : named.isEmpty() ? program.labFolders().ids() : named) {
+            try (Questioner questioner = new Questioner(program, program.labFolders().lab(lab), System.err::println)) {
                 for (var solution : solutions(program.sources(lab).orElseThrow(), lab, sample).entrySet()) {
                     asked++;
                     full += ask(questioner, lab + "." + solution.getKey(), solution.getValue(), out) == WANTED ? 1 : 0;

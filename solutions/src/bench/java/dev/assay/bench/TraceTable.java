@@ -107,21 +107,22 @@ public final class TraceTable {
         String bug = edit.getFileName().toString().replace(".edit", "");
         ClassLoader solution = new Solution(compile(root.resolve("solutions/target/flawed").resolve(bug), edited(edit)));
         for (Method check : checks) {
-            TestContext sitting = TestContext.inBox(solution, Optional.empty(), ExaminationOrder.STANDARD_ROOT_SEED, 1, TraceTable::judge);
-            Submission.begin(sitting);
+            TestContext testContext = TestContext.inBox(solution, Optional.empty(),
+                    ExaminationOrder.STANDARD_ROOT_SEED, 1, TraceTable::judge);
+            Submission.begin(testContext);
             launcher.execute(LauncherDiscoveryRequestBuilder.request()
                     .selectors(DiscoverySelectors.selectMethod(check.getDeclaringClass(), check))
                     .enableImplicitConfigurationParameters(false)
                     .configurationParameter("jqwik.database", "")
                     .build());
-            if (sitting.failedSchedule().isPresent()) {
-                Optional<Row> row = row(bug, check.getAnnotation(Check.class).id(), sitting.failedSchedule().get());
+            if (testContext.failedSchedule().isPresent()) {
+                Optional<Row> row = row(bug, check.getAnnotation(Check.class).id(), testContext.failedSchedule().get());
                 if (row.isPresent()) {
                     return row;
                 }
                 System.out.println(bug + ": no trace of its failure of " + check.getAnnotation(Check.class).id());
-            } else if (sitting.verdict().isPresent()) {
-                System.out.println(bug + " ends outside of schedules: " + sitting.verdict().get());
+            } else if (testContext.verdict().isPresent()) {
+                System.out.println(bug + " ends outside of schedules: " + testContext.verdict().get());
                 return Optional.empty();
             }
         }

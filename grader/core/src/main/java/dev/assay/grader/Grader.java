@@ -41,44 +41,44 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The whole line, from what somebody handed in to a scorecard: intake, compile, admit, examine, score. Safe for use by
+ * All steps, from what somebody handed in to a scorecard: intake, compile, admit, examine, score. Safe for use by
  * several threads; compiling is done for one submission at a time.
  */
 public final class Grader implements AutoCloseable {
     private static final int SEED_FACTOR = 1;
 
-    private final Installation stage;
+    private final Installation installation;
     private final AotCaches caches;
     private final Compiler compiler;
     private final Examiner examiner;
-    private final Map<String, AdmissionCheck> gates = new ConcurrentHashMap<>();
+    private final Map<String, AdmissionCheck> admissionChecks = new ConcurrentHashMap<>();
     private final Map<String, SortedMap<String, byte[]>> references = new ConcurrentHashMap<>();
     private final List<Thread> preparations = new ArrayList<>();
     private final Object versionLock = new Object();
     private String version;
 
     /**
-     * A grader with what lies on a stage.
+     * A grader of an installation.
      *
      * @param announce is told when something has to be made first that takes seconds and is kept for later
      */
-    public Grader(Installation stage, Consumer<String> announce) {
-        this(stage, AotCaches.in(stage.cache(), announce), announce);
+    public Grader(Installation installation, Consumer<String> announce) {
+        this(installation, AotCaches.in(installation.cache(), announce), announce);
     }
 
-    private Grader(Installation stage, AotCaches caches, Consumer<String> announce) {
-        this.stage = stage;
+    private Grader(Installation installation, AotCaches caches, Consumer<String> announce) {
+        this.installation = installation;
         this.caches = caches;
         this.compiler = new Compiler(caches);
-        this.examiner = Examiner.on(stage, caches, announce);
+        this.examiner = Examiner.on(installation, caches, announce);
     }
 
     /**
      * The same for somebody who waits for a first verdict: what only makes later ones faster is made by {@link
      * #prepareStarts}.
      */
-    public static Grader verdictFirst(Installation stage, Consumer<String> announce) {
-        return new Grader(stage, AotCaches.postponedIn(stage.cache(), announce), announce);
+    public static Grader verdictFirst(Installation installation, Consumer<String> announce) {
+        return new Grader(installation, AotCaches.postponedIn(installation.cache(), announce), announce);
     }
 
     /**
@@ -96,11 +96,11 @@ public final class Grader implements AutoCloseable {
         Watcher NOBODY = new Watcher() {};
 
         /**
-         * The submission enters a room.
+         * The submission enters a step.
          *
-         * @param room {@code intake}, {@code compile}, {@code admit} or {@code examine}
+         * @param step {@code intake}, {@code compile}, {@code admit} or {@code examine}
          */
-        default void enters(String room) {}
+        default void enters(String step) {}
     }
 
     /** What has come of it. */
@@ -156,7 +156,7 @@ public final class Grader implements AutoCloseable {
         try {
             submission = walk.intake(path);
             if (earlier.isPresent()) {
-                walk.earlier = earlier.get().build(compiler, stage);
+                walk.earlier = earlier.get().build(compiler, installation);
             }
         } catch (Rejected rejected) {
             if (rejected.kind() == Rejected.Kind.USAGE) {
@@ -177,9 +177,9 @@ public final class Grader implements AutoCloseable {
         return GradeInputs.of(version(), ExaminationRequest.of(lab, new TreeMap<>()));
     }
 
-    /** How student code is walled in on this machine; takes the time of a start of Java when it is first asked. */
-    public SandboxStatus posture() {
-        return examiner.posture();
+    /** How student code is confined on this machine; takes the time of a start of Java when it is first asked. */
+    public SandboxStatus sandboxStatus() {
+        return examiner.sandboxStatus();
     }
 
     /** Ends the processes that wait for further submissions. */
@@ -195,11 +195,11 @@ public final class Grader implements AutoCloseable {
         compiler.close();
     }
 
-    /** Does meanwhile, once, what the first submission would have to wait for in one room after the other. */
+    /** Does meanwhile, once, what the first submission would have to wait for in one step after the other. */
     private synchronized void getReady(Lab lab) {
         if (preparations.isEmpty()) {
             prepare("starting the compiler", compiler::getReady);
-            prepare("testing the sandbox", examiner::posture);
+            prepare("testing the sandbox", examiner::sandboxStatus);
             prepare("reading the contract", () -> reference(lab));
         }
     }
@@ -212,26 +212,28 @@ public final class Grader implements AutoCloseable {
     private String version() {
         synchronized (versionLock) {
             if (version == null) {
-                version = GradeInputs.graderVersion(stage);
+                version = GradeInputs.graderVersion(installation);
             }
             return version;
         }
     }
 
     private List<Path> contract(Lab lab) {
-        return List.of(lab.contractJar(), stage.kitJar());
+        return List.of(lab.contractJar(), installation.kitJar());
     }
 
-    private AdmissionCheck gate(Lab lab) {
-        return gates.computeIfAbsent(
-                lab.manifest().id(), unused -> new AdmissionCheck(contract(lab), stage.simulatorJar(), lab.manifest().entry()));
+    private AdmissionCheck admissionCheck(Lab lab) {
+        return admissionChecks.computeIfAbsent(
+                lab.manifest().id(), unused ->
+                        new AdmissionCheck(contract(lab), installation.simulatorJar(), lab.manifest().entry()));
     }
 
     private SortedMap<String, byte[]> reference(Lab lab) {
-        return references.computeIfAbsent(lab.manifest().id(), unused -> ReferenceSolution.of(lab, gate(lab)));
+        return references.computeIfAbsent(lab.manifest().id(), unused ->
+                ReferenceSolution.of(lab, admissionCheck(lab)));
     }
 
-    /** One submission's way through the rooms. */
+    /** One submission's way through the steps. */
     private final class Walk {
         private final Lab lab;
         private final LabManifest manifest;
@@ -246,16 +248,16 @@ public final class Grader implements AutoCloseable {
             getReady(lab);
         }
 
-        private <T> T in(String room, Supplier<T> work) {
-            watcher.enters(room);
+        private <T> T in(String step, Supplier<T> work) {
+            watcher.enters(step);
             long start = System.nanoTime();
             T result = work.get();
-            left(room, start);
+            left(step, start);
             return result;
         }
 
-        private void left(String room, long start) {
-            steps.add(new RunReport.Step(room, (System.nanoTime() - start) / 1_000_000));
+        private void left(String step, long start) {
+            steps.add(new RunReport.Step(step, (System.nanoTime() - start) / 1_000_000));
         }
 
         SubmittedSources intake(String path) throws Rejected {
@@ -280,7 +282,7 @@ public final class Grader implements AutoCloseable {
         }
 
         private Graded admit(SubmittedSources submission, Compiled.Classes classes) {
-            return switch (in("admit", () -> gate(lab).admit(classes))) {
+            return switch (in("admit", () -> admissionCheck(lab).admit(classes))) {
                 case Admission.Refused(List<Refusal> refusals) ->
                     ungradable(Optional.of(submission), classes.warnings(), refusals);
                 case Admission.Admitted admitted ->
@@ -291,16 +293,16 @@ public final class Grader implements AutoCloseable {
             };
         }
 
-        private Graded examine(SubmittedSources submission, Compiled.Classes classes, ExaminationRequest paper) {
+        private Graded examine(SubmittedSources submission, Compiled.Classes classes, ExaminationRequest request) {
             // While the child is at work, we are not.
             Thread.ofPlatform().daemon().name("grader's version").start(Grader.this::version);
             FutureTask<DesignReview> review = new FutureTask<>(() -> DesignReview.of(manifest, classes, contract(lab)));
             Thread.ofPlatform().daemon().name("review of the design").start(review);
-            ExaminationResult examined = in("examine", () -> examiner.examine(paper, watcher));
+            ExaminationResult examined = in("examine", () -> examiner.examine(request, watcher));
             RunReport run = run(Optional.of(submission), Optional.of(examined));
             return switch (examined) {
                 case ExaminationResult.Outcomes outcomes -> {
-                    Scorer scorer = scorer(paper);
+                    Scorer scorer = scorer(request);
                     DesignReview design = of(review);
                     List<Diagnostic> warnings = new ArrayList<>(classes.warnings());
                     warnings.addAll(design.advice());
@@ -332,8 +334,8 @@ public final class Grader implements AutoCloseable {
             return new Graded.Verdict(card, sources, new TreeMap<>(), run(submission, Optional.empty()));
         }
 
-        private Scorer scorer(ExaminationRequest paper) {
-            return new Scorer(manifest, GradeInputs.of(version(), paper), SEED_FACTOR);
+        private Scorer scorer(ExaminationRequest request) {
+            return new Scorer(manifest, GradeInputs.of(version(), request), SEED_FACTOR);
         }
 
         private List<RunReport.Start> starts(boolean hasChild) {
@@ -350,7 +352,7 @@ public final class Grader implements AutoCloseable {
                     manifest.id(),
                     submission.map(SubmittedSources::digest),
                     RunReport.Host.here(),
-                    examiner.posture(),
+                    examiner.sandboxStatus(),
                     starts(examined.isPresent()),
                     manifest.fuelPerTest(),
                     steps,

@@ -34,27 +34,27 @@ import java.util.stream.Stream;
  * a grade, with one run of one test at its end.
  */
 public final class Replayer implements AutoCloseable {
-    private final Installation stage;
+    private final Installation installation;
     private final Consumer<String> announce;
     private final AotCaches caches;
     private final Compiler compiler;
     private final Optional<EarlierSolution> earlier;
 
     /**
-     * A replayer with what lies on a stage.
+     * A replayer of an installation.
      *
      * @param announce is told when something has to be made first that takes seconds and is kept for later
      */
-    public Replayer(Installation stage, Consumer<String> announce) {
-        this(stage, Optional.empty(), announce);
+    public Replayer(Installation installation, Consumer<String> announce) {
+        this(installation, Optional.empty(), announce);
     }
 
     /** The same for runs on a student's own solution of an earlier lab, if there is one. */
-    public Replayer(Installation stage, Optional<EarlierSolution> earlier, Consumer<String> announce) {
+    public Replayer(Installation installation, Optional<EarlierSolution> earlier, Consumer<String> announce) {
         this.earlier = earlier;
-        this.stage = stage;
+        this.installation = installation;
         this.announce = announce;
-        this.caches = AotCaches.in(stage.cache(), announce);
+        this.caches = AotCaches.in(installation.cache(), announce);
         this.compiler = new Compiler(caches);
     }
 
@@ -74,9 +74,9 @@ public final class Replayer implements AutoCloseable {
                 Compiled.Classes compiled, Admission.Admitted admitted, EarlierSolution.Built beneath);
 
         /** Which class files of the reference solution run, for tests that ask for it. */
-        SortedMap<String, byte[]> reference(Lab lab, AdmissionCheck gate);
+        SortedMap<String, byte[]> reference(Lab lab, AdmissionCheck admissionCheck);
 
-        ExaminationResult run(ExaminationRequest paper, FailedRun.Replay replay);
+        ExaminationResult run(ExaminationRequest request, FailedRun.Replay replay);
     }
 
     /** As submissions are graded. */
@@ -88,13 +88,13 @@ public final class Replayer implements AutoCloseable {
         }
 
         @Override
-        public SortedMap<String, byte[]> reference(Lab lab, AdmissionCheck gate) {
-            return ReferenceSolution.of(lab, gate);
+        public SortedMap<String, byte[]> reference(Lab lab, AdmissionCheck admissionCheck) {
+            return ReferenceSolution.of(lab, admissionCheck);
         }
 
         @Override
-        public ExaminationResult run(ExaminationRequest paper, FailedRun.Replay replay) {
-            return examiner.replay(paper, replay);
+        public ExaminationResult run(ExaminationRequest request, FailedRun.Replay replay) {
+            return examiner.replay(request, replay);
         }
     }
 
@@ -107,13 +107,13 @@ public final class Replayer implements AutoCloseable {
         }
 
         @Override
-        public SortedMap<String, byte[]> reference(Lab lab, AdmissionCheck gate) {
+        public SortedMap<String, byte[]> reference(Lab lab, AdmissionCheck admissionCheck) {
             return ReferenceSolution.unmetered(lab);
         }
 
         @Override
-        public ExaminationResult run(ExaminationRequest paper, FailedRun.Replay replay) {
-            return session.replay(paper, replay);
+        public ExaminationResult run(ExaminationRequest request, FailedRun.Replay replay) {
+            return session.replay(request, replay);
         }
     }
 
@@ -127,19 +127,19 @@ public final class Replayer implements AutoCloseable {
      * @throws Rejected if there is no such thing
      */
     public ReplayResult replay(Lab lab, LabManifest.Test test, TraceFile trace, String path) throws Rejected {
-        return replay(lab, test, trace, path, new InSandbox(Examiner.on(stage, caches, announce)));
+        return replay(lab, test, trace, path, new InSandbox(Examiner.on(installation, caches, announce)));
     }
 
     /**
-     * Lets a run happen again under a debugger: not metered, in a JVM without walls that waits for one. The submission
-     * has to pass admission all the same.
+     * Lets a run happen again under a debugger: not metered, in a JVM without a sandbox that waits for one. The
+     * submission has to pass admission all the same.
      *
      * @param waiting is told the port of this machine's loopback address at which the JVM waits
      * @see #replay(Lab, LabManifest.Test, TraceFile, String)
      */
     public ReplayResult debug(Lab lab, LabManifest.Test test, TraceFile trace, String path, IntConsumer waiting)
             throws Rejected {
-        return replay(lab, test, trace, path, new UnderDebugger(new DebugSession(stage, waiting)));
+        return replay(lab, test, trace, path, new UnderDebugger(new DebugSession(installation, waiting)));
     }
 
     private ReplayResult replay(Lab lab, LabManifest.Test test, TraceFile trace, String path, Way way) throws Rejected {
@@ -147,7 +147,7 @@ public final class Replayer implements AutoCloseable {
         EarlierSolution.Built beneath;
         try {
             submission = new Intake().read(path);
-            beneath = earlier.isPresent() ? earlier.get().build(compiler, stage) : EarlierSolution.Built.NOTHING;
+            beneath = earlier.isPresent() ? earlier.get().build(compiler, installation) : EarlierSolution.Built.NOTHING;
         } catch (Rejected rejected) {
             if (rejected.kind() == Rejected.Kind.USAGE) {
                 throw rejected;
@@ -158,21 +158,23 @@ public final class Replayer implements AutoCloseable {
             return new ReplayResult.Ungradable(beneath.errors(), beneath.refusals());
         }
         LabManifest manifest = lab.manifest();
-        List<Path> contract = List.of(lab.contractJar(), stage.kitJar());
+        List<Path> contract = List.of(lab.contractJar(), installation.kitJar());
         Compiled compiled = compiler.compile(submission, new Compiler.Contract(
                 contract, manifest.studentPackage(), manifest.entry(), manifest.solution()));
         return switch (compiled) {
             case Compiled.Diagnostics errors -> new ReplayResult.Ungradable(errors.diagnostics(), List.of());
             case Compiled.Classes classes -> {
-                AdmissionCheck gate = new AdmissionCheck(contract, stage.simulatorJar(), manifest.entry());
-                yield switch (gate.admit(classes)) {
+                AdmissionCheck admissionCheck =
+                        new AdmissionCheck(contract, installation.simulatorJar(), manifest.entry());
+                yield switch (admissionCheck.admit(classes)) {
                     case Admission.Refused refused -> new ReplayResult.Ungradable(List.of(), refused.refusals());
                     case Admission.Admitted admitted -> {
                         // What else the test needs to have passed is not asked here.
-                        ExaminationRequest paper = ExaminationRequest.of(lab, way.submission(classes, admitted, beneath))
-                                .withReference(way.reference(lab, gate))
+                        ExaminationRequest request =
+                                ExaminationRequest.of(lab, way.submission(classes, admitted, beneath))
+                                .withReference(way.reference(lab, admissionCheck))
                                 .withTests(List.of(test.withoutNeeds()));
-                        yield answer(trace, way.run(paper, trace.run().replay().orElseThrow()));
+                        yield answer(trace, way.run(request, trace.run().replay().orElseThrow()));
                     }
                 };
             }

@@ -31,21 +31,22 @@ public final class SolutionExaminer {
     private final IncrementalCompiler compiler;
     private final Function<ExaminationRequest, ExaminationResult> examine;
     private final Compiler.Contract contract;
-    private final AdmissionCheck gate;
+    private final AdmissionCheck admissionCheck;
 
     /**
-     * @param stage where the kit and the simulator are
+     * @param installation where the kit and the simulator are
      * @param compiler compiles all programs
      * @param examine examines one of them, {@link dev.assay.grader.examine.Examiner#examine} for example
      */
     public SolutionExaminer(
-            Installation stage, Lab lab, Compiler compiler, Function<ExaminationRequest, ExaminationResult> examine) {
+            Installation installation, Lab lab, Compiler compiler, Function<ExaminationRequest,
+            ExaminationResult> examine) {
         this.lab = lab;
         this.examine = examine;
-        List<Path> classPath = List.of(lab.contractJar(), stage.kitJar());
+        List<Path> classPath = List.of(lab.contractJar(), installation.kitJar());
         this.contract = new Compiler.Contract(
                 classPath, lab.manifest().studentPackage(), lab.manifest().entry(), lab.manifest().solution());
-        this.gate = new AdmissionCheck(classPath, stage.simulatorJar(), lab.manifest().entry());
+        this.admissionCheck = new AdmissionCheck(classPath, installation.simulatorJar(), lab.manifest().entry());
         this.compiler = new IncrementalCompiler(compiler, contract);
     }
 
@@ -53,17 +54,17 @@ public final class SolutionExaminer {
         this.lab = other.lab;
         this.compiler = other.compiler;
         this.contract = other.contract;
-        this.gate = other.gate;
+        this.admissionCheck = other.admissionCheck;
         this.examine = examine;
     }
 
     /**
      * Measures what each test reaches of a program, which takes as long as examining it.
      *
-     * @param paper as for {@link #examine}
+     * @param request as for {@link #examine}
      */
-    public Coverage coverage(SubmittedSources program, UnaryOperator<ExaminationRequest> paper) {
-        return new Coverage(paper.apply(ExaminationRequest.of(lab, classes(program))), examine);
+    public Coverage coverage(SubmittedSources program, UnaryOperator<ExaminationRequest> request) {
+        return new Coverage(request.apply(ExaminationRequest.of(lab, classes(program))), examine);
     }
 
     /** An examiner of changed versions of a program that runs only those tests which reach a change. */
@@ -74,19 +75,19 @@ public final class SolutionExaminer {
     /**
      * Examines a program.
      *
-     * @param paper makes of a request for all tests, without a reference, the one that is wanted
+     * @param request makes of a request for all tests, without a reference, the one that is wanted
      * @throws java.io.UncheckedIOException if the compiler cannot be run
      */
-    public SolutionResult examine(SubmittedSources program, UnaryOperator<ExaminationRequest> paper) {
-        return examine(prepare(program), paper);
+    public SolutionResult examine(SubmittedSources program, UnaryOperator<ExaminationRequest> request) {
+        return examine(prepare(program), request);
     }
 
     /** The same for a program that is examined more than once. */
-    public SolutionResult examine(PreparedSolution program, UnaryOperator<ExaminationRequest> paper) {
+    public SolutionResult examine(PreparedSolution program, UnaryOperator<ExaminationRequest> request) {
         return switch (program) {
             case SolutionResult.Unfit unfit -> unfit;
             case PreparedSolution.Fit fit ->
-                examine(fit.compiled(), paper.apply(ExaminationRequest.of(lab, fit.admitted())));
+                examine(fit.compiled(), request.apply(ExaminationRequest.of(lab, fit.admitted())));
         };
     }
 
@@ -104,7 +105,7 @@ public final class SolutionExaminer {
                                 .map(one -> "%s:%d: %s".formatted(one.file(), one.line(), one.message()))
                                 .collect(Collectors.joining("\n")));
             case Compiled.Classes classes ->
-                switch (gate.admit(classes)) {
+                switch (admissionCheck.admit(classes)) {
                     case Admission.Refused refused ->
                         new SolutionResult.Unfit("is refused\n"
                                 + refused.refusals().stream()
@@ -115,11 +116,11 @@ public final class SolutionExaminer {
         };
     }
 
-    private SolutionResult examine(Compiled.Classes classes, ExaminationRequest paper) {
-        return switch (examine.apply(paper)) {
+    private SolutionResult examine(Compiled.Classes classes, ExaminationRequest request) {
+        return switch (examine.apply(request)) {
             case ExaminationResult.Trouble trouble -> new SolutionResult.Unknown(trouble.message());
             case ExaminationResult.Outcomes outcomes -> new SolutionResult.Examined(
-                    standsForRule(paper.tests())
+                    standsForRule(request.tests())
                             ? DesignReview.of(lab.manifest(), classes, contract.classPath()).judged(outcomes).outcomes()
                             : outcomes.outcomes());
         };

@@ -47,8 +47,8 @@ final class CheckExtension implements ParameterResolver, InvocationInterceptor {
                     "%s#%s asks for schedules without @Check, which says how many".formatted(
                             method.getDeclaringClass().getName(), method.getName()));
         }
-        Submission.sitting().startProgress();
-        return Submission.sitting().schedules(method, check);
+        Submission.testContext().startProgress();
+        return Submission.testContext().schedules(method, check);
     }
 
     // ----------------------------------------------------------------------------------------------------- judgement
@@ -61,10 +61,10 @@ final class CheckExtension implements ParameterResolver, InvocationInterceptor {
         try {
             return call.run();
         } catch (Throwable thrown) {
-            TestContext sitting = Submission.sitting();
-            Throwable judged = sitting.judged(thrown);
+            TestContext testContext = Submission.testContext();
+            Throwable judged = testContext.judged(thrown);
             if (judged instanceof Judged one) {
-                sitting.conclude(one.verdict());
+                testContext.conclude(one.verdict());
             }
             throw judged;
         }

@@ -60,11 +60,11 @@ final class PropertyHook implements AroundPropertyHook, AroundTryHook, ResolvePa
 
     @Override
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
-        TestContext sitting = Submission.sitting();
-        run = new Run(sitting.startProgress());
+        TestContext testContext = Submission.testContext();
+        run = new Run(testContext.startProgress());
         Check check = context.targetMethod().getAnnotation(Check.class);
         if (check != null) {
-            fix(context.attributes(), context.targetMethod(), check, sitting);
+            fix(context.attributes(), context.targetMethod(), check, testContext);
         }
         PropertyExecutionResult result = property.execute();
         if (result.throwable().isEmpty()) {
@@ -72,19 +72,19 @@ final class PropertyHook implements AroundPropertyHook, AroundTryHook, ResolvePa
         }
         Throwable thrown = result.throwable().get();
         Throwable end = thrown instanceof ShrinkingEnded ? run.last : thrown;
-        if (sitting.judged(end) instanceof Judged judged) {
-            sitting.conclude(judged.verdict());
+        if (testContext.judged(end) instanceof Judged judged) {
+            testContext.conclude(judged.verdict());
             // The parameters of a falsified property include the student's objects: jqwik must not report them.
             return result.mapToSuccessful();
         }
         return end == thrown ? result : result.mapToFailed(end);
     }
 
-    private static void fix(PropertyAttributes attributes, Method method, Check check, TestContext sitting) {
-        attributes.setSeed(Long.toString(sitting.seedOf(check)));
+    private static void fix(PropertyAttributes attributes, Method method, Check check, TestContext testContext) {
+        attributes.setSeed(Long.toString(testContext.seedOf(check)));
         attributes.setWhenFixedSeed(FixedSeedMode.ALLOW);
         attributes.setAfterFailure(AfterFailureMode.RANDOM_SEED);
-        attributes.setTries(sitting.times(StatedSchedules.count(method, check)));
+        attributes.setTries(testContext.times(StatedSchedules.count(method, check)));
         if (attributes.edgeCases().isEmpty()) {
             attributes.setEdgeCases(EdgeCasesMode.MIXIN);
         }
@@ -155,7 +155,7 @@ final class PropertyHook implements AroundPropertyHook, AroundTryHook, ResolvePa
             thrown = uncaught;
         }
         Fuel.restore(depth);
-        Throwable judged = Submission.sitting().judged(thrown);
+        Throwable judged = Submission.testContext().judged(thrown);
         if (!run.isShrinking()) {
             run.first = judged;
         } else if (!run.isSameMistake(judged)) {

@@ -13,14 +13,14 @@ import dev.assay.simulator.Violation;
 public final class Schedules {
     private final Portfolio portfolio;
     private final Exploration exploration;
-    private final TestContext sitting;
+    private final TestContext testContext;
     private final TestProgress progress;
     private int index;
 
-    Schedules(String checkId, Portfolio portfolio, TestContext sitting, TestProgress progress) {
+    Schedules(String checkId, Portfolio portfolio, TestContext testContext, TestProgress progress) {
         this.portfolio = portfolio;
-        this.exploration = new Exploration(portfolio, at -> Mix.of(sitting.rootSeed(), checkId, at));
-        this.sitting = sitting;
+        this.exploration = new Exploration(portfolio, at -> Mix.of(testContext.rootSeed(), checkId, at));
+        this.testContext = testContext;
         this.progress = progress;
     }
 
@@ -45,9 +45,9 @@ public final class Schedules {
      * again, runs it once for that.
      */
     public void forEach(ScheduleBody body) {
-        if (sitting.repeated().isPresent()) {
+        if (testContext.repeated().isPresent()) {
             progress.begin(0);
-            body.run(sitting.repeated().get());
+            body.run(testContext.repeated().get());
             progress.end();
             return;
         }
@@ -55,14 +55,14 @@ public final class Schedules {
             try {
                 body.run(schedule);
             } catch (Violation violation) {
-                throw sitting.failed(new FailedSchedule(exploration, body, schedule, index, violation), count());
+                throw testContext.failed(new FailedSchedule(exploration, body, schedule, index, violation), count());
             }
         });
         progress.end();
     }
 
     private boolean begins(int at) {
-        if (sitting.leavesOut(at)) {
+        if (testContext.leavesOut(at)) {
             return false;
         }
         index = at;

@@ -27,7 +27,8 @@ public final class SingleRun {
                 .filter(one -> one.getName().equals(place.substring(hash + 1)) && one.isAnnotationPresent(Check.class))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("there is no test " + place));
-        Schedules schedules = Submission.sitting().repeating(schedule).schedules(test, test.getAnnotation(Check.class));
+        Schedules schedules =
+                Submission.testContext().repeating(schedule).schedules(test, test.getAnnotation(Check.class));
         Object tests = ReflectionSupport.newInstance(test.getDeclaringClass());
         AnnotationSupport.findAnnotatedMethods(tests.getClass(), BeforeEach.class, HierarchyTraversalMode.TOP_DOWN)
                 .forEach(before -> call(before, tests, schedules));

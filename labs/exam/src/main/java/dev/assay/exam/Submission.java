@@ -3,11 +3,11 @@ package dev.assay.exam;
 import java.util.Optional;
 
 /**
- * Where a test gets solutions from when it does not ask for one as a parameter. Holds the sitting that goes on: the one
+ * Where a test gets solutions from when it does not ask for one as a parameter. Holds the current context: the one
  * place of the exam with state that hangs on a class, because JUnit and jqwik construct what they run by themselves.
  */
 public final class Submission {
-    private static volatile TestContext sitting = TestContext.onClassPath();
+    private static volatile TestContext testContext = TestContext.onClassPath();
 
     private Submission() {}
 
@@ -18,7 +18,7 @@ public final class Submission {
      * @throws IllegalStateException if there is no such class, or it is not what it should be
      */
     public static <S> S solution(Class<S> type) {
-        return sitting.solution(type);
+        return testContext.solution(type);
     }
 
     /**
@@ -28,7 +28,7 @@ public final class Submission {
      * @throws IllegalStateException if there is none, as in an IDE
      */
     public static <S> S reference(Class<S> type) {
-        return sitting.reference(type);
+        return testContext.reference(type);
     }
 
     /**
@@ -39,15 +39,15 @@ public final class Submission {
      * @throws IllegalStateException if the entry class is there and is not what it should be
      */
     public static <S> Optional<S> earlier(Class<S> type) {
-        return sitting.earlier(type);
+        return testContext.earlier(type);
     }
 
-    static TestContext sitting() {
-        return sitting;
+    static TestContext testContext() {
+        return testContext;
     }
 
-    /** Begins a sitting. For the grader's child; a lab's tests have no use for it. */
+    /** Sets the context. For the grader's child; a lab's tests have no use for it. */
     public static void begin(TestContext next) {
-        sitting = next;
+        testContext = next;
     }
 }

@@ -11,7 +11,7 @@ import java.lang.reflect.Method;
 import java.util.Optional;
 
 /**
- * One sitting of an examination: where the solution comes from, what chance is derived from, and what has come of the
+ * The context of a test: where the solution comes from, what chance is derived from, and what has come of the
  * test. The grader's child makes one for every test; in an IDE one serves all tests, takes solutions from the class
  * path and lets every exception pass as it is.
  */
@@ -54,7 +54,7 @@ public final class TestContext {
     }
 
     /**
-     * A sitting in the grader's child.
+     * A context in the grader's child.
      *
      * @param solution loads the submission
      * @param reference loads the reference solution, if the child has been given one
@@ -68,13 +68,13 @@ public final class TestContext {
                 solution, reference, rootSeed, seedFactor, Optional.of(judge), ALL, Optional.empty());
     }
 
-    /** The same sitting, in which tests make this run in place of their own schedules. */
+    /** The same context, in which tests make this run in place of their own schedules. */
     public TestContext repeating(Schedule run) {
         return new TestContext(solution, reference, rootSeed, seedFactor, judge, ALL, Optional.of(run));
     }
 
     /**
-     * The sitting of an IDE or a build tool: the solution is on the class path. The system property {@code assay.seed}
+     * The context of an IDE or a build tool: the solution is on the class path. The system property {@code assay.seed}
      * gives another root seed, {@code assay.seed.factor} multiplies the schedules, {@code assay.only} gives the index
      * of the only schedule that tests run.
      */

@@ -200,10 +200,10 @@ class OnClassPathTest {
     @Test
     @DisplayName("the path of a search that fails is the schedule that is kept")
     void keepsThePath() {
-        TestContext sitting = TestContext.onClassPath();
-        Submission.begin(sitting);
+        TestContext testContext = TestContext.onClassPath();
+        Submission.begin(testContext);
         assertInstanceOf(Violation.class, run("failsByChoice"));
-        FailedSchedule failed = sitting.failedSchedule().orElseThrow();
+        FailedSchedule failed = testContext.failedSchedule().orElseThrow();
         assertTrue(failed.index() == 4 || failed.index() == 0, "the fourth answer, or what the first seed draws");
         assertThrows(Violation.class, () -> failed.body().run(failed.schedule().again(Trial.noted())));
     }

@@ -53,7 +53,7 @@ final class CheckCommand implements Callable<Integer> {
     private static final String CLEAR_SCREEN = "\033[H\033[2J\033[3J";
 
     private final Terminal terminal;
-    private final Supplier<Installation> stage;
+    private final Supplier<Installation> installation;
 
     @Mixin
     private HelpOption help;
@@ -90,9 +90,9 @@ final class CheckCommand implements Callable<Integer> {
     @Option(names = "--verbose", description = "Print each step on standard error.")
     private boolean verbose;
 
-    CheckCommand(Terminal terminal, Supplier<Installation> stage) {
+    CheckCommand(Terminal terminal, Supplier<Installation> installation) {
         this.terminal = terminal;
-        this.stage = stage;
+        this.installation = installation;
         this.packs = new LabPacks(terminal);
     }
 
@@ -101,9 +101,9 @@ final class CheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Installation program = packs.on(stage.get());
-        LabAndPath named = LabAndPath.named(first, second, program.shelf(), spec);
-        Subject subject = new Subject(named.lab(), named.path(), on.of(named.lab(), program.shelf()));
+        Installation program = packs.on(installation.get());
+        LabAndPath named = LabAndPath.named(first, second, program.labFolders(), spec);
+        Subject subject = new Subject(named.lab(), named.path(), on.of(named.lab(), program.labFolders()));
         subject.earlier().ifPresent(own -> terminal.say("running on your %s in %s; a grade runs on the given one"
                 .formatted(own.lab().manifest().id(), own.path())));
         if (watch) {

@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
         footer = "  assay class dispute --lab raft-election alice D2")
 final class ClassDisputeCommand implements Callable<Integer> {
     private final Terminal terminal;
-    private final Supplier<Installation> stage;
+    private final Supplier<Installation> installation;
 
     @Mixin
     private HelpOption help;
@@ -74,16 +74,16 @@ final class ClassDisputeCommand implements Callable<Integer> {
             description = "Where the evidence goes (default: ${DEFAULT-VALUE}).")
     private Path out;
 
-    ClassDisputeCommand(Terminal terminal, Supplier<Installation> stage) {
+    ClassDisputeCommand(Terminal terminal, Supplier<Installation> installation) {
         this.terminal = terminal;
-        this.stage = stage;
+        this.installation = installation;
         this.packs = new LabPacks(terminal);
     }
 
     @Override
     public Integer call() throws IOException {
-        Installation program = packs.on(stage.get());
-        Lab lab = course.on(program.shelf().lab(labId));
+        Installation program = packs.on(installation.get());
+        Lab lab = course.on(program.labFolders().lab(labId));
         if (lab.manifest().test(testId).isEmpty()) {
             throw usage("%s has no test \"%s\"; `assay labs` and score.json list them".formatted(labId, testId));
         }

@@ -44,7 +44,7 @@ final class ClassFeedbackCommand implements Callable<Integer> {
     private static final int MOST_CHARS = 60;
 
     private final Terminal terminal;
-    private final Supplier<Installation> stage;
+    private final Supplier<Installation> installation;
 
     @Mixin
     private HelpOption help;
@@ -78,9 +78,9 @@ final class ClassFeedbackCommand implements Callable<Integer> {
             description = "Where it goes: a new folder, or that of the last time (default: ${DEFAULT-VALUE}).")
     private Path out;
 
-    ClassFeedbackCommand(Terminal terminal, Supplier<Installation> stage) {
+    ClassFeedbackCommand(Terminal terminal, Supplier<Installation> installation) {
         this.terminal = terminal;
-        this.stage = stage;
+        this.installation = installation;
         this.packs = new LabPacks(terminal);
     }
 
@@ -91,9 +91,9 @@ final class ClassFeedbackCommand implements Callable<Integer> {
         if (objection.isPresent()) {
             throw usage("--out: " + objection.get());
         }
-        Installation program = packs.on(stage.get());
+        Installation program = packs.on(installation.get());
         try (ClassStore grades = store.openExisting()) {
-            Lab lab = program.shelf().lab(labId);
+            Lab lab = program.labFolders().lab(labId);
             ClassFeedback feedback = ClassFeedback.of(
                     grades, lab.manifest(), RuleSentences.of(lab, program), marks.of(grades, labId),
                     Optional.ofNullable(submissions));

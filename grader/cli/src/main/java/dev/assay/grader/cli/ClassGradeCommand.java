@@ -58,7 +58,7 @@ final class ClassGradeCommand implements Callable<Integer> {
     private static final long MINUTE_MILLIS = 60_000;
 
     private final Terminal terminal;
-    private final Supplier<Installation> stage;
+    private final Supplier<Installation> installation;
 
     @Mixin
     private HelpOption help;
@@ -111,9 +111,9 @@ final class ClassGradeCommand implements Callable<Integer> {
     @Option(names = "--verbose", description = "Print each submission on standard error.")
     private boolean verbose;
 
-    ClassGradeCommand(Terminal terminal, Supplier<Installation> stage) {
+    ClassGradeCommand(Terminal terminal, Supplier<Installation> installation) {
         this.terminal = terminal;
-        this.stage = stage;
+        this.installation = installation;
         this.packs = new LabPacks(terminal);
     }
 
@@ -126,8 +126,8 @@ final class ClassGradeCommand implements Callable<Integer> {
         if (jobs < 0) {
             throw new ParameterException(spec.commandLine(), "--jobs is %d; it must be at least 1".formatted(jobs));
         }
-        Installation program = packs.on(stage.get());
-        Lab lab = course.on(program.shelf().lab(labId));
+        Installation program = packs.on(installation.get());
+        Lab lab = course.on(program.labFolders().lab(labId));
         ProgressLine line = new ProgressLine(terminal, verbose);
         try (Handins handins = Handins.in(submissions, Optional.ofNullable(timeZone));
                 ClassStore grades = store.open();

@@ -44,7 +44,7 @@ final class ClassQuestionsCommand implements Callable<Integer> {
     private static final int MOST_CHARS = 200;
 
     private final Terminal terminal;
-    private final Supplier<Installation> stage;
+    private final Supplier<Installation> installation;
 
     @Mixin
     private HelpOption help;
@@ -83,9 +83,9 @@ final class ClassQuestionsCommand implements Callable<Integer> {
             description = "Where it goes: a new folder, or that of the last time (default: ${DEFAULT-VALUE}).")
     private Path out;
 
-    ClassQuestionsCommand(Terminal terminal, Supplier<Installation> stage) {
+    ClassQuestionsCommand(Terminal terminal, Supplier<Installation> installation) {
         this.terminal = terminal;
-        this.stage = stage;
+        this.installation = installation;
         this.packs = new LabPacks(terminal);
     }
 
@@ -97,8 +97,8 @@ final class ClassQuestionsCommand implements Callable<Integer> {
         if (objection.isPresent()) {
             throw usage("--out: " + objection.get());
         }
-        Installation program = packs.on(stage.get());
-        Lab lab = course.on(program.shelf().lab(labId));
+        Installation program = packs.on(installation.get());
+        Lab lab = course.on(program.labFolders().lab(labId));
         ProgressLine line = new ProgressLine(terminal, false);
         try (ClassStore grades = store.openExisting();
                 Questioner questioner = new Questioner(program, lab, line::announce)) {

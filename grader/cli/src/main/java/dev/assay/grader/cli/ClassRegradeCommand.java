@@ -39,7 +39,7 @@ final class ClassRegradeCommand implements Callable<Integer> {
     private static final int MOST_WORDS = 200;
 
     private final Terminal terminal;
-    private final Supplier<Installation> stage;
+    private final Supplier<Installation> installation;
 
     @Mixin
     private HelpOption help;
@@ -59,16 +59,16 @@ final class ClassRegradeCommand implements Callable<Integer> {
     @Option(names = "--verbose", description = "Print each submission on standard error.")
     private boolean verbose;
 
-    ClassRegradeCommand(Terminal terminal, Supplier<Installation> stage) {
+    ClassRegradeCommand(Terminal terminal, Supplier<Installation> installation) {
         this.terminal = terminal;
-        this.stage = stage;
+        this.installation = installation;
         this.packs = new LabPacks(terminal);
     }
 
     @Override
     public Integer call() {
-        Installation program = packs.on(stage.get());
-        Lab lab = course.on(program.shelf().lab(labId));
+        Installation program = packs.on(installation.get());
+        Lab lab = course.on(program.labFolders().lab(labId));
         ProgressLine line = new ProgressLine(terminal, verbose);
         try (ClassStore grades = store.openExisting();
                 Grader grader = new Grader(program, line::announce)) {

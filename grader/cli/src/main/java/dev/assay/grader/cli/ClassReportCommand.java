@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
         exitCodeList = {"0:written", "2:there is no such store, or nothing in it for this lab"})
 final class ClassReportCommand implements Callable<Integer> {
     private final Terminal terminal;
-    private final Supplier<Installation> stage;
+    private final Supplier<Installation> installation;
 
     @Mixin
     private HelpOption help;
@@ -54,9 +54,9 @@ final class ClassReportCommand implements Callable<Integer> {
             description = "Where the page goes (default: ${DEFAULT-VALUE}).")
     private Path out;
 
-    ClassReportCommand(Terminal terminal, Supplier<Installation> stage) {
+    ClassReportCommand(Terminal terminal, Supplier<Installation> installation) {
         this.terminal = terminal;
-        this.stage = stage;
+        this.installation = installation;
     }
 
     @Override
@@ -76,7 +76,7 @@ final class ClassReportCommand implements Callable<Integer> {
 
     /** Where somebody has written down which test catches which known mistake. */
     private Optional<KillMatrix> matrix() throws IOException {
-        Optional<Path> table = stage.get().sources(labId).map(checkout -> KillMatrix.file(checkout, labId));
+        Optional<Path> table = installation.get().sources(labId).map(checkout -> KillMatrix.file(checkout, labId));
         return table.isPresent() && Files.isRegularFile(table.get())
                 ? KillMatrix.read(Files.readString(table.get()))
                 : Optional.empty();

@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
         footer = "  assay publish classroom50 raft-election --out my-classroom/autograders")
 final class Classroom50Command implements Callable<Integer> {
     private final Terminal terminal;
-    private final Supplier<Installation> stage;
+    private final Supplier<Installation> installation;
 
     @Mixin
     private HelpOption help;
@@ -51,20 +51,20 @@ final class Classroom50Command implements Callable<Integer> {
     @Option(names = "--out", paramLabel = "DIR", required = true, description = "Where the folder LAB goes.")
     private Path out;
 
-    Classroom50Command(Terminal terminal, Supplier<Installation> stage) {
+    Classroom50Command(Terminal terminal, Supplier<Installation> installation) {
         this.terminal = terminal;
-        this.stage = stage;
+        this.installation = installation;
         this.packs = new LabPacks(terminal);
     }
 
     @Override
     public Integer call() throws IOException {
         OutputFolder.asked(spec, out);
-        Installation program = packs.on(stage.get());
-        LabFolders shelf = program.shelf();
-        for (String id : LabNames.meant(shelf, labIds)) {
+        Installation program = packs.on(installation.get());
+        LabFolders labFolders = program.labFolders();
+        for (String id : LabNames.meant(labFolders, labIds)) {
             Path folder = out.resolve(id);
-            new Classroom50Bundle(program).write(shelf.lab(id), folder);
+            new Classroom50Bundle(program).write(labFolders.lab(id), folder);
             terminal.out().println(folder);
         }
         return ExitCode.HOLDS;

@@ -35,14 +35,14 @@ final class DoctorCommand implements Callable<Integer> {
     private static final int RELEASE = 25;
 
     private final Terminal terminal;
-    private final Supplier<Installation> stage;
+    private final Supplier<Installation> installation;
 
     @Mixin
     private HelpOption help;
 
-    DoctorCommand(Terminal terminal, Supplier<Installation> stage) {
+    DoctorCommand(Terminal terminal, Supplier<Installation> installation) {
         this.terminal = terminal;
-        this.stage = stage;
+        this.installation = installation;
     }
 
     /**
@@ -133,24 +133,24 @@ final class DoctorCommand implements Callable<Integer> {
     private List<Finding> program() {
         Installation program;
         try {
-            program = stage.get();
+            program = installation.get();
         } catch (IllegalStateException missing) {
             return List.of(Finding.bad("program", missing.getMessage()));
         }
         List<Finding> findings = new ArrayList<>();
         findings.add(Finding.good("program", program.home().toString()));
-        LabFolders shelf = new LabFolders(List.of(program.labs()));
+        LabFolders labFolders = new LabFolders(List.of(program.labs()));
         Optional<Lab> sound = Optional.empty();
-        for (String id : shelf.ids()) {
+        for (String id : labFolders.ids()) {
             try {
-                Lab lab = shelf.lab(id);
+                Lab lab = labFolders.lab(id);
                 findings.add(Finding.good("lab", "%s: %s".formatted(id, lab.manifest().title())));
                 sound = Optional.of(lab);
             } catch (InvalidLab invalid) {
                 invalid.problems().forEach(problem -> findings.add(Finding.bad("lab", problem)));
             }
         }
-        if (shelf.ids().isEmpty()) {
+        if (labFolders.ids().isEmpty()) {
             findings.add(Finding.bad("lab", "there are no labs in %s; build again".formatted(program.labs())));
         }
         findings.add(sound.map(lab -> child(program, lab))
@@ -158,7 +158,7 @@ final class DoctorCommand implements Callable<Integer> {
         return findings;
     }
 
-    /** Starts a child as it is started for a submission, walls included, and has it list a lab's tests. */
+    /** Starts a child as it is started for a submission, sandbox included, and has it list a lab's tests. */
     private static Finding child(Installation program, Lab lab) {
         long start = System.nanoTime();
         try {
@@ -186,20 +186,20 @@ final class DoctorCommand implements Callable<Integer> {
                 runtime.availableProcessors()));
     }
 
-    /** What the system adds to admission, metering and a fresh process for each submission: the level, each wall. */
+    /** What the system adds to admission, metering and a fresh process for each submission: the level, each layer. */
     private List<Finding> isolation() {
-        SandboxStatus posture;
+        SandboxStatus sandboxStatus;
         try {
-            posture = Examiner.on(stage.get(), text -> {}).posture();
+            sandboxStatus = Examiner.on(installation.get(), text -> {}).sandboxStatus();
         } catch (IllegalStateException missing) {
             return List.of(Finding.note("isolation", "not tried, for the program is not there"));
         }
         List<Finding> findings = new ArrayList<>();
-        String level = "level %d of %d".formatted(posture.level(), SandboxStatus.HIGHEST);
-        findings.add(posture.level() >= SandboxStatus.HIGHEST_WITHOUT_PACKAGES
+        String level = "level %d of %d".formatted(sandboxStatus.level(), SandboxStatus.HIGHEST);
+        findings.add(sandboxStatus.level() >= SandboxStatus.HIGHEST_WITHOUT_PACKAGES
                 ? Finding.good("isolation", level)
                 : Finding.note("isolation", level));
-        for (SandboxStatus.Wall wall : posture.walls()) {
+        for (SandboxStatus.Wall wall : sandboxStatus.walls()) {
             String title = wall.layer().title();
             findings.add(switch (wall.state()) {
                 case ON -> Finding.good("isolation", title);
@@ -207,7 +207,7 @@ final class DoctorCommand implements Callable<Integer> {
                 case NOT_NEEDED -> Finding.good("isolation", "%s is not needed: %s".formatted(title, wall.reason()));
             });
         }
-        posture.breaches().forEach(breach -> findings.add(Finding.note("isolation", breach)));
+        sandboxStatus.breaches().forEach(breach -> findings.add(Finding.note("isolation", breach)));
         return findings;
     }
 

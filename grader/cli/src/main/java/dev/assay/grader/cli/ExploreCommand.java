@@ -49,7 +49,7 @@ import picocli.CommandLine.Spec;
         })
 final class ExploreCommand implements Callable<Integer> {
     private final Terminal terminal;
-    private final Supplier<Installation> stage;
+    private final Supplier<Installation> installation;
 
     @Mixin
     private HelpOption help;
@@ -89,19 +89,19 @@ final class ExploreCommand implements Callable<Integer> {
     @Option(names = "--no-browser", description = "Only print the address, as when no terminal is attached.")
     private boolean noBrowser;
 
-    ExploreCommand(Terminal terminal, Supplier<Installation> stage) {
+    ExploreCommand(Terminal terminal, Supplier<Installation> installation) {
         this.terminal = terminal;
-        this.stage = stage;
+        this.installation = installation;
         this.packs = new LabPacks(terminal);
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        Installation program = packs.on(stage.get());
+        Installation program = packs.on(installation.get());
         OutputFolder.asked(spec, out);
         return PlayErrors.explaining(terminal, spec, () -> {
-            Optional<PlaySource> file = file(program.shelf());
-            LabAndPath subject = subject(program.shelf(), file);
+            Optional<PlaySource> file = file(program.labFolders());
+            LabAndPath subject = subject(program.labFolders(), file);
             try (PlayRunners runners = new PlayRunners(program, terminal::say);
                     SourceWatch sources = watch ? SourceWatch.of(Path.of(subject.path())) : null) {
                 serve(runners, subject, file, sources);
@@ -114,22 +114,22 @@ final class ExploreCommand implements Callable<Integer> {
         return argument != null && argument.endsWith(".json");
     }
 
-    private Optional<PlaySource> file(LabFolders shelf) {
+    private Optional<PlaySource> file(LabFolders labFolders) {
         if (isFile(first) && scenario != null) {
             throw usage("a play begins from %s or from --scenario, not from both".formatted(first));
         }
         return Stream.of(first, scenario)
                 .filter(ExploreCommand::isFile)
                 .findFirst()
-                .map(name -> PlaySource.read(Path.of(name), shelf, spec));
+                .map(name -> PlaySource.read(Path.of(name), labFolders, spec));
     }
 
-    private LabAndPath subject(LabFolders shelf, Optional<PlaySource> file) throws IOException {
+    private LabAndPath subject(LabFolders labFolders, Optional<PlaySource> file) throws IOException {
         LabAndPath subject = isFile(first)
                 ? new LabAndPath(
                         file.orElseThrow().lab(),
-                        second == null ? new LabGuess(shelf).wayToProject(Path.of("")) : second)
-                : LabAndPath.named(first, second, shelf, spec);
+                        second == null ? new LabGuess(labFolders).wayToProject(Path.of("")) : second)
+                : LabAndPath.named(first, second, labFolders, spec);
         String labId = subject.lab().manifest().id();
         if (file.isPresent() && !file.get().lab().manifest().id().equals(labId)) {
             throw usage("%s is a play of %s, not of %s".formatted(scenario, file.get().lab().manifest().id(), labId));

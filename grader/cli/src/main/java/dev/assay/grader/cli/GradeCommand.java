@@ -76,7 +76,7 @@ final class GradeCommand implements Callable<Integer> {
     private static final BigDecimal MOST_POINTS = BigDecimal.valueOf(LabManifest.MAX_POINTS, 2);
 
     private final Terminal terminal;
-    private final Supplier<Installation> stage;
+    private final Supplier<Installation> installation;
     private final Map<String, String> environment;
 
     @Mixin
@@ -152,9 +152,9 @@ final class GradeCommand implements Callable<Integer> {
     @Option(names = "--verbose", description = "Print each step on standard error.")
     private boolean verbose;
 
-    GradeCommand(Terminal terminal, Supplier<Installation> stage, Map<String, String> environment) {
+    GradeCommand(Terminal terminal, Supplier<Installation> installation, Map<String, String> environment) {
         this.terminal = terminal;
-        this.stage = stage;
+        this.installation = installation;
         this.packs = new LabPacks(terminal);
         this.environment = environment;
     }
@@ -177,8 +177,8 @@ final class GradeCommand implements Callable<Integer> {
         if (publicTests && course.hasOverrides()) {
             throw usage("--overrides are about points, and public tests have none; leave one of the options out");
         }
-        Installation program = packs.on(stage.get());
-        Lab onShelf = program.shelf().lab(labId);
+        Installation program = packs.on(installation.get());
+        Lab onShelf = program.labFolders().lab(labId);
         Lab lab = publicTests ? onShelf.withPublicTests() : course.on(onShelf);
         OutputFolder folder = OutputFolder.asked(spec, out);
         ProgressLine line = new ProgressLine(terminal, verbose);
@@ -191,7 +191,8 @@ final class GradeCommand implements Callable<Integer> {
         forget(folder, Set.of());
         TraceFiles.write(folder, new TreeMap<>());
         try (Grader grader = new Grader(program, line::announce)) {
-            Optional<String> tooLow = requiredLevel == 0 ? Optional.empty() : grader.posture().shortOf(requiredLevel);
+            Optional<String> tooLow =
+                    requiredLevel == 0 ? Optional.empty() : grader.sandboxStatus().shortOf(requiredLevel);
             if (tooLow.isPresent()) {
                 line.announce("nothing is graded: " + tooLow.get());
                 return ExitCode.TROUBLE;
@@ -202,9 +203,9 @@ final class GradeCommand implements Callable<Integer> {
         } finally {
             line.clear();
         }
-        SandboxStatus posture = graded.run().isolation();
-        if (posture.level() < SandboxStatus.HIGHEST_WITHOUT_PACKAGES) {
-            terminal.say(posture.summary());
+        SandboxStatus sandboxStatus = graded.run().isolation();
+        if (sandboxStatus.level() < SandboxStatus.HIGHEST_WITHOUT_PACKAGES) {
+            terminal.say(sandboxStatus.summary());
         }
         Path runJson = folder.write(RUN_JSON, RunJson.bytes(graded.run().of(audience, lab.manifest())));
         return switch (graded) {

@@ -43,7 +43,7 @@ final class GradescopeCommand implements Callable<Integer> {
     private static final double MEGABYTE = 1e6;
 
     private final Terminal terminal;
-    private final Supplier<Installation> stage;
+    private final Supplier<Installation> installation;
 
     @Mixin
     private HelpOption help;
@@ -66,17 +66,17 @@ final class GradescopeCommand implements Callable<Integer> {
             description = "The JDK 25 for Linux whose runtime is included (default: the one that runs Assay).")
     private Path jdk;
 
-    GradescopeCommand(Terminal terminal, Supplier<Installation> stage) {
+    GradescopeCommand(Terminal terminal, Supplier<Installation> installation) {
         this.terminal = terminal;
-        this.stage = stage;
+        this.installation = installation;
         this.packs = new LabPacks(terminal);
     }
 
     @Override
     public Integer call() throws IOException {
         OutputFolder.asked(spec, out);
-        Installation program = packs.on(stage.get());
-        LabFolders shelf = program.shelf();
+        Installation program = packs.on(installation.get());
+        LabFolders labFolders = program.labFolders();
         JavaRuntime java;
         try {
             java = new JavaRuntime(Optional.ofNullable(jdk).orElseGet(() -> Path.of(System.getProperty("java.home"))));
@@ -87,9 +87,9 @@ final class GradescopeCommand implements Callable<Integer> {
             terminal.say("this Java is for %s, and Gradescope's machines are x86_64; %s".formatted(
                     java.processor(), "publish in `docker run --platform linux/amd64` if it cannot start there"));
         }
-        for (String id : LabNames.meant(shelf, labIds)) {
+        for (String id : LabNames.meant(labFolders, labIds)) {
             Path zip = out.resolve("gradescope-%s.zip".formatted(id));
-            new GradescopePackage(program, java).of(shelf.lab(id)).writeZip(zip, "");
+            new GradescopePackage(program, java).of(labFolders.lab(id)).writeZip(zip, "");
             terminal.out().println("%s (%.1f MB)".formatted(zip, Files.size(zip) / MEGABYTE));
         }
         return ExitCode.HOLDS;

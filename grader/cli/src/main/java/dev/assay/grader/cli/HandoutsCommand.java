@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
         })
 final class HandoutsCommand implements Callable<Integer> {
     private final Terminal terminal;
-    private final Supplier<Installation> stage;
+    private final Supplier<Installation> installation;
 
     @Mixin
     private HelpOption help;
@@ -55,15 +55,15 @@ final class HandoutsCommand implements Callable<Integer> {
     @Option(names = "--check", description = "Write nothing; compare with what is there.")
     private boolean check;
 
-    HandoutsCommand(Terminal terminal, Supplier<Installation> stage) {
+    HandoutsCommand(Terminal terminal, Supplier<Installation> installation) {
         this.terminal = terminal;
-        this.stage = stage;
+        this.installation = installation;
         this.packs = new LabPacks(terminal);
     }
 
     @Override
     public Integer call() throws IOException {
-        Installation program = packs.on(stage.get());
+        Installation program = packs.on(installation.get());
         List<String> meant = LabNames.writtenHere(spec, program, labIds);
         ProgressLine line = new ProgressLine(terminal, false);
         boolean holds = true;

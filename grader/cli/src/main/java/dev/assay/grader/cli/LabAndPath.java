@@ -20,26 +20,28 @@ record LabAndPath(Lab lab, String path) {
      *
      * @throws ParameterException if nobody can tell the lab
      */
-    static LabAndPath named(String first, String second, LabFolders shelf, CommandSpec command) throws IOException {
+    static LabAndPath named(String first, String second, LabFolders labFolders,
+            CommandSpec command) throws IOException {
         if (second != null) {
-            return new LabAndPath(shelf.lab(first).withPublicTests(), second);
+            return new LabAndPath(labFolders.lab(first).withPublicTests(), second);
         }
         if (first == null) {
-            return guessed(shelf, new LabGuess(shelf).wayToProject(Path.of("")), command);
+            return guessed(labFolders, new LabGuess(labFolders).wayToProject(Path.of("")), command);
         }
         // A skeleton's folder is called like its lab, so whether something lies there is asked first.
         boolean isPath = first.startsWith("git:") || Files.exists(Path.of(first));
         if (!isPath) {
-            return new LabAndPath(shelf.lab(first).withPublicTests(), ".");
+            return new LabAndPath(labFolders.lab(first).withPublicTests(), ".");
         }
-        return shelf.ids().contains(first) && !(new LabGuess(shelf).of(first) instanceof LabGuess.Answer.Found)
-                ? new LabAndPath(shelf.lab(first).withPublicTests(), first)
-                : guessed(shelf, first, command);
+        return labFolders.ids().contains(first) && !(
+                new LabGuess(labFolders).of(first) instanceof LabGuess.Answer.Found)
+                ? new LabAndPath(labFolders.lab(first).withPublicTests(), first)
+                : guessed(labFolders, first, command);
     }
 
-    private static LabAndPath guessed(LabFolders shelf, String path, CommandSpec command) throws IOException {
-        return switch (new LabGuess(shelf).of(path)) {
-            case LabGuess.Answer.Found(String labId) -> new LabAndPath(shelf.lab(labId).withPublicTests(), path);
+    private static LabAndPath guessed(LabFolders labFolders, String path, CommandSpec command) throws IOException {
+        return switch (new LabGuess(labFolders).of(path)) {
+            case LabGuess.Answer.Found(String labId) -> new LabAndPath(labFolders.lab(labId).withPublicTests(), path);
             case LabGuess.Answer.Unknown(String why) -> throw new ParameterException(
                     command.commandLine(),
                     "nobody can tell which lab %s is of: %s".formatted(

@@ -22,10 +22,10 @@ final class LabGuess {
 
     private static final String HERE = ".";
 
-    private final LabFolders shelf;
+    private final LabFolders labFolders;
 
-    LabGuess(LabFolders shelf) {
-        this.shelf = shelf;
+    LabGuess(LabFolders labFolders) {
+        this.labFolders = labFolders;
     }
 
     /** Which lab it is, or why nobody can tell. */
@@ -44,7 +44,7 @@ final class LabGuess {
      * @throws IOException if a file cannot be read
      */
     String wayToProject(Path folder) throws IOException {
-        if (shelf.ids().stream().anyMatch(id -> hasEntry(folder, id))) {
+        if (labFolders.ids().stream().anyMatch(id -> hasEntry(folder, id))) {
             return HERE;
         }
         String way = HERE;
@@ -70,15 +70,15 @@ final class LabGuess {
         }
         Optional<String> marked = mark(folder.resolve("pom.xml"));
         if (marked.isPresent()) {
-            return shelf.ids().contains(marked.get())
+            return labFolders.ids().contains(marked.get())
                     ? new Answer.Found(marked.get())
                     : unknown("its pom.xml says <assay.lab>%s</assay.lab>, which is no lab here".formatted(
                             PrintableText.line(marked.get(), MOST_SHOWN_CHARS)));
         }
-        List<String> labs = shelf.ids().stream().filter(id -> hasEntry(folder, id)).toList();
+        List<String> labs = labFolders.ids().stream().filter(id -> hasEntry(folder, id)).toList();
         return switch (labs.size()) {
-            case 0 -> shelf.ids().size() == 1
-                    ? new Answer.Found(shelf.ids().getFirst())
+            case 0 -> labFolders.ids().size() == 1
+                    ? new Answer.Found(labFolders.ids().getFirst())
                     : unknown("it has no pom.xml with <assay.lab>, and no lab's entry class");
             case 1 -> new Answer.Found(labs.getFirst());
             default -> unknown("it could be any of %s".formatted(String.join(", ", labs)));
@@ -87,7 +87,7 @@ final class LabGuess {
 
     private Answer.Unknown unknown(String why) {
         return new Answer.Unknown("%s; name the lab: assay check LAB PATH. The labs are: %s".formatted(
-                why, String.join(", ", shelf.ids())));
+                why, String.join(", ", labFolders.ids())));
     }
 
     private static Optional<String> mark(Path pom) throws IOException {
@@ -99,7 +99,7 @@ final class LabGuess {
     }
 
     private boolean hasEntry(Path folder, String labId) {
-        String entry = shelf.lab(labId).manifest().entry().replace('.', '/') + ".java";
+        String entry = labFolders.lab(labId).manifest().entry().replace('.', '/') + ".java";
         return Files.exists(folder.resolve("src/main/java").resolve(entry)) || Files.exists(folder.resolve(entry));
     }
 }

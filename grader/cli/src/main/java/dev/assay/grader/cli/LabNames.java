@@ -18,13 +18,13 @@ final class LabNames {
      * @param named as on the command line; without any, all labs are meant
      * @throws UnknownLab if a name is no lab's
      */
-    static List<String> meant(LabFolders shelf, List<String> named) {
+    static List<String> meant(LabFolders labFolders, List<String> named) {
         if (named.isEmpty()) {
-            return shelf.ids();
+            return labFolders.ids();
         }
         for (String id : named) {
-            if (!shelf.ids().contains(id)) {
-                shelf.lab(id); // throws, and says which labs there are
+            if (!labFolders.ids().contains(id)) {
+                labFolders.lab(id); // throws, and says which labs there are
             }
         }
         return named;
@@ -39,7 +39,7 @@ final class LabNames {
      *     has come with them
      */
     static List<String> writtenHere(CommandSpec spec, Installation program, List<String> named) {
-        List<String> meant = meant(program.shelf(), named);
+        List<String> meant = meant(program.labFolders(), named);
         List<String> written = meant.stream().filter(id -> isProject(program, id)).toList();
         if (written.isEmpty() || !named.isEmpty() && written.size() < meant.size()) {
             throw new ParameterException(spec.commandLine(), ("%s came without solutions, as a part of this program; "

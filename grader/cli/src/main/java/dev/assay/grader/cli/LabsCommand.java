@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
         footer = {"  assay labs", "  assay labs --labs my-labs"})
 final class LabsCommand implements Callable<Integer> {
     private final Terminal terminal;
-    private final Supplier<Installation> stage;
+    private final Supplier<Installation> installation;
 
     @Mixin
     private HelpOption help;
@@ -25,17 +25,17 @@ final class LabsCommand implements Callable<Integer> {
     @Mixin
     private final LabPacks packs;
 
-    LabsCommand(Terminal terminal, Supplier<Installation> stage) {
+    LabsCommand(Terminal terminal, Supplier<Installation> installation) {
         this.terminal = terminal;
-        this.stage = stage;
+        this.installation = installation;
         this.packs = new LabPacks(terminal);
     }
 
     @Override
     public Integer call() {
-        LabFolders shelf = packs.on(stage.get()).shelf();
-        for (String id : shelf.ids()) {
-            print(shelf.lab(id).manifest());
+        LabFolders labFolders = packs.on(installation.get()).labFolders();
+        for (String id : labFolders.ids()) {
+            print(labFolders.lab(id).manifest());
         }
         return ExitCode.HOLDS;
     }

@@ -69,7 +69,7 @@ final class MarksOption {
     /** Rules for labs and students that nobody knows, and due dates for submissions of which nobody knows the time. */
     private void tellWithoutEffect(Policy rules, ClassStore store, Map<String, List<Attempt>> attempts) {
         Set<String> labs = new TreeSet<>(attempts.keySet());
-        labs.addAll(Installation.fromSystemProperties().shelf().ids());
+        labs.addAll(Installation.fromSystemProperties().labFolders().ids());
         List<String> students = store.students().stream().map(Student::id).toList();
         rules.unknown(labs, students).forEach(one -> say("--policy %s: %s".formatted(policy, one)));
         attempts.forEach((lab, all) -> {

@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
         })
 final class NewLabCommand implements Callable<Integer> {
     private final Terminal terminal;
-    private final Supplier<Installation> stage;
+    private final Supplier<Installation> installation;
 
     @Mixin
     private HelpOption help;
@@ -59,15 +59,15 @@ final class NewLabCommand implements Callable<Integer> {
             description = "A project of your own, outside of this repository; --labs takes labs from there.")
     private Path pack;
 
-    NewLabCommand(Terminal terminal, Supplier<Installation> stage) {
+    NewLabCommand(Terminal terminal, Supplier<Installation> installation) {
         this.terminal = terminal;
-        this.stage = stage;
+        this.installation = installation;
     }
 
     @Override
     public Integer call() {
         try {
-            NewLab lab = NewLab.of(stage.get(), id, Optional.ofNullable(title), Optional.ofNullable(pack));
+            NewLab lab = NewLab.of(installation.get(), id, Optional.ofNullable(title), Optional.ofNullable(pack));
             List<String> told = lab.write();
             told.forEach(terminal.out()::println);
             terminal.out().println();

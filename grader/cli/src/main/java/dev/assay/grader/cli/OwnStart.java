@@ -40,20 +40,20 @@ final class OwnStart {
      * @param path a folder or .zip that has just been graded or checked
      * @param announce told, in a sentence, when it has to be made
      */
-    static void prepare(Installation stage, String command, String labId, Path path, Consumer<String> announce) {
-        Path cache = stage.cache();
+    static void prepare(Installation installation, String command, String labId, Path path, Consumer<String> announce) {
+        Path cache = installation.cache();
         String stated = System.getProperty("assay.cache", "");
         boolean isLookedFor = System.getProperty(LAUNCHED) != null
-                && (cache.startsWith(stage.home()) || cache.equals(Path.of(stated)));
-        if (!isLookedFor || !Files.exists(path) || !Files.exists(stage.labs().resolve(labId))) {
+                && (cache.startsWith(installation.home()) || cache.equals(Path.of(stated)));
+        if (!isLookedFor || !Files.exists(path) || !Files.exists(installation.labs().resolve(labId))) {
             return;
         }
         List<String> flags = new ArrayList<>(FLAGS);
-        flags.add("-Dassay.home=" + stage.home());
+        flags.add("-Dassay.home=" + installation.home());
         if (!stated.isEmpty()) {
             flags.add("-Dassay.cache=" + stated);
         }
-        stage.root().ifPresent(root -> flags.add("-Dassay.root=" + root));
+        installation.root().ifPresent(root -> flags.add("-Dassay.root=" + root));
         List<Path> classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(Path::of)
                 .toList();

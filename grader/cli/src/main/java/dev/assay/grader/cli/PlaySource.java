@@ -45,7 +45,7 @@ sealed interface PlaySource {
      *
      * @throws ParameterException if nothing can be played from it here
      */
-    static PlaySource read(Path file, LabFolders shelf, CommandSpec command) {
+    static PlaySource read(Path file, LabFolders labFolders, CommandSpec command) {
         Function<String, ParameterException> usage =
                 why -> new ParameterException(command.commandLine(), file + " " + why);
         try {
@@ -53,10 +53,10 @@ sealed interface PlaySource {
             if (PlayFile.isOne(bytes)) {
                 PlayFile play = PlayFile.read(bytes);
                 return new Saved(
-                        lab(shelf, play.labId(), play.labVersion(), play.branch().start().test(), usage), play);
+                        lab(labFolders, play.labId(), play.labVersion(), play.branch().start().test(), usage), play);
             }
             TraceFile trace = TraceJson.read(bytes);
-            Lab lab = lab(shelf, trace.lab().id(), trace.lab().version(), trace.test().id(), usage);
+            Lab lab = lab(labFolders, trace.lab().id(), trace.lab().version(), trace.test().id(), usage);
             if (trace.run().replay().isEmpty()) {
                 throw usage.apply("does not say how to run it again; `assay replay --steps` prints what it shows");
             }
@@ -69,8 +69,8 @@ sealed interface PlaySource {
     }
 
     private static Lab lab(
-            LabFolders shelf, String id, String version, String test, Function<String, ParameterException> usage) {
-        Lab lab = shelf.lab(id).withPublicTests();
+            LabFolders labFolders, String id, String version, String test, Function<String, ParameterException> usage) {
+        Lab lab = labFolders.lab(id).withPublicTests();
         if (!test.isEmpty() && lab.manifest().test(test).isEmpty()) {
             throw usage.apply("is of %s, which is no public test of %s; only those can be played".formatted(test, id));
         }

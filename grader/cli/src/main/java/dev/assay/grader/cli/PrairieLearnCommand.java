@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
         footer = "  assay publish prairielearn raft-election chat --out my-course")
 final class PrairieLearnCommand implements Callable<Integer> {
     private final Terminal terminal;
-    private final Supplier<Installation> stage;
+    private final Supplier<Installation> installation;
 
     @Mixin
     private HelpOption help;
@@ -53,18 +53,18 @@ final class PrairieLearnCommand implements Callable<Integer> {
                     "The course's folder: serverFilesCourse/assay and questions/assay-LAB are written, the rest stays.")
     private Path out;
 
-    PrairieLearnCommand(Terminal terminal, Supplier<Installation> stage) {
+    PrairieLearnCommand(Terminal terminal, Supplier<Installation> installation) {
         this.terminal = terminal;
-        this.stage = stage;
+        this.installation = installation;
         this.packs = new LabPacks(terminal);
     }
 
     @Override
     public Integer call() throws IOException {
         OutputFolder.asked(spec, out);
-        Installation program = packs.on(stage.get());
-        LabFolders shelf = program.shelf();
-        List<Lab> labs = LabNames.meant(shelf, labIds).stream().map(shelf::lab).toList();
+        Installation program = packs.on(installation.get());
+        LabFolders labFolders = program.labFolders();
+        List<Lab> labs = LabNames.meant(labFolders, labIds).stream().map(labFolders::lab).toList();
         new PrairieLearnCourse(program).write(labs, out);
         terminal.out().println(out.resolve("serverFilesCourse").resolve("assay"));
         labs.forEach(lab -> terminal.out().println(out.resolve("questions").resolve("assay-" + lab.manifest().id())));

@@ -6,7 +6,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code assay publish}: what leaves the house. Each thing that can be published is a command of its own. */
+/** {@code assay publish}: what is handed out. Each thing that can be published is a command of its own. */
 @Command(
         name = "publish",
         sortOptions = false,

@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
         })
 final class PublishHandoutsCommand implements Callable<Integer> {
     private final Terminal terminal;
-    private final Supplier<Installation> stage;
+    private final Supplier<Installation> installation;
 
     @Mixin
     private HelpOption help;
@@ -54,9 +54,9 @@ final class PublishHandoutsCommand implements Callable<Integer> {
     @Mixin
     private final LabPacks packs;
 
-    PublishHandoutsCommand(Terminal terminal, Supplier<Installation> stage) {
+    PublishHandoutsCommand(Terminal terminal, Supplier<Installation> installation) {
         this.terminal = terminal;
-        this.stage = stage;
+        this.installation = installation;
         this.packs = new LabPacks(terminal);
     }
 
@@ -68,12 +68,12 @@ final class PublishHandoutsCommand implements Callable<Integer> {
             terminal.say("--out " + objection.get());
             return ExitCode.USAGE;
         }
-        Installation program = packs.on(stage.get());
-        LabFolders shelf = program.shelf();
-        List<LabManifest> labs = shelf.ids().stream().map(id -> shelf.lab(id).manifest()).toList();
+        Installation program = packs.on(installation.get());
+        LabFolders labFolders = program.labFolders();
+        List<LabManifest> labs = labFolders.ids().stream().map(id -> labFolders.lab(id).manifest()).toList();
         Path checkout = program.checkout();
         List<Path> projects = Stream.concat(
-                        shelf.ids().stream()
+                        labFolders.ids().stream()
                                 .flatMap(id -> program.sources(id).stream())
                                 .filter(project -> !project.equals(checkout))
                                 .distinct(),

@@ -39,7 +39,7 @@ final class PublishProgramCommand implements Callable<Integer> {
     private static final double MEGABYTE = 1e6;
 
     private final Terminal terminal;
-    private final Supplier<Installation> stage;
+    private final Supplier<Installation> installation;
 
     @Mixin
     private HelpOption help;
@@ -50,15 +50,15 @@ final class PublishProgramCommand implements Callable<Integer> {
     @Option(names = "--out", paramLabel = "DIR", required = true, description = "Where assay-VERSION.zip and .tar.gz go.")
     private Path out;
 
-    PublishProgramCommand(Terminal terminal, Supplier<Installation> stage) {
+    PublishProgramCommand(Terminal terminal, Supplier<Installation> installation) {
         this.terminal = terminal;
-        this.stage = stage;
+        this.installation = installation;
     }
 
     @Override
     public Integer call() throws IOException {
         OutputFolder.asked(spec, out);
-        Installation built = stage.get();
+        Installation built = installation.get();
         if (built.project().isEmpty()) {
             throw new ParameterException(spec.commandLine(),
                     "this is an installed program; copy its folder, or publish from the project's repository");

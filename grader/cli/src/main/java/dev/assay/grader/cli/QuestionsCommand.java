@@ -46,7 +46,7 @@ import picocli.CommandLine.Spec;
         })
 final class QuestionsCommand implements Callable<Integer> {
     private final Terminal terminal;
-    private final Supplier<Installation> stage;
+    private final Supplier<Installation> installation;
 
     @Mixin
     private HelpOption help;
@@ -84,9 +84,9 @@ final class QuestionsCommand implements Callable<Integer> {
             description = "Where it goes (default: ${DEFAULT-VALUE}).")
     private Path out;
 
-    QuestionsCommand(Terminal terminal, Supplier<Installation> stage) {
+    QuestionsCommand(Terminal terminal, Supplier<Installation> installation) {
         this.terminal = terminal;
-        this.stage = stage;
+        this.installation = installation;
         this.packs = new LabPacks(terminal);
     }
 
@@ -94,8 +94,8 @@ final class QuestionsCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         int count = wanted.count();
         OutputFolder folder = OutputFolder.asked(spec, out);
-        Installation program = packs.on(stage.get());
-        Lab lab = course.on(program.shelf().lab(labId));
+        Installation program = packs.on(installation.get());
+        Lab lab = course.on(program.labFolders().lab(labId));
         ProgressLine line = new ProgressLine(terminal, false);
         QuestionSheet sheet;
         try (Questioner questioner = new Questioner(program, lab, line::announce)) {

@@ -58,7 +58,7 @@ final class ReplayCommand implements Callable<Integer> {
     private static final int MOST_DIAGNOSTICS = 20;
 
     private final Terminal terminal;
-    private final Supplier<Installation> stage;
+    private final Supplier<Installation> installation;
 
     @Mixin
     private HelpOption help;
@@ -97,9 +97,9 @@ final class ReplayCommand implements Callable<Integer> {
                     + "that you trust.")
     private boolean debug;
 
-    ReplayCommand(Terminal terminal, Supplier<Installation> stage) {
+    ReplayCommand(Terminal terminal, Supplier<Installation> installation) {
         this.terminal = terminal;
-        this.stage = stage;
+        this.installation = installation;
         this.packs = new LabPacks(terminal);
     }
 
@@ -120,8 +120,8 @@ final class ReplayCommand implements Callable<Integer> {
             print(trace.run());
             return ExitCode.HOLDS;
         }
-        Installation program = packs.on(stage.get());
-        Lab lab = course.on(program.shelf().lab(trace.lab().id()));
+        Installation program = packs.on(installation.get());
+        Lab lab = course.on(program.labFolders().lab(trace.lab().id()));
         return answer(trace, replay(program, lab, test(lab, trace), trace));
     }
 
@@ -133,8 +133,9 @@ final class ReplayCommand implements Callable<Integer> {
             throw usage(
                     "%s is a play; to debug it, run the test that was saved beside it in your editor".formatted(file));
         }
-        Installation program = packs.on(stage.get());
-        PlayReplay replay = new PlayReplay(terminal, (PlaySource.Saved) PlaySource.read(file, program.shelf(), spec));
+        Installation program = packs.on(installation.get());
+        PlayReplay replay =
+                new PlayReplay(terminal, (PlaySource.Saved) PlaySource.read(file, program.labFolders(), spec));
         return path == null && steps
                 ? replay.list()
                 : PlayErrors.explaining(terminal, spec, () -> replay.run(program, path == null ? "." : path, steps));
@@ -175,7 +176,7 @@ final class ReplayCommand implements Callable<Integer> {
             throws IOException {
         ProgressLine line = new ProgressLine(terminal, false);
         String code = path == null ? "." : path;
-        try (Replayer replayer = new Replayer(program, on.of(lab, program.shelf()), line::announce)) {
+        try (Replayer replayer = new Replayer(program, on.of(lab, program.labFolders()), line::announce)) {
             if (!replayer.isOfThisBuild(lab, trace)) {
                 line.announce(("the trace was made with another build of %s, or for a course whose key or overrides "
                         + "are not given here; the run may go another way for that alone").formatted(trace.lab().id()));

@@ -44,7 +44,7 @@ final class SimilarCommand implements Callable<Integer> {
     private static final int SHOWN = 10;
 
     private final Terminal terminal;
-    private final Supplier<Installation> stage;
+    private final Supplier<Installation> installation;
 
     @Mixin
     private HelpOption help;
@@ -72,16 +72,16 @@ final class SimilarCommand implements Callable<Integer> {
     @Mixin
     private final LabPacks packs;
 
-    SimilarCommand(Terminal terminal, Supplier<Installation> stage) {
+    SimilarCommand(Terminal terminal, Supplier<Installation> installation) {
         this.terminal = terminal;
-        this.stage = stage;
+        this.installation = installation;
         this.packs = new LabPacks(terminal);
     }
 
     @Override
     public Integer call() throws IOException {
-        Installation program = packs.on(stage.get());
-        program.shelf().lab(labId);
+        Installation program = packs.on(installation.get());
+        program.labFolders().lab(labId);
         if (!Files.isRegularFile(jar)) {
             throw usage("there is no %s; https://github.com/jplag/JPlag/releases has it".formatted(jar));
         }

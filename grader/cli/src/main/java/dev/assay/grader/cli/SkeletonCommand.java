@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
         })
 final class SkeletonCommand implements Callable<Integer> {
     private final Terminal terminal;
-    private final Supplier<Installation> stage;
+    private final Supplier<Installation> installation;
 
     @Mixin
     private HelpOption help;
@@ -52,15 +52,15 @@ final class SkeletonCommand implements Callable<Integer> {
     @Option(names = "--check", description = "Write nothing; compare with what is there.")
     private boolean check;
 
-    SkeletonCommand(Terminal terminal, Supplier<Installation> stage) {
+    SkeletonCommand(Terminal terminal, Supplier<Installation> installation) {
         this.terminal = terminal;
-        this.stage = stage;
+        this.installation = installation;
         this.packs = new LabPacks(terminal);
     }
 
     @Override
     public Integer call() throws IOException {
-        Installation program = packs.on(stage.get());
+        Installation program = packs.on(installation.get());
         boolean holds = true;
         for (String id : LabNames.writtenHere(spec, program, labIds)) {
             Skeleton skeleton = new Skeleton(program, id);

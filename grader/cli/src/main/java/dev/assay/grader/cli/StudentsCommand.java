@@ -50,7 +50,7 @@ final class StudentsCommand implements Callable<Integer> {
     private static final double MEGABYTE = 1e6;
 
     private final Terminal terminal;
-    private final Supplier<Installation> stage;
+    private final Supplier<Installation> installation;
 
     @Mixin
     private HelpOption help;
@@ -78,22 +78,22 @@ final class StudentsCommand implements Callable<Integer> {
                     + "its public tests on their own solution of that (assay check --on), for no points.")
     private boolean allowsOwn;
 
-    StudentsCommand(Terminal terminal, Supplier<Installation> stage) {
+    StudentsCommand(Terminal terminal, Supplier<Installation> installation) {
         this.terminal = terminal;
-        this.stage = stage;
+        this.installation = installation;
         this.packs = new LabPacks(terminal);
     }
 
     @Override
     public Integer call() throws IOException {
-        Installation program = packs.on(stage.get());
-        LabFolders shelf = program.shelf();
-        List<String> meant = LabNames.meant(shelf, labIds);
+        Installation program = packs.on(installation.get());
+        LabFolders labFolders = program.labFolders();
+        List<String> meant = LabNames.meant(labFolders, labIds);
         Map<String, Lab> earlier = new HashMap<>();
         for (String id : meant) {
             refuseToHarm(id);
             if (allowsOwn) {
-                EarlierSolution.labBeneath(shelf.lab(id), shelf).ifPresent(lab -> earlier.put(id, lab));
+                EarlierSolution.labBeneath(labFolders.lab(id), labFolders).ifPresent(lab -> earlier.put(id, lab));
             }
         }
         if (allowsOwn && earlier.isEmpty()) {
@@ -101,7 +101,7 @@ final class StudentsCommand implements Callable<Integer> {
                     spec.commandLine(), "--allow-own: none of these labs builds on another one; leave it out");
         }
         for (String id : meant) {
-            Bundle project = new StudentPackage(program, shelf.lab(id)).bundle();
+            Bundle project = new StudentPackage(program, labFolders.lab(id)).bundle();
             if (earlier.containsKey(id)) {
                 new ProgramFiles(project, StudentPackage.HOME + "/").addPublic(earlier.get(id));
             }

@@ -59,7 +59,7 @@ final class VerifyCommand implements Callable<Integer> {
     private static final int MOST_SEEDS = 1_000;
 
     private final Terminal terminal;
-    private final Supplier<Installation> stage;
+    private final Supplier<Installation> installation;
 
     @Mixin
     private HelpOption help;
@@ -122,9 +122,9 @@ final class VerifyCommand implements Callable<Integer> {
     @Option(names = "--verbose", description = "Print each solution on standard error.")
     private boolean verbose;
 
-    VerifyCommand(Terminal terminal, Supplier<Installation> stage) {
+    VerifyCommand(Terminal terminal, Supplier<Installation> installation) {
         this.terminal = terminal;
-        this.stage = stage;
+        this.installation = installation;
         this.packs = new LabPacks(terminal);
     }
 
@@ -155,8 +155,8 @@ final class VerifyCommand implements Callable<Integer> {
         if (course.hasOverrides() && labIds.size() != 1) {
             throw new ParameterException(spec.commandLine(), "--overrides are those of one lab; name it");
         }
-        Installation program = packs.on(stage.get());
-        LabFolders shelf = program.shelf();
+        Installation program = packs.on(installation.get());
+        LabFolders labFolders = program.labFolders();
         List<String> chosen = LabNames.writtenHere(spec, program, labIds);
         ProgressLine line = new ProgressLine(terminal, verbose);
         AotCaches caches = AotCaches.in(program.cache(), line::announce);
@@ -164,7 +164,8 @@ final class VerifyCommand implements Callable<Integer> {
         Examiner examiner = isLong
                 ? Examiner.forLongRuns(program, line::announce)
                 : Examiner.on(program, writeManifest ? AotCaches.none() : caches, line::announce).keepingChildren();
-        Optional<String> tooLow = requiredLevel == 0 ? Optional.empty() : examiner.posture().shortOf(requiredLevel);
+        Optional<String> tooLow =
+                requiredLevel == 0 ? Optional.empty() : examiner.sandboxStatus().shortOf(requiredLevel);
         if (tooLow.isPresent()) {
             line.announce("nothing is verified: " + tooLow.get());
             return ExitCode.TROUBLE;
@@ -173,7 +174,7 @@ final class VerifyCommand implements Callable<Integer> {
             return write(program, chosen, examiner);
         }
         try (Compiler compiler = new Compiler(caches)) {
-            List<VerifyReport> reports = verify(new Verifier(program, compiler, examiner), shelf, chosen, line);
+            List<VerifyReport> reports = verify(new Verifier(program, compiler, examiner), labFolders, chosen, line);
             if (only.isEmpty() && rootSeeds.isEmpty() && !course.hasKey() && !course.hasOverrides()) {
                 for (VerifyReport report : reports) {
                     write(program, report);
@@ -204,8 +205,9 @@ final class VerifyCommand implements Callable<Integer> {
         return ExitCode.HOLDS;
     }
 
-    private List<VerifyReport> verify(Verifier verifier, LabFolders shelf, List<String> chosen, ProgressLine line) {
-        List<Lab> labs = chosen.stream().map(shelf::lab).map(course::on).toList();
+    private List<VerifyReport> verify(Verifier verifier, LabFolders labFolders, List<String> chosen,
+            ProgressLine line) {
+        List<Lab> labs = chosen.stream().map(labFolders::lab).map(course::on).toList();
         VerifyOptions options = VerifyOptions.QUICK.withOnly(only).withSeeds(
                 rootSeeds.isEmpty() ? VerifyOptions.QUICK.rootSeeds() : rootSeeds, seedFactor);
         options = matrix ? options.withMatrix() : options;

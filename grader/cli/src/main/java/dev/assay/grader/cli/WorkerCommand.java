@@ -44,7 +44,7 @@ final class WorkerCommand implements Callable<Integer> {
     private static final int LOOK_MILLIS = 1_000;
 
     private final Terminal terminal;
-    private final Supplier<Installation> stage;
+    private final Supplier<Installation> installation;
 
     @Mixin
     private HelpOption help;
@@ -86,9 +86,9 @@ final class WorkerCommand implements Callable<Integer> {
                     + "`assay doctor` says what there is (default: ${DEFAULT-VALUE}).")
     private int requiredLevel;
 
-    WorkerCommand(Terminal terminal, Supplier<Installation> stage) {
+    WorkerCommand(Terminal terminal, Supplier<Installation> installation) {
         this.terminal = terminal;
-        this.stage = stage;
+        this.installation = installation;
         this.packs = new LabPacks(terminal);
     }
 
@@ -102,17 +102,18 @@ final class WorkerCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--overrides are those of one lab; name it, and no other, with --lab");
         }
-        Installation program = packs.on(stage.get());
+        Installation program = packs.on(installation.get());
         int atOnce = jobs == 0 ? Runtime.getRuntime().availableProcessors() : jobs;
         try (ClassStore grades = store.open();
                 Grader grader = new Grader(program, terminal::say)) {
-            Optional<String> tooLow = requiredLevel == 0 ? Optional.empty() : grader.posture().shortOf(requiredLevel);
+            Optional<String> tooLow =
+                    requiredLevel == 0 ? Optional.empty() : grader.sandboxStatus().shortOf(requiredLevel);
             if (tooLow.isPresent()) {
                 terminal.say("nothing is graded: " + tooLow.get());
                 return ExitCode.TROUBLE;
             }
-            Map<Kind, ClassGrading> labs = LabNames.meant(program.shelf(), labIds).stream()
-                    .map(id -> new ClassGrading(course.on(program.shelf().lab(id)), grader, grades))
+            Map<Kind, ClassGrading> labs = LabNames.meant(program.labFolders(), labIds).stream()
+                    .map(id -> new ClassGrading(course.on(program.labFolders().lab(id)), grader, grades))
                     .collect(Collectors.toMap(ClassGrading::kind, one -> one));
             GradingQueue queue = new GradingQueue(grades, labs.keySet());
             GradingQueue.Work work = queue.work(atOnce, job -> {

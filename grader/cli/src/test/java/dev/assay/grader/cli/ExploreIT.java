@@ -205,7 +205,7 @@ class ExploreIT {
     /** Compiles a saved test with the student's code, as an editor would, and runs it. */
     private String failureOfSavedTest(String name) throws Exception {
         Installation stage = new Installation(Path.of(System.getProperty("assay.home")), Optional.empty());
-        Lab lab = stage.shelf().lab("raft-election");
+        Lab lab = stage.labFolders().lab("raft-election");
         Path classes = Files.createDirectories(folder.resolve("target"));
         List<Path> path = new ArrayList<>(stage.box());
         path.addAll(List.of(lab.contractJar(), lab.publicJar(), classes));

@@ -49,7 +49,7 @@ class PlaygroundsIT {
 
     private static PlayRunner reference(String lab) throws Exception {
         Path project = Checkout.root().resolve("solutions/" + lab + "/reference");
-        return RUNNERS.of(STAGE.shelf().lab(lab), project.toString());
+        return RUNNERS.of(STAGE.labFolders().lab(lab), project.toString());
     }
 
     /** Those with a playground; {@code -Dassay.labs=REGEX} picks some. */
@@ -114,7 +114,7 @@ class PlaygroundsIT {
 
     @Test
     void aPlayOfAThousandStepsIsSavedLoadedAndRepeatedToTheByte() throws Exception {
-        LabManifest lab = STAGE.shelf().lab("raft-log").manifest();
+        LabManifest lab = STAGE.labFolders().lab("raft-log").manifest();
         Path saved;
         try (PlayRunner runner = reference(lab.id())) {
             List<String> moves = randomPlay(runner, 7);

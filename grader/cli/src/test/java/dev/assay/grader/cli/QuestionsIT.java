@@ -55,7 +55,7 @@ class QuestionsIT {
     @BeforeAll
     static void lab() throws Exception {
         program = Installation.fromSystemProperties();
-        lab = program.shelf().lab("raft-election");
+        lab = program.labFolders().lab("raft-election");
         submission = new Intake().read(Checkout.root().resolve("solutions/raft-election/reference").toString());
         questioner = new Questioner(program, lab, said -> {});
     }

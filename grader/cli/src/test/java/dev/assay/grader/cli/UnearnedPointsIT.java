@@ -99,7 +99,7 @@ class UnearnedPointsIT {
     @ParameterizedTest
     @MethodSource("submissions")
     void getsNoPointsAndLearnsNothing(Submission submission) throws Exception {
-        Lab whole = stage.shelf().lab(submission.lab());
+        Lab whole = stage.labFolders().lab(submission.lab());
         LabManifest manifest = whole.manifest();
         Lab lab = new Lab(
                 manifest.withTests(manifest.tests().stream()

@@ -65,14 +65,14 @@ final class WeakenedLine implements AutoCloseable {
         jars.add(stage.simulatorJar());
         this.metering = new Metering(ClassPath.of(jars));
         this.walled = Examiner.on(stage, text -> {});
-        walled.posture();
+        walled.sandboxStatus();
         try {
             System.setProperty("assay.isolation", "off");
             this.open = Examiner.on(stage, text -> {});
-            open.posture();
+            open.sandboxStatus();
             System.setProperty("assay.box.patience", Integer.toString(patienceSeconds));
             this.impatient = Examiner.on(stage, text -> {});
-            impatient.posture();
+            impatient.sandboxStatus();
         } finally {
             System.clearProperty("assay.box.patience");
             System.clearProperty("assay.isolation");
@@ -81,7 +81,7 @@ final class WeakenedLine implements AutoCloseable {
 
     /** The layers that hold on this machine when none is left out. */
     Set<Layer> layers() {
-        return walled.posture().level() >= LEVEL_OF_WALLS
+        return walled.sandboxStatus().level() >= LEVEL_OF_WALLS
                 ? EnumSet.allOf(Layer.class)
                 : EnumSet.of(Layer.ADMISSION, Layer.METERING);
     }

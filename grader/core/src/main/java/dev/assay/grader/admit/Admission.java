@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What has become of compiled student code at the gate. */
+/** What has become of compiled student code in the admission check. */
 public sealed interface Admission {
     /**
      * It may run, in this form.

@@ -31,7 +31,7 @@ public final class AdmissionCheck {
     private final ClassLimits limits = ClassLimits.STANDARD;
 
     /**
-     * A gate for one lab.
+     * A check for one lab.
      *
      * @param contract jars of what student code may use besides the JDK: the lab's contract and the kit
      * @param runtime the jar with what is woven into student code

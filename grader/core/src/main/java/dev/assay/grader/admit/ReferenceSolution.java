@@ -25,13 +25,13 @@ public final class ReferenceSolution {
      * The classes of a lab's reference solution.
      *
      * @return none if the lab carries none along
-     * @throws InvalidLab if the gate refuses them, or they cannot be read
+     * @throws InvalidLab if admission refuses them, or they cannot be read
      */
-    public static SortedMap<String, byte[]> of(Lab lab, AdmissionCheck gate) {
+    public static SortedMap<String, byte[]> of(Lab lab, AdmissionCheck admissionCheck) {
         if (!Files.exists(lab.referenceJar())) {
             return new TreeMap<>();
         }
-        return switch (gate.admit(read(lab))) {
+        return switch (admissionCheck.admit(read(lab))) {
             case Admission.Admitted admitted -> admitted.classes();
             case Admission.Refused(List<Refusal> refusals) ->
                 throw new InvalidLab(List.of("%s: its reference solution is refused: %s"

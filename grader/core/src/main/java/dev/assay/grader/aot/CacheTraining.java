@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * Makes one cache: starts the JVM so that it records what it loads, gives it its rehearsal, and waits until it has
- * written, which it does at its end, by a JVM of its own. It runs without walls, for it has to write a file and to
+ * written, which it does at its end, by a JVM of its own. It runs without a sandbox, for it has to write a file and to
  * start a program; so a rehearsal never runs what somebody has handed in.
  */
 final class CacheTraining {

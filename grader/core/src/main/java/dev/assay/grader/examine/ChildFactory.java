@@ -17,24 +17,24 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Where the children of a stage come from. What all of them need and what is made from the local JDK, the metered
- * library, is made before the first of them.
+ * Where the children of an installation come from. What all of them need and what is made from the local JDK, the
+ * metered library, is made before the first of them.
  */
 final class ChildFactory implements ChildProcess.Source {
     private static final String MAIN = "dev.assay.exam.box.ChildMain";
     private static final String PLAY_MAIN = "dev.assay.exam.box.PlayMain";
     private static final String FLAGS_PROPERTY = "assay.box.flags";
 
-    private final Installation stage;
+    private final Installation installation;
     private final AotCaches caches;
     private final List<String> tuning;
     private final Consumer<String> announce;
-    private final SandboxDetection walls = SandboxDetection.around(this::files);
+    private final SandboxDetection sandbox = SandboxDetection.around(this::files);
     private Library library;
 
     /** @param tuning further flags for the JVM, which may change its speed and nothing else */
-    ChildFactory(Installation stage, AotCaches caches, List<String> tuning, Consumer<String> announce) {
-        this.stage = stage;
+    ChildFactory(Installation installation, AotCaches caches, List<String> tuning, Consumer<String> announce) {
+        this.installation = installation;
         this.caches = caches;
         this.tuning = tuning;
         this.announce = announce;
@@ -43,7 +43,7 @@ final class ChildFactory implements ChildProcess.Source {
     @Override
     public ChildProcess start(Lab lab, boolean isPlain) throws IOException {
         CacheUse cache = isPlain ? CacheUse.none("a second try") : cacheUse(lab);
-        return JvmChildProcess.start(walls, start(lab), cache);
+        return JvmChildProcess.start(sandbox, start(lab), cache);
     }
 
     @Override
@@ -52,7 +52,7 @@ final class ChildFactory implements ChildProcess.Source {
             return CacheUse.none("-D%s is set".formatted(FLAGS_PROPERTY));
         }
         try {
-            return caches.use("child-" + lab.manifest().id(), start(lab), new ChildTraining(stage, lab));
+            return caches.use("child-" + lab.manifest().id(), start(lab), new ChildTraining(installation, lab));
         } catch (IOException e) {
             return CacheUse.none(e.toString());
         }
@@ -63,12 +63,12 @@ final class ChildFactory implements ChildProcess.Source {
         JvmStart usual = start(lab);
         List<Path> classPath = usual.classPath().stream().filter(jar -> !jar.equals(lab.hiddenJar())).toList();
         return JvmChildProcess.start(
-                walls, new JvmStart(usual.flags(), classPath, PLAY_MAIN), CacheUse.none("it has fewer jars"));
+                sandbox, new JvmStart(usual.flags(), classPath, PLAY_MAIN), CacheUse.none("it has fewer jars"));
     }
 
     private JvmStart start(Lab lab) throws IOException {
         Library copies = library();
-        List<Path> classPath = new ArrayList<>(stage.box());
+        List<Path> classPath = new ArrayList<>(installation.box());
         classPath.add(copies.jar());
         Stream.of(lab.contractJar(), lab.publicJar(), lab.hiddenJar()).filter(Files::exists).forEach(classPath::add);
         List<String> flags = new ArrayList<>(JvmChildProcess.FLAGS);
@@ -84,16 +84,16 @@ final class ChildFactory implements ChildProcess.Source {
     }
 
     @Override
-    public SandboxStatus posture() {
-        return walls.posture();
+    public SandboxStatus sandboxStatus() {
+        return sandbox.sandboxStatus();
     }
 
-    /** All that children of this stage may be given, whatever their lab. */
+    /** All that children of this installation may be given, whatever their lab. */
     private List<Path> files() {
-        List<Path> files = new ArrayList<>(stage.box());
+        List<Path> files = new ArrayList<>(installation.box());
         try {
             files.add(library().jar());
-            for (Path labs : stage.allLabs()) {
+            for (Path labs : installation.allLabs()) {
                 if (Files.isDirectory(labs)) {
                     try (Stream<Path> all = Files.walk(labs, 2)) {
                         all.filter(file -> file.getFileName().toString().endsWith(".jar")).forEach(files::add);
@@ -108,7 +108,7 @@ final class ChildFactory implements ChildProcess.Source {
 
     private synchronized Library library() throws IOException {
         if (library == null) {
-            library = Library.in(stage.cache(), stage.simulatorJar(), announce);
+            library = Library.in(installation.cache(), installation.simulatorJar(), announce);
         }
         return library;
     }

@@ -44,8 +44,8 @@ interface ChildProcess extends AutoCloseable {
         /** Whether children for a lab are started with a cache; makes it when there is none, which takes seconds. */
         CacheUse cacheUse(Lab lab);
 
-        /** How they are walled in; may take the time of a start the first time. */
-        SandboxStatus posture();
+        /** How they are confined; may take the time of a start the first time. */
+        SandboxStatus sandboxStatus();
 
         /** Ends the children that wait for another submission, if any are kept. */
         default void endIdle() {}

@@ -26,7 +26,7 @@ import java.util.TreeMap;
 /**
  * What a child does while its cache is made: an examination of the lab's reference solution. Where there is none, as in
  * a student's installation, of a submission without classes, which at least starts all that runs tests. Never of what
- * somebody has handed in, for a rehearsal runs without walls.
+ * somebody has handed in, for a rehearsal runs without a sandbox.
  */
 record ChildTraining(Installation stage, Lab lab) implements TrainingRun {
     @Override

@@ -22,40 +22,41 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One run of one test in a plain JVM that waits for a debugger: no walls, no metering, no limit of time. It is for
+ * One run of one test in a plain JVM that waits for a debugger: no sandbox, no metering, no limit of time. It is for
  * developers at work on code that they trust, and never gives a grade.
  */
 public final class DebugSession {
     private static final String MAIN = "dev.assay.exam.box.ChildMain";
 
-    private final Installation stage;
+    private final Installation installation;
     private final IntConsumer waiting;
 
     /**
-     * @param stage where the jars of the child lie
+     * @param installation where the jars of the child lie
      * @param waiting is told the port of the loopback address at which the JVM waits for a debugger
      */
-    public DebugSession(Installation stage, IntConsumer waiting) {
-        this.stage = stage;
+    public DebugSession(Installation installation, IntConsumer waiting) {
+        this.installation = installation;
         this.waiting = waiting;
     }
 
     /**
      * Lets one run happen again; returns when the JVM has ended.
      *
-     * @param paper has the test whose run it is, and no other; its classes are not to be metered
+     * @param request has the test whose run it is, and no other; its classes are not to be metered
      * @param run the run
      */
-    public ExaminationResult replay(ExaminationRequest paper, FailedRun.Replay run) {
+    public ExaminationResult replay(ExaminationRequest request, FailedRun.Replay run) {
         ExaminationResult.Facts facts = new ExaminationResult.Facts("", 1, 0, "");
-        ExaminationTranscript transcript = new ExaminationTranscript(paper.tests(), ExaminationTranscript.Recorded.EVERYTHING, ExaminationProgress.NONE);
+        ExaminationTranscript transcript = new ExaminationTranscript(request.tests(),
+                ExaminationTranscript.Recorded.EVERYTHING, ExaminationProgress.NONE);
         Process process = null;
         try {
             int port = freePort();
-            process = start(paper.lab(), port);
+            process = start(request.lab(), port);
             OutputTail errors = OutputTail.of(process.getErrorStream());
             waiting.accept(port);
-            ExaminationOrder order = paper.order().repeating(new ReplayOrder(run.seed(), run.acts()));
+            ExaminationOrder order = request.order().repeating(new ReplayOrder(run.seed(), run.acts()));
             InputStream answers = new BufferedInputStream(process.getInputStream());
             try {
                 FrameCodec.write(process.getOutputStream(), order);
@@ -84,7 +85,7 @@ public final class DebugSession {
     }
 
     private Process start(Lab lab, int port) throws IOException {
-        List<Path> classPath = new ArrayList<>(stage.box());
+        List<Path> classPath = new ArrayList<>(installation.box());
         Stream.of(lab.contractJar(), lab.publicJar(), lab.hiddenJar()).filter(Files::exists).forEach(classPath::add);
         // Quiet: standard output belongs to the protocol.
         return new ProcessBuilder(

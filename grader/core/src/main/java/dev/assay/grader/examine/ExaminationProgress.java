@@ -10,8 +10,8 @@ public interface ExaminationProgress {
     /**
      * A test has begun.
      *
-     * @param index counted from 0, over all tests of the paper
-     * @param count how many tests the paper has
+     * @param index counted from 0, over all tests of the request
+     * @param count how many tests the request has
      */
     default void started(LabManifest.Test test, int index, int count) {}
 

@@ -8,7 +8,7 @@ public sealed interface ExaminationResult {
     /**
      * Every test has an outcome.
      *
-     * @param outcomes one a test, in the order of the paper
+     * @param outcomes one a test, in the order of the request
      * @param printed the beginning of what the submission printed, legible
      * @param printedDroppedChars about how many characters more it printed
      * @param facts how the child ran; nothing of it belongs in a score
@@ -20,7 +20,7 @@ public sealed interface ExaminationResult {
             outcomes = List.copyOf(outcomes);
         }
 
-        /** The outcome of a test, if it was on the paper. */
+        /** The outcome of a test, if it was requested. */
         public Optional<Outcome> of(String testId) {
             return outcomes.stream().filter(one -> one.testId().equals(testId)).findFirst();
         }

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a child has said so far in one examination. Takes only what can come next: the tests of the paper, in their
+ * What a child has said so far in one examination. Takes only what can come next: the tests of the request, in their
  * order, each once, skipped exactly when a need is unmet. So a child that has come under the control of the submission
  * can confuse itself, but neither add a test nor give a second verdict nor leave one out.
  */

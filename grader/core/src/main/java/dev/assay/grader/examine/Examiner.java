@@ -39,33 +39,34 @@ public final class Examiner {
     private static final int ATTEMPTS = 2;
     private static final int MOST_ERROR_CHARS = OutputTail.MOST_BYTES;
 
-    private final ChildProcess.Source boxes;
+    private final ChildProcess.Source children;
     private final Duration patience;
 
-    Examiner(ChildProcess.Source boxes, Duration patience) {
-        this.boxes = boxes;
+    Examiner(ChildProcess.Source children, Duration patience) {
+        this.children = children;
         this.patience = patience;
     }
 
     /**
-     * An examiner with the children of a stage. The system property {@code assay.box.patience} says for how many
-     * seconds a child may be silent, {@code assay.box.flags} gives more flags to its JVM, {@code assay.isolation=off}
-     * does without the system's walls around it.
+     * An examiner with the children of an installation. The system property {@code assay.box.patience} says for how
+     * many seconds a child may be silent, {@code assay.box.flags} gives more flags to its JVM, {@code
+     * assay.isolation=off} does without the system's sandbox around it.
      *
      * @param caches where what makes starts cheap is found, or made
      * @param announce is told when something has to be made first that takes seconds and is kept for later, such as
      *     {@code making the metered library from this JDK, once}
      */
-    public static Examiner on(Installation stage, AotCaches caches, Consumer<String> announce) {
-        return new Examiner(new ChildFactory(stage, caches, List.of(), announce), statedPatience());
+    public static Examiner on(Installation installation, AotCaches caches, Consumer<String> announce) {
+        return new Examiner(new ChildFactory(installation, caches, List.of(), announce), statedPatience());
     }
 
     /**
      * An examiner for hundreds of a lab's own solutions. It {@linkplain #keepingChildren keeps its children}, which
      * start slowly and then run about twice as fast.
      */
-    public static Examiner forLongRuns(Installation stage, Consumer<String> announce) {
-        return new Examiner(new ChildFactory(stage, AotCaches.none(), JvmStart.LONG_RUN, announce), statedPatience())
+    public static Examiner forLongRuns(Installation installation, Consumer<String> announce) {
+        return new Examiner(new ChildFactory(installation, AotCaches.none(), JvmStart.LONG_RUN, announce),
+                statedPatience())
                 .keepingChildren();
     }
 
@@ -73,9 +74,9 @@ public final class Examiner {
         return Duration.ofSeconds(Math.max(1, Integer.getInteger(PATIENCE_PROPERTY, STANDARD_PATIENCE_SECONDS)));
     }
 
-    /** The same with the caches of the stage. */
-    public static Examiner on(Installation stage, Consumer<String> announce) {
-        return on(stage, AotCaches.in(stage.cache(), announce), announce);
+    /** The same with the caches of the installation. */
+    public static Examiner on(Installation installation, Consumer<String> announce) {
+        return on(installation, AotCaches.in(installation.cache(), announce), announce);
     }
 
     /**
@@ -83,22 +84,22 @@ public final class Examiner {
      * Java for each. Not for what somebody has handed in.
      */
     public Examiner keepingChildren() {
-        return new Examiner(new ReusedChildren(boxes), patience);
+        return new Examiner(new ReusedChildren(children), patience);
     }
 
     /** Ends the children that wait for another submission, where this keeps any. */
     public void endIdleChildren() {
-        boxes.endIdle();
+        children.endIdle();
     }
 
-    /** How children are walled in on this machine; takes the time of a start of Java when it is first asked. */
-    public SandboxStatus posture() {
-        return boxes.posture();
+    /** How children are confined on this machine; takes the time of a start of Java when it is first asked. */
+    public SandboxStatus sandboxStatus() {
+        return children.sandboxStatus();
     }
 
     /** Whether children for a lab are started with a cache; makes it when there is none, which takes seconds. */
     public CacheUse cacheUse(Lab lab) {
-        return boxes.cacheUse(lab);
+        return children.cacheUse(lab);
     }
 
     /** Why a child could not do its work; another one may. */
@@ -112,7 +113,7 @@ public final class Examiner {
 
     /** What is done with one child. */
     private interface Talk<T> {
-        T with(ChildProcess box, SilenceTimeout patience) throws Failed, ExaminationTranscript.GivenUp;
+        T with(ChildProcess child, SilenceTimeout patience) throws Failed, ExaminationTranscript.GivenUp;
     }
 
     /** What a talk has led to. */
@@ -125,35 +126,37 @@ public final class Examiner {
     /**
      * Examines a submission.
      *
-     * @param paper what is examined
+     * @param request what is examined
      * @param progress is told how it goes
-     * @return an outcome for every test of the paper, or why there is none
+     * @return an outcome for every test of the request, or why there is none
      * @throws java.io.UncheckedIOException if the jars of the child cannot be listed
      */
-    public ExaminationResult examine(ExaminationRequest paper, ExaminationProgress progress) {
+    public ExaminationResult examine(ExaminationRequest request, ExaminationProgress progress) {
         return examine(
-                paper,
-                paper.order(),
-                paper.withTraces() ? ExaminationTranscript.Recorded.FAILURES : ExaminationTranscript.Recorded.NOTHING,
+                request,
+                request.order(),
+                request.withTraces() ? ExaminationTranscript.Recorded.FAILURES : ExaminationTranscript.Recorded.NOTHING,
                 progress);
     }
 
     /**
      * Lets one run happen again.
      *
-     * @param paper has the test whose run it is, and no other
+     * @param request has the test whose run it is, and no other
      * @param run the run
      * @return the outcome of that run, with its recording if the test simulates something
      */
-    public ExaminationResult replay(ExaminationRequest paper, FailedRun.Replay run) {
-        ExaminationOrder order = paper.order().repeating(new ReplayOrder(run.seed(), run.acts()));
-        return examine(paper, order, ExaminationTranscript.Recorded.EVERYTHING, ExaminationProgress.NONE);
+    public ExaminationResult replay(ExaminationRequest request, FailedRun.Replay run) {
+        ExaminationOrder order = request.order().repeating(new ReplayOrder(run.seed(), run.acts()));
+        return examine(request, order, ExaminationTranscript.Recorded.EVERYTHING, ExaminationProgress.NONE);
     }
 
-    private ExaminationResult examine(ExaminationRequest paper, ExaminationOrder order, ExaminationTranscript.Recorded recorded, ExaminationProgress progress) {
-        Result<ExaminationTranscript> result = talk(paper.lab(), paper.seedFactor(), progress, (box, patience) -> {
-            ExaminationTranscript transcript = new ExaminationTranscript(paper.tests(), recorded, progress);
-            converse(box, patience, order, transcript);
+    private ExaminationResult examine(ExaminationRequest request, ExaminationOrder order,
+            ExaminationTranscript.Recorded recorded, ExaminationProgress progress) {
+        Result<ExaminationTranscript> result =
+                talk(request.lab(), request.seedFactor(), progress, (child, patience) -> {
+            ExaminationTranscript transcript = new ExaminationTranscript(request.tests(), recorded, progress);
+            converse(child, patience, order, transcript);
             return transcript;
         });
         return switch (result) {
@@ -164,7 +167,7 @@ public final class Examiner {
                 yield transcript.brokenTests().isEmpty()
                         ? new ExaminationResult.Outcomes(
                                 transcript.outcomes(), transcript.printed(), transcript.printedDroppedChars(), known)
-                        : new ExaminationResult.Trouble(brokenTests(paper.lab(), transcript.brokenTests()), known);
+                        : new ExaminationResult.Trouble(brokenTests(request.lab(), transcript.brokenTests()), known);
             }
         };
     }
@@ -174,22 +177,23 @@ public final class Examiner {
                 lab.manifest().id(), String.join("\n", brokenTests));
     }
 
-    private static void converse(ChildProcess box, SilenceTimeout patience, ExaminationOrder order, ExaminationTranscript transcript)
+    private static void converse(ChildProcess child, SilenceTimeout patience, ExaminationOrder order,
+            ExaminationTranscript transcript)
             throws Failed, ExaminationTranscript.GivenUp {
         try {
-            FrameCodec.write(box.orders(), order);
+            FrameCodec.write(child.orders(), order);
             while (!transcript.isDone()) {
-                Frame frame = FrameCodec.read(box.answers());
+                Frame frame = FrameCodec.read(child.answers());
                 patience.sign();
                 transcript.take(frame);
             }
         } catch (IOException | ExaminationTranscript.Nonsense e) {
-            throw failed(box, patience, e, transcript.where());
+            throw failed(child, patience, e, transcript.where());
         }
     }
 
     /** Says in words what has happened to a child. */
-    private static Failed failed(ChildProcess box, SilenceTimeout patience, Exception thrown, String where) {
+    private static Failed failed(ChildProcess child, SilenceTimeout patience, Exception thrown, String where) {
         if (patience.isWholeOver()) {
             return new Failed("took far too long altogether and was ended %s".formatted(where));
         }
@@ -200,8 +204,8 @@ public final class Examiner {
                 switch (thrown) {
                     case ExaminationTranscript.Nonsense nonsense -> nonsense.getMessage();
                     case MalformedFrame malformed -> "said nonsense %s: %s".formatted(where, malformed.getMessage());
-                    case EOFException end -> "%s %s".formatted(box.fate(), where);
-                    default -> "%s %s (%s)".formatted(box.fate(), where, thrown.getMessage());
+                    case EOFException end -> "%s %s".formatted(child.fate(), where);
+                    default -> "%s %s (%s)".formatted(child.fate(), where, thrown.getMessage());
                 });
     }
 
@@ -216,7 +220,8 @@ public final class Examiner {
         ExaminationOrder order = new ExaminationOrder(
                 ExaminationOrder.Mode.DISCOVER, manifest.id(), manifest.solution(), manifest.entry(), 0, 1, 1, List.of(),
                 existing(lab.publicJar()), existing(lab.hiddenJar()), new TreeMap<>(), new TreeMap<>());
-        Result<Discovered> result = talk(lab, 1, ExaminationProgress.NONE, (box, patience) -> discovered(box, patience, order));
+        Result<Discovered> result =
+                talk(lab, 1, ExaminationProgress.NONE, (child, patience) -> discovered(child, patience, order));
         return switch (result) {
             case Result.Nothing<Discovered> nothing -> throw new DiscoveryFailed(nothing.why());
             case Result.Answer<Discovered> answer -> DiscoveredTests.of(answer.value());
@@ -227,16 +232,17 @@ public final class Examiner {
         return Files.exists(jar) ? jar.toAbsolutePath().toString() : "";
     }
 
-    private static Discovered discovered(ChildProcess box, SilenceTimeout patience, ExaminationOrder order) throws Failed, ExaminationTranscript.GivenUp {
+    private static Discovered discovered(ChildProcess child, SilenceTimeout patience,
+            ExaminationOrder order) throws Failed, ExaminationTranscript.GivenUp {
         try {
-            FrameCodec.write(box.orders(), order);
-            expect(Ready.class, FrameCodec.read(box.answers()));
+            FrameCodec.write(child.orders(), order);
+            expect(Ready.class, FrameCodec.read(child.answers()));
             patience.sign();
-            Discovered discovered = expect(Discovered.class, FrameCodec.read(box.answers()));
-            expect(Done.class, FrameCodec.read(box.answers()));
+            Discovered discovered = expect(Discovered.class, FrameCodec.read(child.answers()));
+            expect(Done.class, FrameCodec.read(child.answers()));
             return discovered;
         } catch (IOException e) {
-            throw failed(box, patience, e, "while it looked for tests");
+            throw failed(child, patience, e, "while it looked for tests");
         }
     }
 
@@ -256,17 +262,17 @@ public final class Examiner {
         String errors = "";
         for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
             // What is tried again is tried without anything that could be to blame.
-            try (ChildProcess box = boxes.start(lab, attempt > 1)) {
+            try (ChildProcess child = children.start(lab, attempt > 1)) {
                 Duration whole = patience.multipliedBy(SILENCES * Math.min(factor, 1_000L));
-                try (SilenceTimeout watch = new SilenceTimeout(patience, whole, box::kill)) {
-                    T value = talk.with(box, watch);
-                    box.done();
-                    return new Result.Answer<>(value, facts(attempt, start, legible(box.errors())));
+                try (SilenceTimeout watch = new SilenceTimeout(patience, whole, child::kill)) {
+                    T value = talk.with(child, watch);
+                    child.done();
+                    return new Result.Answer<>(value, facts(attempt, start, legible(child.errors())));
                 } catch (ExaminationTranscript.GivenUp givenUp) {
-                    return new Result.Nothing<>(givenUp.getMessage(), facts(attempt, start, legible(box.errors())));
+                    return new Result.Nothing<>(givenUp.getMessage(), facts(attempt, start, legible(child.errors())));
                 } catch (Failed failed) {
                     why = failed.getMessage();
-                    errors = legible(box.errors());
+                    errors = legible(child.errors());
                 }
             } catch (IOException e) {
                 why = "could not be started (%s)".formatted(e.getMessage());

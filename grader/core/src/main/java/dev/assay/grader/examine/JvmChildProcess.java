@@ -21,9 +21,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A child as a JVM of its own, of the JDK that we run on: without environment, in an empty folder, with the box, the
- * lab and nothing else on its class path, and behind the walls that the system offers. Where there are none, the folder
- * is its own; behind walls all children have the same one, which none of them can list or write to.
+ * A child as a JVM of its own, of the JDK that we run on: without environment, in an empty folder, with its own jars,
+ * the lab and nothing else on its class path, and in the sandbox that the system offers. Where there is none, the
+ * folder is its own; in a sandbox all children have the same one, which none of them can list or write to.
  */
 final class JvmChildProcess implements ChildProcess {
     private static final int PATIENCE_AT_END_SECONDS = 5;
@@ -79,11 +79,11 @@ final class JvmChildProcess implements ChildProcess {
      * @param start how, {@link #FLAGS} included
      * @param cache what makes the start cheap, if there is such a thing
      */
-    static JvmChildProcess start(SandboxDetection walls, JvmStart start, CacheUse cache) throws IOException {
+    static JvmChildProcess start(SandboxDetection sandbox, JvmStart start, CacheUse cache) throws IOException {
         // Between two looks, somebody who has built anew may have tidied it away.
         Optional<Path> file = cache.file().filter(Files::isReadable);
         List<String> more = new ArrayList<>(file.isPresent() ? cache.flags() : List.of());
-        Optional<Sandbox> isolation = walls.isolation();
+        Optional<Sandbox> isolation = sandbox.isolation();
         if (isolation.isPresent()) {
             more.add(temporaryFiles(Path.of(".")));
             List<Path> readable = new ArrayList<>(start.classPath());

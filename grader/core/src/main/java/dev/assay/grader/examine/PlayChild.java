@@ -31,8 +31,8 @@ public final class PlayChild implements AutoCloseable {
         private final ChildFactory children;
 
         /** A factory; {@code announce} is told when something has to be made first that takes seconds. */
-        public Factory(Installation stage, AotCaches caches, Consumer<String> announce) {
-            this.children = new ChildFactory(stage, caches, List.of(), announce);
+        public Factory(Installation installation, AotCaches caches, Consumer<String> announce) {
+            this.children = new ChildFactory(installation, caches, List.of(), announce);
         }
 
         /**

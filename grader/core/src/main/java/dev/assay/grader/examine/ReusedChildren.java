@@ -45,12 +45,12 @@ final class ReusedChildren implements ChildProcess.Source {
 
     @Override
     public synchronized void endIdle() {
-        idle.forEach(kept -> kept.box.close());
+        idle.forEach(kept -> kept.child.close());
         idle.clear();
     }
 
-    private synchronized boolean keep(Kept box) {
-        return box.labId.equals(labId) && idle.add(box);
+    private synchronized boolean keep(Kept child) {
+        return child.labId.equals(labId) && idle.add(child);
     }
 
     @Override
@@ -59,29 +59,29 @@ final class ReusedChildren implements ChildProcess.Source {
     }
 
     @Override
-    public SandboxStatus posture() {
-        return source.posture();
+    public SandboxStatus sandboxStatus() {
+        return source.sandboxStatus();
     }
 
     private final class Kept implements ChildProcess {
-        private final ChildProcess box;
+        private final ChildProcess child;
         private final String labId;
         private boolean isDone;
 
-        Kept(ChildProcess box, String labId) {
-            this.box = box;
+        Kept(ChildProcess child, String labId) {
+            this.child = child;
             this.labId = labId;
         }
 
         @Override
         public OutputStream orders() {
             isDone = false;
-            return box.orders();
+            return child.orders();
         }
 
         @Override
         public InputStream answers() {
-            return box.answers();
+            return child.answers();
         }
 
         @Override
@@ -91,24 +91,24 @@ final class ReusedChildren implements ChildProcess.Source {
 
         @Override
         public void kill() {
-            box.kill();
+            child.kill();
         }
 
         @Override
         public String fate() {
-            return box.fate();
+            return child.fate();
         }
 
         /** Nothing of a child that lives on: the end of its errors is yet to come. */
         @Override
         public String errors() {
-            return isDone ? "" : box.errors();
+            return isDone ? "" : child.errors();
         }
 
         @Override
         public void close() {
             if (!isDone || !keep(this)) {
-                box.close();
+                child.close();
             }
         }
     }

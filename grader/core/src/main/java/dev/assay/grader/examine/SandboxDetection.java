@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The system's walls around children. Which of them stand is tried once, when somebody first needs to know. The system
- * property {@code assay.isolation=off} does without them, for control runs. Safe for use by several threads.
+ * The system's sandbox around children. Which of its layers work is tried once, when somebody first needs to know. The
+ * system property {@code assay.isolation=off} does without them, for control runs. Safe for use by several threads.
  */
 final class SandboxDetection {
     private static final String SWITCH = "assay.isolation";
@@ -25,11 +25,11 @@ final class SandboxDetection {
         this.readable = readable;
     }
 
-    /** @param isolation what starts children, when there is a wall to put around them */
-    private record Found(SandboxStatus posture, Optional<Sandbox> isolation) {}
+    /** @param isolation what starts children, when there is a sandbox to put around them */
+    private record Found(SandboxStatus sandboxStatus, Optional<Sandbox> isolation) {}
 
     /**
-     * All walls that stand on this machine.
+     * All layers that work on this machine.
      *
      * @param readable the files that children will be given, asked for once
      */
@@ -37,11 +37,11 @@ final class SandboxDetection {
         return new SandboxDetection(readable);
     }
 
-    SandboxStatus posture() {
-        return found().posture;
+    SandboxStatus sandboxStatus() {
+        return found().sandboxStatus;
     }
 
-    /** What starts children, or nothing where no wall stands. */
+    /** What starts children, or nothing where no layer works. */
     Optional<Sandbox> isolation() {
         return found().isolation;
     }
@@ -64,14 +64,14 @@ final class SandboxDetection {
         } catch (RuntimeException e) {
             return new Found(nothing("the isolation of child processes cannot be tried out: " + e), Optional.empty());
         }
-        SandboxStatus posture = isolation.posture();
-        if (posture.layersOn().isEmpty()) {
+        SandboxStatus sandboxStatus = isolation.sandboxStatus();
+        if (sandboxStatus.layersOn().isEmpty()) {
             isolation.close();
-            return new Found(posture, Optional.empty());
+            return new Found(sandboxStatus, Optional.empty());
         }
         // Its folder is there for as long as children may be started.
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(isolation::close));
-        return new Found(posture, Optional.of(isolation));
+        return new Found(sandboxStatus, Optional.of(isolation));
     }
 
     private static SandboxStatus nothing(String reason) {

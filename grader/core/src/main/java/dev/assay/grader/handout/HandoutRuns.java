@@ -25,15 +25,15 @@ public interface HandoutRuns {
      * Runs a lab's public tests, as students have them, and no others: nothing hidden can get into a handout. Each
      * solution is run once.
      */
-    static HandoutRuns by(Grader grader, Installation stage) {
-        LabFolders shelf = stage.shelf();
+    static HandoutRuns by(Grader grader, Installation installation) {
+        LabFolders labFolders = installation.labFolders();
         Map<String, HandoutRun> known = new HashMap<>();
         return (labId, flawed) -> {
             String name = labId + "/" + flawed;
             HandoutRun trial = known.get(name);
             if (trial == null) {
-                Lab lab = shelf.lab(labId).withPublicTests();
-                Overlay solution = Overlay.flawed(stage.checkout(labId), labId, flawed);
+                Lab lab = labFolders.lab(labId).withPublicTests();
+                Overlay solution = Overlay.flawed(installation.checkout(labId), labId, flawed);
                 trial = switch (grader.grade(lab, solution.submission(), Watcher.NOBODY)) {
                     case Graded.Verdict verdict -> new HandoutRun(verdict.card(), verdict.traces());
                     case Graded.Trouble trouble ->

@@ -13,7 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A child behind walls, as an ordinary {@link Process}. Killing it kills whatever it may have started. */
+/** A child in a sandbox, as an ordinary {@link Process}. Killing it kills whatever it may have started. */
 final class ConfinedProcess extends Process {
     // waitid(2) and sys/wait.h.
     private static final long P_PID = 1;

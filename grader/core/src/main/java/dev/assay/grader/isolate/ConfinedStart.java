@@ -10,12 +10,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One start of a child behind walls. User, folder, Landlock rules and seccomp filters belong to a thread on Linux, and
- * a new process inherits those of the thread that starts it. So a thread is made that walls itself in, step by step,
+ * One start of a child in a sandbox. User, folder, Landlock rules and seccomp filters belong to a thread on Linux, and
+ * a new process inherits those of the thread that starts it. So a thread is made that confines itself, step by step,
  * starts the child, and is thrown away; the grader's other threads notice nothing.
  *
- * <p>That thread runs only code that is loaded already and memory that is allocated already, for once the walls stand
- * it cannot open a class file any more. For the same reason it must not start threads: they would be walled in for
+ * <p>That thread runs only code that is loaded already and memory that is allocated already, for once it is confined
+ * it cannot open a class file any more. For the same reason it must not start threads: they would be confined for
  * ever.
  */
 final class ConfinedStart {
@@ -114,7 +114,7 @@ final class ConfinedStart {
         return pid;
     }
 
-    /** All that the thread needs, in memory that is there before the walls are. */
+    /** All that the thread needs, in memory that is there before it is confined. */
     private record Prepared(MemorySegment path, MemorySegment actions, MemorySegment arguments,
             MemorySegment environment, MemorySegment pid, MemorySegment gate, MemorySegment filter, long rules,
             Pipes pipes) {}

@@ -171,7 +171,7 @@ final class Kernel {
         }
     }
 
-    /** The name of an error number (asm-generic/errno.h) with its meaning, for the ones that walls run into. */
+    /** The name of an error number (asm-generic/errno.h) with its meaning, for the ones that a sandbox meets. */
     static String error(int number) {
         return switch (number) {
             case 1 -> "EPERM, not permitted";

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A system without walls that this package knows: children get an empty environment and an empty folder.
+ * A system without a sandbox that this package knows: children get an empty environment and an empty folder.
  *
  * @param reason why there are none
  */

@@ -122,7 +122,7 @@ final class ProbeTargets implements AutoCloseable {
      * Waits until the canary has tried everything, looks at the traps, and ends it.
      *
      * @return the acts that the canary could do
-     * @throws IOException if the canary does not come to its end: nothing can run behind these walls
+     * @throws IOException if the canary does not come to its end: nothing can run under these layers
      */
     List<ForbiddenOperation> watch(Process canary) throws IOException {
         Map<ForbiddenOperation, String> shown = new EnumMap<>(ForbiddenOperation.class);

@@ -9,18 +9,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Starts child processes behind all the walls that this machine offers. Which these are is found once, by {@link
+ * Starts child processes under all layers that this machine offers. Which these are is found once, by {@link
  * #probe}: a canary tries everything forbidden behind them. Safe for use by several threads.
  */
 public final class Sandbox implements AutoCloseable {
     private final SandboxPlatform ground;
     private final Set<SandboxLayer> layers;
-    private final SandboxStatus posture;
+    private final SandboxStatus sandboxStatus;
 
-    Sandbox(SandboxPlatform ground, Set<SandboxLayer> layers, SandboxStatus posture) {
+    Sandbox(SandboxPlatform ground, Set<SandboxLayer> layers, SandboxStatus sandboxStatus) {
         this.ground = ground;
         this.layers = layers;
-        this.posture = posture;
+        this.sandboxStatus = sandboxStatus;
     }
 
     /** As {@link #probe(List, Set)}, with every layer that there is. */
@@ -52,8 +52,8 @@ public final class Sandbox implements AutoCloseable {
     }
 
     /** What was found. */
-    public SandboxStatus posture() {
-        return posture;
+    public SandboxStatus sandboxStatus() {
+        return sandboxStatus;
     }
 
     /**
@@ -62,11 +62,11 @@ public final class Sandbox implements AutoCloseable {
      * @param level 0 to 3
      */
     public Optional<String> shortOf(int level) {
-        return posture.shortOf(level);
+        return sandboxStatus.shortOf(level);
     }
 
     /**
-     * Starts a child: behind all walls that stand, with an empty environment, in an empty folder, with no descriptors
+     * Starts a child: under all layers that work, with an empty environment, in an empty folder, with no descriptors
      * but its three streams, and as the leader of a process group of its own that {@link Process#destroyForcibly} ends
      * as a whole. Nothing that it does not stand on is there for it, so it must be given all that it needs.
      *

@@ -1,8 +1,8 @@
 package dev.assay.grader.isolate;
 
 /**
- * One wall of the operating system around a child. Each can be missing or switched off without the others, so each is
- * found to hold, or not, by itself.
+ * One layer of the operating system's sandbox around a child. Each can be missing or switched off without the others,
+ * so each is found to hold, or not, by itself.
  */
 public enum SandboxLayer {
     /** None of root's powers, which would go past file permissions and into other processes; for root only. */

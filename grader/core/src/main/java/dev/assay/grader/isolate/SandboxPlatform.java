@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A machine on which walls can be put up, or not. */
+/** A machine on which a sandbox can be set up, or not. */
 sealed interface SandboxPlatform extends AutoCloseable permits LinuxSandbox, NoSandbox {
     /** Looks at the machine. */
     static SandboxPlatform ofThisMachine() throws IOException {

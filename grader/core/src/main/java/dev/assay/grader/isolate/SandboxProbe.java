@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds the walls behind which a child still comes up, as many as possible, and what a canary can do behind them. One
+ * Finds the layers under which a child still comes up, as many as possible, and what a canary can do under them. One
  * start is enough where all is well; where it is not, it tries without the layer that is to blame.
  */
 final class SandboxProbe {

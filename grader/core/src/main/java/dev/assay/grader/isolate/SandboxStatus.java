@@ -9,14 +9,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * How well children are walled in on this machine, as found by trying; for run.json, {@code assay doctor} and a line of
+ * How well children are confined on this machine, as found by trying; for run.json, {@code assay doctor} and a line of
  * standard error.
  *
  * @param level the highest level up to which everything holds: 0 none of the system's own, only what the grader itself
  *     does (admission and metering); 1 a user of its own, where root starts it, and limits; 2 no files, no network, no
  *     further programs (Landlock and seccomp); 3 mounts, processes and network of its own (bubblewrap)
  * @param walls every layer, in the order of {@link SandboxLayer}
- * @param breaches forbidden acts that a child could do nevertheless, a sentence each; empty when all walls hold
+ * @param breaches forbidden acts that a child could do nevertheless, a sentence each; empty when all layers hold
  */
 public record SandboxStatus(int level, List<Wall> walls, List<String> breaches) {
     /** The highest level that there is. */

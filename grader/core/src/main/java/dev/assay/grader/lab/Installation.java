@@ -87,7 +87,7 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
     }
 
     /** All labs, those from elsewhere included. */
-    public LabFolders shelf() {
+    public LabFolders labFolders() {
         return new LabFolders(allLabs());
     }
 
@@ -115,14 +115,14 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
 
     /** Whether there is a lab to grade with; in a student's installation there is none. */
     public boolean hasHiddenTests() {
-        LabFolders shelf = new LabFolders(List.of(labs()));
-        return shelf.ids().stream().anyMatch(id -> Files.exists(labs().resolve(id).resolve(Lab.HIDDEN)));
+        LabFolders labFolders = new LabFolders(List.of(labs()));
+        return labFolders.ids().stream().anyMatch(id -> Files.exists(labs().resolve(id).resolve(Lab.HIDDEN)));
     }
 
     /**
      * The jar with what student code sees in every lab.
      *
-     * @throws IllegalStateException if it is not in the box
+     * @throws IllegalStateException if it is not among the child's jars
      */
     public Path kitJar() {
         return inBox("assay-kit");
@@ -141,7 +141,7 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
     /**
      * The jar with what is woven into student code.
      *
-     * @throws IllegalStateException if it is not in the box
+     * @throws IllegalStateException if it is not among the child's jars
      */
     public Path simulatorJar() {
         return inBox("assay-simulator");
@@ -164,10 +164,10 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
     }
 
     /**
-     * The version of a library in the box, from the name of its jar: projects of students and authors test with what
-     * the grader tests with.
+     * The version of a library among the child's jars, from the name of its jar: projects of students and authors test
+     * with what the grader tests with.
      *
-     * @throws IllegalStateException if it is not in the box
+     * @throws IllegalStateException if it is not among the child's jars
      */
     public String versionOf(String artifact) {
         Pattern name = Pattern.compile(Pattern.quote(artifact) + "-([0-9][^/]*)\\.jar");

@@ -37,7 +37,7 @@ public final class LabFolders {
     }
 
     /**
-     * Takes a lab from the shelf.
+     * Reads a lab.
      *
      * @param id the lab's id
      * @return the lab; its manifest holds

@@ -186,7 +186,7 @@ public record LabManifest(
     public enum Visibility {
         /** In the skeleton, runs in the student's IDE. */
         PUBLIC,
-        /** Never leaves the instructor's house. */
+        /** Is never published. */
         HIDDEN;
 
         /** As written in lab.json and score.json. */
@@ -277,7 +277,7 @@ public record LabManifest(
     }
 
     /**
-     * This manifest as it may leave the house. Of hidden tests it has what students are told anyway: ids, titles,
+     * This manifest as it may be published. Of hidden tests it has what students are told anyway: ids, titles,
      * points, hints, and what they need. It holds as this one does, but there is nothing to run hidden tests by.
      */
     public LabManifest forStudents() {

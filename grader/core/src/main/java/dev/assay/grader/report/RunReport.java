@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * @param isolation what the system did to keep student code in, besides admission and metering
  * @param starts how the processes that took part were started
  * @param fuelPerTest how much fuel student code had for each test
- * @param steps how long each room took, in their order
+ * @param steps how long each step took, in their order
  * @param examined what came of the examination; empty if it did not come to that
  */
 public record RunReport(
@@ -36,7 +36,7 @@ public record RunReport(
     /** In place of what has gone wrong, where it may tell about hidden tests. */
     public static final String FOR_INSTRUCTORS = "instructors learn more with --audience instructor";
 
-    /** The room in which student code runs. */
+    /** The step in which student code runs. */
     private static final String EXAMINE = "examine";
 
     /** Copies the list. */
@@ -84,7 +84,7 @@ public record RunReport(
     public record Start(String process, CacheUse cache) {}
 
     /**
-     * A room of the grader and how long a submission was in it.
+     * A step of the grader and how long a submission was in it.
      *
      * @param name {@code intake}, {@code compile}, {@code admit} or {@code examine}
      */

@@ -11,7 +11,7 @@ public final class ScoreJson {
     /** The value of the field {@code schema}. */
     public static final String SCHEMA = "assay/score/v1";
 
-    /** Far more than any room before lets through. */
+    /** Far more than any step before lets through. */
     private static final int MOST_CHARS = 100_000;
 
     private ScoreJson() {}

@@ -47,15 +47,15 @@ public record GradeInputs(String labDigest, String graderVersion, String jdk, Op
     /**
      * The identity of an examination.
      *
-     * @param graderVersion as {@link #graderVersion(Stage)} has found it
-     * @param paper what is asked
+     * @param graderVersion as {@link #graderVersion(Installation)} has found it
+     * @param request what is asked
      */
-    public static GradeInputs of(String graderVersion, ExaminationRequest paper) {
+    public static GradeInputs of(String graderVersion, ExaminationRequest request) {
         return new GradeInputs(
-                labDigest(paper.lab(), paper.rootSeed(), paper.seedFactor()),
+                labDigest(request.lab(), request.rootSeed(), request.seedFactor()),
                 graderVersion,
                 "%s (%s)".formatted(System.getProperty("java.runtime.version"), System.getProperty("java.vendor")),
-                paper.lab().overrides().map(Overrides::words));
+                request.lab().overrides().map(Overrides::words));
     }
 
     /** The digest of a lab under the chance of every examination for which nobody states another. */
@@ -78,13 +78,13 @@ public record GradeInputs(String labDigest, String graderVersion, String jdk, Op
      * about a grade, so that a package for a platform is the same grader as the checkout that it was made of; so are
      * dates and packing, which differ between two builds of the same sources.
      *
-     * @param stage where the grader lies
+     * @param installation where the grader lies
      * @throws UncheckedIOException if a jar of the grader cannot be read
      */
-    public static String graderVersion(Installation stage) {
+    public static String graderVersion(Installation installation) {
         SortedMap<String, Path> jars = new TreeMap<>();
-        stage.box().forEach(jar -> jars.put(name(jar), jar));
-        stage.lib().stream()
+        installation.box().forEach(jar -> jars.put(name(jar), jar));
+        installation.lib().stream()
                 .filter(jar -> DECIDING.stream().anyMatch(name -> name(jar).startsWith(name + "-")))
                 .forEach(jar -> jars.put(name(jar), jar));
         MessageDigest digest = sha256();

@@ -43,17 +43,17 @@ public final class Skeleton {
     private static final Set<String> LEFT_ALONE =
             Set.of("target", ".idea", ".vscode", ".settings", ".classpath", ".project", ".factorypath", ".DS_Store");
 
-    private final Installation stage;
+    private final Installation installation;
     private final String labId;
 
     /**
      * The skeleton of a lab.
      *
-     * @param stage the checkout, and the built jars whose versions the project names
+     * @param installation the checkout, and the built jars whose versions the project names
      * @param labId the lab's id
      */
-    public Skeleton(Installation stage, String labId) {
-        this.stage = stage;
+    public Skeleton(Installation installation, String labId) {
+        this.installation = installation;
         this.labId = labId;
     }
 
@@ -66,7 +66,7 @@ public final class Skeleton {
      */
     public SortedMap<String, String> files() throws IOException {
         // The program of a pack lies elsewhere, and elsewhere on every machine.
-        return stage.home().startsWith(stage.checkout(labId))
+        return installation.home().startsWith(installation.checkout(labId))
                 ? files(HOME)
                 : files("${env.ASSAY_HOME}", "${project.basedir}/../../target/labs/%s/contract.jar".formatted(labId));
     }
@@ -99,10 +99,10 @@ public final class Skeleton {
     /** What students complete: made of the reference, or, in an installed program, as it was made before. */
     private SortedMap<String, String> sources() throws IOException {
         SortedMap<String, String> files = new TreeMap<>();
-        Path reference = stage.checkout(labId).resolve("solutions/" + labId + "/reference").resolve(SOURCES);
+        Path reference = installation.checkout(labId).resolve("solutions/" + labId + "/reference").resolve(SOURCES);
         if (!Files.isDirectory(reference)) {
             Path made = folder().resolve(SOURCES);
-            if (Files.isDirectory(made) && !Files.exists(stage.checkout(labId).resolve("pom.xml"))) {
+            if (Files.isDirectory(made) && !Files.exists(installation.checkout(labId).resolve("pom.xml"))) {
                 read(made).forEach((path, text) -> files.put(SOURCES + "/" + path, text));
                 return files;
             }
@@ -126,12 +126,12 @@ public final class Skeleton {
     }
 
     private Path labFolder() {
-        return stage.checkout(labId).resolve("labs").resolve(labId);
+        return installation.checkout(labId).resolve("labs").resolve(labId);
     }
 
     /** Where the project lies in the checkout. */
     public Path folder() {
-        return stage.checkout(labId).resolve("skeletons").resolve(labId);
+        return installation.checkout(labId).resolve("skeletons").resolve(labId);
     }
 
     /**
@@ -229,9 +229,9 @@ public final class Skeleton {
                 "lab.package", manifest.studentPackage(),
                 "lab.contract", contract,
                 "assay.home", home,
-                "assay.version", stage.versionOf("assay-kit"),
-                "junit.version", stage.versionOf("junit-jupiter-api"),
-                "jqwik.version", stage.versionOf("jqwik-api"));
+                "assay.version", installation.versionOf("assay-kit"),
+                "junit.version", installation.versionOf("junit-jupiter-api"),
+                "jqwik.version", installation.versionOf("jqwik-api"));
         try (InputStream in = Skeleton.class.getResourceAsStream(template)) {
             String text = new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
             return TOKEN.matcher(text)

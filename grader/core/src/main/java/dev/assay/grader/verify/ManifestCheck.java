@@ -82,21 +82,22 @@ public final class ManifestCheck {
     /**
      * Writes the list of tests of the lab.json in the checkout anew; what people write in it stays as it is.
      *
-     * @param stage where the lab's built tests are, and the checkout
-     * @return the file if it has changed, which the next build puts on the stage; empty if it was right already
+     * @param installation where the lab's built tests are, and the checkout
+     * @return the file if it has changed, which the next build installs; empty if it was right already
      * @throws InvalidLab if the annotations or the points do not hold; then nothing is written
      * @throws DiscoveryFailed if the tests cannot be listed
      * @throws IOException if the file cannot be written
      */
-    public static Optional<Path> write(Installation stage, Examiner examiner, String labId)
+    public static Optional<Path> write(Installation installation, Examiner examiner, String labId)
             throws DiscoveryFailed, IOException {
-        return write(stage, Verifier.Exam.of(examiner), labId);
+        return write(installation, Verifier.Exam.of(examiner), labId);
     }
 
-    static Optional<Path> write(Installation stage, Verifier.Exam exam, String labId) throws DiscoveryFailed, IOException {
-        Path file = stage.checkout(labId).resolve("labs").resolve(labId).resolve("lab.json");
+    static Optional<Path> write(Installation installation, Verifier.Exam exam, String labId) throws DiscoveryFailed,
+    IOException {
+        Path file = installation.checkout(labId).resolve("labs").resolve(labId).resolve("lab.json");
         LabManifest head = LabManifest.readHead(file);
-        DiscoveredTests discovery = exam.discover(new Lab(head, stage.shelf().folder(labId)));
+        DiscoveredTests discovery = exam.discover(new Lab(head, installation.labFolders().folder(labId)));
         if (!discovery.problems().isEmpty()) {
             throw new InvalidLab(discovery.problems());
         }

@@ -28,14 +28,14 @@ import java.util.TreeMap;
  * is there for.
  */
 public final class Verifier {
-    private final Installation stage;
+    private final Installation installation;
     private final Compiler compiler;
     private final Exam exam;
 
     /** Where examinations take place. */
     interface Exam {
         /** As {@link Examiner#examine}. */
-        ExaminationResult examine(ExaminationRequest paper);
+        ExaminationResult examine(ExaminationRequest request);
 
         /** As {@link Examiner#discover}. */
         DiscoveredTests discover(Lab lab) throws DiscoveryFailed;
@@ -44,8 +44,8 @@ public final class Verifier {
         static Exam of(Examiner examiner) {
             return new Exam() {
                 @Override
-                public ExaminationResult examine(ExaminationRequest paper) {
-                    return examiner.examine(paper, ExaminationProgress.NONE);
+                public ExaminationResult examine(ExaminationRequest request) {
+                    return examiner.examine(request, ExaminationProgress.NONE);
                 }
 
                 @Override
@@ -57,16 +57,16 @@ public final class Verifier {
     }
 
     /**
-     * @param stage the built labs, and the checkout with their solutions and skeletons
+     * @param installation the built labs, and the checkout with their solutions and skeletons
      * @param compiler compiles all solutions
      * @param examiner examines them
      */
-    public Verifier(Installation stage, Compiler compiler, Examiner examiner) {
-        this(stage, compiler, Exam.of(examiner));
+    public Verifier(Installation installation, Compiler compiler, Examiner examiner) {
+        this(installation, compiler, Exam.of(examiner));
     }
 
-    Verifier(Installation stage, Compiler compiler, Exam exam) {
-        this.stage = stage;
+    Verifier(Installation installation, Compiler compiler, Exam exam) {
+        this.installation = installation;
         this.compiler = compiler;
         this.exam = exam;
     }
@@ -80,11 +80,11 @@ public final class Verifier {
     public VerifyReport verify(Lab lab, VerifyOptions options, VerifyProgress progress) {
         long begin = System.nanoTime();
         LabManifest manifest = lab.manifest();
-        Path checkout = stage.checkout(manifest.id());
+        Path checkout = installation.checkout(manifest.id());
         Findings findings = new Findings();
         Optional<DiscoveredTests> discovery = discover(lab, findings);
         Solutions solutions = read(checkout, lab, options, findings);
-        SolutionExaminer examiner = new SolutionExaminer(stage, lab, compiler, exam::examine);
+        SolutionExaminer examiner = new SolutionExaminer(installation, lab, compiler, exam::examine);
         SortedMap<String, byte[]> reference = solutions.reference().map(examiner::classes).orElseGet(TreeMap::new);
 
         SolutionCheck check = new SolutionCheck(lab, solutions, examiner, reference, options, findings);

@@ -10,7 +10,7 @@ import java.lang.classfile.instruction.NewPrimitiveArrayInstruction;
 import java.lang.classfile.instruction.NewReferenceArrayInstruction;
 
 /** What objects and arrays cost in memory. Objects are paid for with their block, arrays when their length is known. */
-record Allocations(ClassOwnership territory) {
+record Allocations(ClassOwnership ownership) {
     private static final int REFERENCE_BYTES = 4;
     private static final int ROW_HEADER_BYTES = 16;
 
@@ -18,9 +18,9 @@ record Allocations(ClassOwnership territory) {
     int bytes(Instruction instruction) {
         return switch (instruction) {
             case NewObjectInstruction made ->
-                territory.hierarchy().objectBytes(made.className().asInternalName());
+                ownership.hierarchy().objectBytes(made.className().asInternalName());
             case InvokeInstruction call when !call.isInterface()
-                    && territory.isPlainJdk(call.owner().asInternalName()) ->
+                    && ownership.isPlainJdk(call.owner().asInternalName()) ->
                 CallPrices.allocates(call.owner().asInternalName(), call.name().stringValue(), call.typeSymbol());
             default -> 0;
         };
@@ -34,7 +34,7 @@ record Allocations(ClassOwnership territory) {
 
     void write(CodeBuilder code, NewReferenceArrayInstruction made) {
         pay(code, REFERENCE_BYTES);
-        code.anewarray(territory.desc(made.componentType().asInternalName()));
+        code.anewarray(ownership.desc(made.componentType().asInternalName()));
     }
 
     private static void pay(CodeBuilder code, int elementBytes) {
@@ -59,6 +59,6 @@ record Allocations(ClassOwnership territory) {
         for (int i = 0; i < dimensions; i++) {
             code.iload(scratch + i);
         }
-        code.multianewarray(territory.desc(type), dimensions);
+        code.multianewarray(ownership.desc(type), dimensions);
     }
 }

@@ -81,6 +81,6 @@ record BulkCalls(MethodPlan plan) {
         for (int i = 0; i < type.parameterCount(); i++) {
             code.loadLocal(TypeKind.from(type.parameterType(i)), slots.get(i));
         }
-        CallSites.writePlain(code, call, plan.territory());
+        CallSites.writePlain(code, call, plan.ownership());
     }
 }

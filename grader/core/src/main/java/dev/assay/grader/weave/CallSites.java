@@ -21,15 +21,15 @@ import java.util.List;
 /** What is called in place of what was called, so that no call's cost is hidden. */
 final class CallSites {
     private final ClassDraft type;
-    private final ClassOwnership territory;
+    private final ClassOwnership ownership;
     private final BulkCalls bulk;
     private final LabBorder border;
 
     CallSites(MethodPlan plan) {
         type = plan.type();
-        territory = plan.territory();
+        ownership = plan.ownership();
         bulk = new BulkCalls(plan);
-        border = new LabBorder(territory);
+        border = new LabBorder(ownership);
     }
 
     // ------------------------------------------------------------------ ordinary calls
@@ -38,22 +38,22 @@ final class CallSites {
     void write(CodeBuilder code, InvokeInstruction call) {
         if (call.owner().asInternalName().startsWith("[")) {
             ofArray(code, call);
-        } else if (!territory.isStudent() && silenced(code, call)) {
+        } else if (!ownership.isStudent() && silenced(code, call)) {
             return;
         } else if (call.opcode() == Opcode.INVOKESPECIAL && call.name().equalsString("clone")
                 && call.owner().asInternalName().equals("java/lang/Object")) {
             BulkCalls.payForClone(code);
-            writePlain(code, call, territory);
+            writePlain(code, call, ownership);
         } else if (!substituted(code, call) && !copied(code, call) && !priced(code, call)) {
-            writePlain(code, call, territory);
+            writePlain(code, call, ownership);
             border.returned(code, call);
         }
     }
 
-    static void writePlain(CodeBuilder code, InvokeInstruction call, ClassOwnership territory) {
+    static void writePlain(CodeBuilder code, InvokeInstruction call, ClassOwnership ownership) {
         String owner = call.owner().asInternalName();
-        code.invoke(call.opcode(), territory.desc(owner), call.name().stringValue(),
-                MethodTypeDesc.ofDescriptor(territory.mappedDescriptor(owner, call.type().stringValue())),
+        code.invoke(call.opcode(), ownership.desc(owner), call.name().stringValue(),
+                MethodTypeDesc.ofDescriptor(ownership.mappedDescriptor(owner, call.type().stringValue())),
                 call.isInterface());
     }
 
@@ -61,7 +61,7 @@ final class CallSites {
         if (call.name().equalsString("clone")) {
             BulkCalls.payForClone(code);
         }
-        code.invoke(call.opcode(), territory.desc(call.owner().asInternalName()), call.name().stringValue(),
+        code.invoke(call.opcode(), ownership.desc(call.owner().asInternalName()), call.name().stringValue(),
                 call.typeSymbol(), false);
     }
 
@@ -100,25 +100,25 @@ final class CallSites {
         String name = call.name().stringValue();
         String descriptor = call.type().stringValue();
         Substitute substitute = call.opcode() == Opcode.INVOKESPECIAL
-                ? Substitutes.ofSuper(territory.hierarchy(), owner, name, descriptor)
-                : territory.substitutes().find(owner, name, descriptor, call.opcode() == Opcode.INVOKESTATIC,
-                        ReceiverKind.of(territory, owner));
+                ? Substitutes.ofSuper(ownership.hierarchy(), owner, name, descriptor)
+                : ownership.substitutes().find(owner, name, descriptor, call.opcode() == Opcode.INVOKESTATIC,
+                        ReceiverKind.of(ownership, owner));
         if (substitute == null || substitute.owner().equals(type.name())) {
             return false;
         }
-        code.invokestatic(territory.desc(substitute.owner()), substitute.name(), MethodTypeDesc.ofDescriptor(
-                territory.mappedDescriptor(substitute.owner(), substitute.descriptor())));
+        code.invokestatic(ownership.desc(substitute.owner()), substitute.name(), MethodTypeDesc.ofDescriptor(
+                ownership.mappedDescriptor(substitute.owner(), substitute.descriptor())));
         return true;
     }
 
     boolean substituted(CodeBuilder code, FieldInstruction field) {
-        Substitute substitute = territory.substitutes().ofField(
+        Substitute substitute = ownership.substitutes().ofField(
                 field.owner().asInternalName(), field.name().stringValue(), field.type().stringValue());
         if (substitute == null || substitute.owner().equals(type.name())) {
             return false;
         }
-        code.invokestatic(territory.desc(substitute.owner()), substitute.name(), MethodTypeDesc.ofDescriptor(
-                territory.mappedDescriptor(substitute.owner(), substitute.descriptor())));
+        code.invokestatic(ownership.desc(substitute.owner()), substitute.name(), MethodTypeDesc.ofDescriptor(
+                ownership.mappedDescriptor(substitute.owner(), substitute.descriptor())));
         return true;
     }
 
@@ -126,11 +126,11 @@ final class CallSites {
 
     private boolean copied(CodeBuilder code, InvokeInstruction call) {
         String owner = call.owner().asInternalName();
-        if (!call.isInterface() || !territory.relocation().isShared(owner) || !isCopied(call)) {
+        if (!call.isInterface() || !ownership.relocation().isShared(owner) || !isCopied(call)) {
             return false;
         }
         MethodTypeDesc mapped =
-                MethodTypeDesc.ofDescriptor(territory.relocation().descriptor(call.type().stringValue()));
+                MethodTypeDesc.ofDescriptor(ownership.relocation().descriptor(call.type().stringValue()));
         code.invokestatic(ClassDesc.ofInternalName(Relocation.companion(owner)), call.name().stringValue(),
                 call.opcode() == Opcode.INVOKESTATIC
                         ? mapped : mapped.insertParameterTypes(0, ClassDesc.ofInternalName(owner)));
@@ -138,7 +138,7 @@ final class CallSites {
     }
 
     private boolean isCopied(InvokeInstruction call) {
-        Method called = territory.hierarchy().type(call.owner().asInternalName()).methods()
+        Method called = ownership.hierarchy().type(call.owner().asInternalName()).methods()
                 .get(call.name().stringValue() + call.type().stringValue());
         if (called == null) {
             return false;
@@ -151,12 +151,12 @@ final class CallSites {
 
     private boolean priced(CodeBuilder code, InvokeInstruction call) {
         String owner = call.owner().asInternalName();
-        if (!territory.isPlainJdk(owner) || call.isInterface()) {
+        if (!ownership.isPlainJdk(owner) || call.isInterface()) {
             return false;
         }
         boolean ofSuper = call.opcode() == Opcode.INVOKESPECIAL && !call.name().equalsString(ConstantDescs.INIT_NAME);
         Price price = ofSuper ? null : CallPrices.of(owner, call.name().stringValue(), call.typeSymbol(),
-                territory.hierarchy().isSubtype(owner, "java/lang/Throwable"));
+                ownership.hierarchy().isSubtype(owner, "java/lang/Throwable"));
         if (price == null) {
             return false;
         }
@@ -167,10 +167,10 @@ final class CallSites {
     // ------------------------------------------------------------------ invokedynamic
 
     void write(CodeBuilder code, InvokeDynamicInstruction site) {
-        Relocation relocation = territory.relocation();
+        Relocation relocation = ownership.relocation();
         Lambda lambda = type.lambdas().at(site);
         if (lambda != null) {
-            Lambdas.produce(code, territory.desc(lambda.name()),
+            Lambdas.produce(code, ownership.desc(lambda.name()),
                     MethodTypeDesc.ofDescriptor(relocation.descriptor(lambda.site().descriptorString())));
             return;
         }

@@ -12,18 +12,18 @@ final class Callbacks {
     private Callbacks() {}
 
     static boolean contain(ClassDraft draft, Method method) {
-        ClassOwnership territory = draft.territory();
-        if (!territory.isStudent() || !method.isVirtual() || method.name().startsWith("<")) {
+        ClassOwnership ownership = draft.ownership();
+        if (!ownership.isStudent() || !method.isVirtual() || method.name().startsWith("<")) {
             return false;
         }
-        Hierarchy hierarchy = territory.hierarchy();
+        Hierarchy hierarchy = ownership.hierarchy();
         List<String> ancestors = new ArrayList<>(hierarchy.interfaces(draft.name()));
         for (Type type = hierarchy.type(draft.name()); type != null && type.parent() != null;
                 type = hierarchy.type(type.parent())) {
             ancestors.add(type.parent());
         }
         return ancestors.stream()
-                .filter(each -> Hierarchy.isJdk(each) || territory.isLab(each))
+                .filter(each -> Hierarchy.isJdk(each) || ownership.isLab(each))
                 .map(hierarchy::type)
                 .anyMatch(type -> type != null && isDeclared(type, method));
     }

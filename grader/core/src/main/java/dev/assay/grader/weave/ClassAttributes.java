@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The attributes of a class that the JVM looks at, by the names of the copies. All others are left out. */
-record ClassAttributes(ClassOwnership territory) {
+record ClassAttributes(ClassOwnership ownership) {
     /** @param guests internal names of lambdas that join the nest which the class is the host of */
     void write(ClassBuilder builder, ClassModel model, List<String> guests) {
         List<ClassDesc> members = new ArrayList<>();
@@ -26,22 +26,22 @@ record ClassAttributes(ClassOwnership territory) {
             switch (attribute) {
                 case NestHostAttribute host -> joinNest(builder, host.nestHost().asInternalName());
                 case NestMembersAttribute nest -> nest.nestMembers().stream().map(ClassEntry::asInternalName)
-                        .filter(each -> territory.isStudent() || territory.relocation().moves(each))
-                        .forEach(each -> members.add(territory.desc(each)));
+                        .filter(each -> ownership.isStudent() || ownership.relocation().moves(each))
+                        .forEach(each -> members.add(ownership.desc(each)));
                 case PermittedSubclassesAttribute permitted ->
                     builder.with(PermittedSubclassesAttribute.ofSymbols(permitted.permittedSubclasses().stream()
-                            .map(each -> territory.desc(each.asInternalName())).toList()));
+                            .map(each -> ownership.desc(each.asInternalName())).toList()));
                 case RecordAttribute record -> builder.with(RecordAttribute.of(record.components().stream()
                         .map(each -> RecordComponentInfo.of(each.name().stringValue(), ClassDesc.ofDescriptor(
-                                territory.relocation().descriptor(each.descriptor().stringValue()))))
+                                ownership.relocation().descriptor(each.descriptor().stringValue()))))
                         .toList()));
-                case InnerClassesAttribute inner when territory.isStudent() ->
+                case InnerClassesAttribute inner when ownership.isStudent() ->
                     builder.with(InnerClassesAttribute.of(inner.classes().stream().map(this::inner).toList()));
-                case SourceFileAttribute source when territory.isStudent() -> builder.with(source);
+                case SourceFileAttribute source when ownership.isStudent() -> builder.with(source);
                 default -> {}
             }
         }
-        guests.forEach(guest -> members.add(territory.desc(guest)));
+        guests.forEach(guest -> members.add(ownership.desc(guest)));
         if (!members.isEmpty()) {
             builder.with(NestMembersAttribute.ofSymbols(members));
         }
@@ -49,7 +49,7 @@ record ClassAttributes(ClassOwnership territory) {
 
     /** For a class that was made of a lambda. */
     void writeForLambda(ClassBuilder builder, ClassModel host) {
-        if (territory.isStudent()) {
+        if (ownership.isStudent()) {
             host.findAttribute(Attributes.sourceFile()).ifPresent(builder::with);
         }
         joinNest(builder, nestHost(host));
@@ -57,8 +57,8 @@ record ClassAttributes(ClassOwnership territory) {
 
     /** A staying interface's nest is the JDK's, which nobody can join. */
     private void joinNest(ClassBuilder builder, String host) {
-        if (!territory.relocation().isShared(host)) {
-            builder.with(NestHostAttribute.of(territory.desc(host)));
+        if (!ownership.relocation().isShared(host)) {
+            builder.with(NestHostAttribute.of(ownership.desc(host)));
         }
     }
 
@@ -70,8 +70,8 @@ record ClassAttributes(ClassOwnership territory) {
     }
 
     private InnerClassInfo inner(InnerClassInfo info) {
-        return InnerClassInfo.of(territory.desc(info.innerClass().asInternalName()),
-                info.outerClass().map(outer -> territory.desc(outer.asInternalName())),
+        return InnerClassInfo.of(ownership.desc(info.innerClass().asInternalName()),
+                info.outerClass().map(outer -> ownership.desc(outer.asInternalName())),
                 info.innerName().map(name -> name.stringValue()), info.flagsMask());
     }
 }

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 
 /** One class that is being written: what its methods need to know, and what they leave behind for it. */
 final class ClassDraft {
-    private final ClassOwnership territory;
+    private final ClassOwnership ownership;
     private final String name;
     private final ClassModel model;
     private final Lambdas lambdas;
@@ -27,8 +27,8 @@ final class ClassDraft {
     private final Map<String, String> names = new HashMap<>();
     private final Map<String, Consumer<ClassBuilder>> wrappers = new LinkedHashMap<>();
 
-    private ClassDraft(ClassOwnership territory, ClassModel model, Lambdas lambdas, LeafMethods leaves, Lambda lambda) {
-        this.territory = territory;
+    private ClassDraft(ClassOwnership ownership, ClassModel model, Lambdas lambdas, LeafMethods leaves, Lambda lambda) {
+        this.ownership = ownership;
         this.name = model.thisClass().asInternalName();
         this.model = model;
         this.lambdas = lambdas;
@@ -37,17 +37,17 @@ final class ClassDraft {
     }
 
     /** A class of somebody's own, and the lambdas in it. */
-    static ClassDraft of(ClassOwnership territory, ClassModel model, Lambdas lambdas, LeafMethods leaves) {
-        return new ClassDraft(territory, model, lambdas, leaves, null);
+    static ClassDraft of(ClassOwnership ownership, ClassModel model, Lambdas lambdas, LeafMethods leaves) {
+        return new ClassDraft(ownership, model, lambdas, leaves, null);
     }
 
     /** A class that was made of a lambda. */
-    static ClassDraft of(ClassOwnership territory, ClassModel model, Lambda lambda, LeafMethods leaves) {
-        return new ClassDraft(territory, model, new Lambdas(), leaves, lambda);
+    static ClassDraft of(ClassOwnership ownership, ClassModel model, Lambda lambda, LeafMethods leaves) {
+        return new ClassDraft(ownership, model, new Lambdas(), leaves, lambda);
     }
 
-    ClassOwnership territory() {
-        return territory;
+    ClassOwnership ownership() {
+        return ownership;
     }
 
     /** Its name as compiled. */
@@ -65,12 +65,12 @@ final class ClassDraft {
 
     /** The class that is written: a staying interface's companion, or the class itself. */
     ClassDesc self() {
-        return territory.relocation().isShared(name)
-                ? ClassDesc.ofInternalName(Relocation.companion(name)) : territory.desc(name);
+        return ownership.relocation().isShared(name)
+                ? ClassDesc.ofInternalName(Relocation.companion(name)) : ownership.desc(name);
     }
 
     boolean isInterface() {
-        return (model.flags().flagsMask() & ClassFile.ACC_INTERFACE) != 0 && !territory.relocation().isShared(name);
+        return (model.flags().flagsMask() & ClassFile.ACC_INTERFACE) != 0 && !ownership.relocation().isShared(name);
     }
 
     /**
@@ -84,13 +84,13 @@ final class ClassDraft {
 
     /** Whether a lab's interface or class declares the method, so that the lab can call it. */
     boolean isCalledByLab(Method method) {
-        Hierarchy hierarchy = territory.hierarchy();
+        Hierarchy hierarchy = ownership.hierarchy();
         Set<String> ancestors = new LinkedHashSet<>(hierarchy.interfaces(name));
         for (Type type = hierarchy.type(name); type != null && type.parent() != null;
                 type = hierarchy.type(type.parent())) {
             ancestors.add(type.parent());
         }
-        return ancestors.stream().filter(territory::isLab).map(hierarchy::type)
+        return ancestors.stream().filter(ownership::isLab).map(hierarchy::type)
                 .anyMatch(type -> type != null && type.methods().containsKey(method.key()));
     }
 

@@ -22,7 +22,7 @@ final class Handlers {
         Label guard = guards.computeIfAbsent(handler.handler(), unused -> code.newLabel());
         handler.catchType().ifPresentOrElse(
                 type -> code.exceptionCatch(handler.tryStart(), handler.tryEnd(), guard,
-                        plan.territory().desc(type.asInternalName())),
+                        plan.ownership().desc(type.asInternalName())),
                 () -> code.exceptionCatchAll(handler.tryStart(), handler.tryEnd(), guard));
     }
 

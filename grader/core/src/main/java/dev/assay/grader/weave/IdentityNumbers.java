@@ -10,7 +10,7 @@ import java.lang.constant.MethodTypeDesc;
 import java.util.function.Consumer;
 
 /** Objects of student classes are numbered when they are first asked for a hash, in place of the JVM's random one. */
-record IdentityNumbers(ClassOwnership territory) {
+record IdentityNumbers(ClassOwnership ownership) {
     /** What numbered classes implement. */
     static final ClassDesc IDENTIFIED = ClassDesc.of("dev.assay.simulator.fuel.Identified");
 
@@ -20,12 +20,12 @@ record IdentityNumbers(ClassOwnership territory) {
 
     /** The topmost student class of each line of inheritance, unless its hash is defined already. */
     boolean appliesTo(Type type) {
-        return territory.isStudent() && !type.isInterface() && Hierarchy.isJdk(type.parent())
+        return ownership.isStudent() && !type.isInterface() && Hierarchy.isJdk(type.parent())
                 && !type.parent().equals("java/lang/Record") && !type.parent().equals("java/lang/Enum");
     }
 
     void write(ClassBuilder builder, String name) {
-        ClassDesc self = territory.desc(name);
+        ClassDesc self = ownership.desc(name);
         MethodTypeDesc hash = MethodTypeDesc.of(ConstantDescs.CD_int);
         builder.withField(NUMBER, ConstantDescs.CD_int, ClassFile.ACC_PRIVATE | ClassFile.ACC_SYNTHETIC);
         Consumer<CodeBuilder> body = code -> {
@@ -35,7 +35,7 @@ record IdentityNumbers(ClassOwnership territory) {
             code.labelBinding(known).aload(0).getfield(self, NUMBER, ConstantDescs.CD_int).ireturn();
         };
         builder.withMethodBody("identity$", hash, MADE_METHOD, body);
-        Type.Method own = territory.hierarchy().inClass(name, "hashCode()I");
+        Type.Method own = ownership.hierarchy().inClass(name, "hashCode()I");
         if (own == null || own.owner().equals("java/lang/Object")) {
             builder.withMethodBody("hashCode", hash, MADE_METHOD, body);
         }

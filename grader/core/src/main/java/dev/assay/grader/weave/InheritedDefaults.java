@@ -9,27 +9,27 @@ import java.lang.constant.MethodTypeDesc;
 import java.util.Map;
 
 /** Where a class would inherit an unmetered default method of a staying interface, it gets one that calls the copy. */
-record InheritedDefaults(ClassOwnership territory) {
+record InheritedDefaults(ClassOwnership ownership) {
     private static final int MADE_METHOD = ClassFile.ACC_PUBLIC | ClassFile.ACC_SYNTHETIC;
 
     void write(ClassBuilder builder, Type type) {
         if (type.isInterface()) {
             return;
         }
-        Hierarchy hierarchy = territory.hierarchy();
-        Map<String, Method> inherited = territory.isPlainJdk(type.parent())
+        Hierarchy hierarchy = ownership.hierarchy();
+        Map<String, Method> inherited = ownership.isPlainJdk(type.parent())
                 ? Map.of() : hierarchy.defaults(type.parent());
         hierarchy.defaults(type.name()).forEach((key, method) -> {
             Method before = inherited.get(key);
             boolean same = before != null && before.owner().equals(method.owner());
-            if (!same && territory.relocation().isShared(method.owner())) {
+            if (!same && ownership.relocation().isShared(method.owner())) {
                 callCopy(builder, method);
             }
         });
     }
 
     private void callCopy(ClassBuilder builder, Method method) {
-        MethodTypeDesc called = MethodTypeDesc.ofDescriptor(territory.relocation().descriptor(method.descriptor()));
+        MethodTypeDesc called = MethodTypeDesc.ofDescriptor(ownership.relocation().descriptor(method.descriptor()));
         builder.withMethodBody(method.name(), called, MADE_METHOD, code -> {
             code.aload(0);
             for (int i = 0; i < called.parameterCount(); i++) {

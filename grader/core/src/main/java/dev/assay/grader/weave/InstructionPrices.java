@@ -14,7 +14,7 @@ import java.util.Set;
  * What single instructions cost in steps, however short their operands are. Calls of what is not rewritten weigh as
  * much as their kind takes at the worst arguments, so that what the allow-list admits one day has a price already.
  */
-record InstructionPrices(ClassOwnership territory) {
+record InstructionPrices(ClassOwnership ownership) {
     private static final int INVOKE = 4;
     private static final int NEW = 4;
     private static final int THROW = 50;
@@ -58,10 +58,10 @@ record InstructionPrices(ClassOwnership territory) {
 
     private int ofCalled(InvokeInstruction call) {
         String owner = call.owner().asInternalName();
-        if (!territory.isPlainJdk(owner)) {
-            return call.isInterface() && territory.isStudent() && territory.isLab(owner) ? LAB : 0;
+        if (!ownership.isPlainJdk(owner)) {
+            return call.isInterface() && ownership.isStudent() && ownership.isLab(owner) ? LAB : 0;
         }
-        if (territory.hierarchy().isSubtype(owner, "java/lang/Throwable")) {
+        if (ownership.hierarchy().isSubtype(owner, "java/lang/Throwable")) {
             return call.name().equalsString(ConstantDescs.INIT_NAME) ? STACK_TRACE : 0;
         }
         if (call.isInterface() && !owner.startsWith("java/time/")) {

@@ -12,7 +12,7 @@ import java.util.Set;
 /**
  * What comes from the lab into student code: its collections are the JDK's own, and student code sees views of them.
  */
-record LabBorder(ClassOwnership territory) {
+record LabBorder(ClassOwnership ownership) {
     private static final ClassDesc BORDER =
             ClassDesc.ofInternalName(Relocation.PREFIX + Relocation.JOINING + "MeteredViews");
     private static final ClassDesc OBJECT = ConstantDescs.CD_Object;
@@ -23,7 +23,7 @@ record LabBorder(ClassOwnership territory) {
 
     /** A method begins that the lab may have called. */
     void receive(CodeBuilder code, MethodPlan plan) {
-        if (!territory.isStudent() || !plan.method().isVirtual() || !plan.type().isCalledByLab(plan.method())) {
+        if (!ownership.isStudent() || !plan.method().isVirtual() || !plan.type().isCalledByLab(plan.method())) {
             return;
         }
         MethodTypeDesc type = MethodTypeDesc.ofDescriptor(plan.method().descriptor());
@@ -41,14 +41,14 @@ record LabBorder(ClassOwnership territory) {
     /** A call has returned. */
     void returned(CodeBuilder code, InvokeInstruction call) {
         ClassDesc result = call.typeSymbol().returnType();
-        if (territory.isStudent() && territory.isLab(call.owner().asInternalName()) && crosses(result)) {
+        if (ownership.isStudent() && ownership.isLab(call.owner().asInternalName()) && crosses(result)) {
             view(code, result);
         }
     }
 
     /** A field has been read. */
     void read(CodeBuilder code, FieldInstruction field, ClassDesc type) {
-        if (field.opcode() == Opcode.GETSTATIC && territory.isLab(field.owner().asInternalName()) && crosses(type)) {
+        if (field.opcode() == Opcode.GETSTATIC && ownership.isLab(field.owner().asInternalName()) && crosses(type)) {
             view(code, type);
         }
     }

@@ -42,7 +42,7 @@ record MethodEntryExit(MethodPlan plan) {
 
     /** A budget that is spent at the entry names the line where the method begins. */
     private void firstLine(CodeBuilder code) {
-        if (plan.territory().isStudent()) {
+        if (plan.ownership().isStudent()) {
             plan.elements().stream().filter(LineNumber.class::isInstance).findFirst().ifPresent(code::with);
         }
     }

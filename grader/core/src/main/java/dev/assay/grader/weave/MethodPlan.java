@@ -29,8 +29,9 @@ record MethodPlan(
     private static final int FREE_STEPS = 12;
 
     static MethodPlan of(ClassDraft type, Method method, CodeAttribute original, List<CodeElement> elements) {
-        Allocations allocations = new Allocations(type.territory());
-        BlockPrices blocks = BlockPrices.of(elements, new InstructionPrices(type.territory())::steps, allocations::bytes);
+        Allocations allocations = new Allocations(type.ownership());
+        BlockPrices blocks =
+                BlockPrices.of(elements, new InstructionPrices(type.ownership())::steps, allocations::bytes);
         boolean free = type.isFree(method);
         boolean counted = !free && !type.leaves().contains(method);
         boolean pays = counted
@@ -45,17 +46,17 @@ record MethodPlan(
                 && LeafMethods.areLonely(elements, lambdas);
     }
 
-    ClassOwnership territory() {
-        return type.territory();
+    ClassOwnership ownership() {
+        return type.ownership();
     }
 
     boolean isSynchronized() {
-        return territory().isStudent() && method.has(ClassFile.ACC_SYNCHRONIZED);
+        return ownership().isStudent() && method.has(ClassFile.ACC_SYNCHRONIZED);
     }
 
     /** Whether counting rests while the method runs. */
     boolean pausesFuel() {
-        return !territory().isStudent() && method.name().equals(ConstantDescs.CLASS_INIT_NAME);
+        return !ownership().isStudent() && method.name().equals(ConstantDescs.CLASS_INIT_NAME);
     }
 
     /** Where the depth outside the method is kept. */

@@ -33,7 +33,7 @@ import java.util.List;
  */
 final class MethodWeaver {
     private final MethodPlan plan;
-    private final ClassOwnership territory;
+    private final ClassOwnership ownership;
     private final MethodEntryExit frame;
     private final MonitorCalls monitors;
     private final Allocations allocations;
@@ -42,12 +42,12 @@ final class MethodWeaver {
 
     MethodWeaver(MethodPlan plan) {
         this.plan = plan;
-        territory = plan.territory();
+        ownership = plan.ownership();
         frame = new MethodEntryExit(plan);
         monitors = new MonitorCalls(plan);
-        allocations = new Allocations(territory);
+        allocations = new Allocations(ownership);
         calls = new CallSites(plan);
-        border = new LabBorder(territory);
+        border = new LabBorder(ownership);
     }
 
     /** Writes the method's code. Can be asked twice, for long jumps may turn out to be needed. */
@@ -68,7 +68,7 @@ final class MethodWeaver {
                     write(code, instruction);
                 }
                 case LabelTarget target -> code.labelBinding(target.label());
-                case LineNumber line when territory.isStudent() -> code.with(line);
+                case LineNumber line when ownership.isStudent() -> code.with(line);
                 case PseudoInstruction debug -> {} // names of variables
                 default -> {}
             }
@@ -89,13 +89,13 @@ final class MethodWeaver {
             case InvokeInstruction call -> calls.write(code, call);
             case InvokeDynamicInstruction site -> calls.write(code, site);
             case FieldInstruction field -> field(code, field);
-            case NewObjectInstruction made -> code.new_(territory.desc(made.className().asInternalName()));
+            case NewObjectInstruction made -> code.new_(ownership.desc(made.className().asInternalName()));
             case NewPrimitiveArrayInstruction made -> allocations.write(code, made);
             case NewReferenceArrayInstruction made -> allocations.write(code, made);
             case NewMultiArrayInstruction made -> allocations.write(code, made, plan.scratchSlot());
             case TypeCheckInstruction check when check.opcode() == Opcode.CHECKCAST ->
-                code.checkcast(territory.desc(check.type().asInternalName()));
-            case TypeCheckInstruction check -> code.instanceOf(territory.desc(check.type().asInternalName()));
+                code.checkcast(ownership.desc(check.type().asInternalName()));
+            case TypeCheckInstruction check -> code.instanceOf(ownership.desc(check.type().asInternalName()));
             case MonitorInstruction monitor -> monitors.write(code, monitor);
             case ReturnInstruction back -> {
                 monitors.leave(code);
@@ -108,18 +108,18 @@ final class MethodWeaver {
                 Counter.remainder(code, ConstantDescs.CD_float);
             case ConstantInstruction.LoadConstantInstruction constant
                     when constant.constantEntry() instanceof ClassEntry type ->
-                code.loadConstant(territory.desc(type.asInternalName()));
+                code.loadConstant(ownership.desc(type.asInternalName()));
             default -> code.with(instruction);
         }
     }
 
     private void field(CodeBuilder code, FieldInstruction field) {
         String owner = field.owner().asInternalName();
-        ClassDesc type = territory.mappedType(owner, field.typeSymbol());
+        ClassDesc type = ownership.mappedType(owner, field.typeSymbol());
         if (field.opcode() == Opcode.GETSTATIC && calls.substituted(code, field)) {
             return;
         }
-        code.fieldAccess(field.opcode(), territory.desc(owner), field.name().stringValue(), type);
+        code.fieldAccess(field.opcode(), ownership.desc(owner), field.name().stringValue(), type);
         border.read(code, field, type);
     }
 }

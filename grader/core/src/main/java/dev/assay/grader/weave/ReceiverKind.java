@@ -14,11 +14,11 @@ enum ReceiverKind {
     private static final Set<String> OPEN_CLASSES =
             Set.of("java/lang/Object", "java/lang/Enum", "java/lang/Record", "java/util/Optional");
 
-    static ReceiverKind of(ClassOwnership territory, String owner) {
-        Hierarchy hierarchy = territory.hierarchy();
+    static ReceiverKind of(ClassOwnership ownership, String owner) {
+        Hierarchy hierarchy = ownership.hierarchy();
         Type type = hierarchy.type(owner);
         boolean isEnum = type != null && "java/lang/Enum".equals(type.parent());
-        if (OPEN_CLASSES.contains(owner) || hierarchy.isInterface(owner) || isEnum || territory.isLab(owner)) {
+        if (OPEN_CLASSES.contains(owner) || hierarchy.isInterface(owner) || isEnum || ownership.isLab(owner)) {
             return OPEN;
         }
         return hierarchy.isSubtype(owner, "java/lang/Throwable") ? THROWN : KNOWN;

@@ -28,21 +28,21 @@ final class Weaver {
     private static final Set<String> SERIAL = Set.of("readObject", "writeObject", "readObjectNoData", "readResolve",
             "writeReplace", "readExternal", "writeExternal");
 
-    private final ClassOwnership territory;
+    private final ClassOwnership ownership;
     private final Relocation relocation;
     private final IdentityNumbers numbers;
     private final InheritedDefaults defaults;
     private final ClassAttributes attributes;
     private final ClassFile classFile;
 
-    Weaver(ClassOwnership territory) {
-        this.territory = territory;
-        relocation = territory.relocation();
-        numbers = new IdentityNumbers(territory);
-        defaults = new InheritedDefaults(territory);
-        attributes = new ClassAttributes(territory);
+    Weaver(ClassOwnership ownership) {
+        this.ownership = ownership;
+        relocation = ownership.relocation();
+        numbers = new IdentityNumbers(ownership);
+        defaults = new InheritedDefaults(ownership);
+        attributes = new ClassAttributes(ownership);
         classFile = ClassFile.of(
-                ClassFile.ClassHierarchyResolverOption.of(territory::ancestry),
+                ClassFile.ClassHierarchyResolverOption.of(ownership::ancestry),
                 ClassFile.StackMapsOption.GENERATE_STACK_MAPS,
                 ClassFile.DeadCodeOption.PATCH_DEAD_CODE);
     }
@@ -107,12 +107,12 @@ final class Weaver {
                 lambdas.scan(model, elements);
             }
         });
-        lambdas.all().forEach(lambda -> territory.hierarchy().add(Type.of(classFile.parse(lambda.bytes()))));
+        lambdas.all().forEach(lambda -> ownership.hierarchy().add(Type.of(classFile.parse(lambda.bytes()))));
         return new Source(model, code, lambdas);
     }
 
     private boolean isDropped(MethodModel method) {
-        return !territory.isStudent() && SERIAL.contains(method.methodName().stringValue());
+        return !ownership.isStudent() && SERIAL.contains(method.methodName().stringValue());
     }
 
     // ------------------------------------------------------------------ one class
@@ -120,10 +120,10 @@ final class Weaver {
     private byte[] write(Source source, LeafMethods leaves, List<String> guests) {
         ClassModel model = source.model();
         Type type = Type.of(model);
-        ClassDraft draft = ClassDraft.of(territory, model, source.lambdas(), leaves);
+        ClassDraft draft = ClassDraft.of(ownership, model, source.lambdas(), leaves);
         return classFile.build(draft.self(), builder -> {
             builder.withVersion(model.majorVersion(), model.minorVersion()).withFlags(model.flags().flagsMask());
-            model.superclass().ifPresent(parent -> builder.withSuperclass(territory.desc(parent.asInternalName())));
+            model.superclass().ifPresent(parent -> builder.withSuperclass(ownership.desc(parent.asInternalName())));
             List<ClassDesc> interfaces = new ArrayList<>(interfaces(model));
             boolean numbered = numbers.appliesTo(type);
             if (numbered) {
@@ -148,7 +148,7 @@ final class Weaver {
     /** The default and static methods of an interface that stays, all static, with the receiver first. */
     private byte[] companion(Source source, LeafMethods leaves) {
         ClassModel model = source.model();
-        ClassDraft draft = ClassDraft.of(territory, model, source.lambdas(), leaves);
+        ClassDraft draft = ClassDraft.of(ownership, model, source.lambdas(), leaves);
         return classFile.build(draft.self(), builder -> {
             builder.withVersion(model.majorVersion(), model.minorVersion())
                     .withFlags(ClassFile.ACC_PUBLIC | ClassFile.ACC_FINAL | ClassFile.ACC_SUPER);
@@ -163,7 +163,7 @@ final class Weaver {
 
     private byte[] lambda(Lambda lambda, ClassModel host, LeafMethods leaves) {
         ClassModel model = classFile.parse(lambda.bytes());
-        ClassDraft draft = ClassDraft.of(territory, model, lambda, leaves);
+        ClassDraft draft = ClassDraft.of(ownership, model, lambda, leaves);
         return classFile.build(draft.self(), builder -> {
             builder.withVersion(host.majorVersion(), host.minorVersion()).withFlags(model.flags().flagsMask());
             builder.withInterfaceSymbols(interfaces(model));
@@ -180,7 +180,7 @@ final class Weaver {
     // ------------------------------------------------------------------ its parts
 
     private List<ClassDesc> interfaces(ClassModel model) {
-        return model.interfaces().stream().map(each -> territory.desc(each.asInternalName())).toList();
+        return model.interfaces().stream().map(each -> ownership.desc(each.asInternalName())).toList();
     }
 
     private void field(ClassBuilder builder, FieldModel field) {

@@ -60,8 +60,8 @@ class JvmChildProcessTest {
         }
 
         @Override
-        public SandboxStatus posture() {
-            return walls.posture();
+        public SandboxStatus sandboxStatus() {
+            return walls.sandboxStatus();
         }
     }
 
@@ -103,8 +103,8 @@ class JvmChildProcessTest {
                 new Examiner(new Scripted(none, CLASS_PATH, "surroundings"), LONG).examine(PAPER, ExaminationProgress.NONE));
         assertEquals("environment [], folder [], zone UTC, en_US", outcomes.printed());
         assertEquals(before, boxFolders());
-        assertEquals(0, none.posture().level());
-        assertTrue(none.posture().summary().contains("no luck: none at all"), none.posture()::summary);
+        assertEquals(0, none.sandboxStatus().level());
+        assertTrue(none.sandboxStatus().summary().contains("no luck: none at all"), none.sandboxStatus()::summary);
     }
 
     @Test

@@ -79,7 +79,7 @@ class ChildTest {
     @Test
     @DisplayName("is what its walls say, as the kernel sees it")
     void status() throws Exception {
-        Set<SandboxLayer> on = isolation.posture().layersOn();
+        Set<SandboxLayer> on = isolation.sandboxStatus().layersOn();
         Process child = start("stay");
         try {
             line(child);
@@ -119,7 +119,7 @@ class ChildTest {
             assertTrue(limits.stream().anyMatch(line -> line.matches("Max open files +88 +88 .*")), limits::toString);
             assertTrue(limits.stream().anyMatch(line -> line.matches("Max address space +5368709120 +5368709120 .*")),
                     limits::toString);
-            assertEquals(isolation.posture().layersOn().contains(SandboxLayer.USER),
+            assertEquals(isolation.sandboxStatus().layersOn().contains(SandboxLayer.USER),
                     limits.stream().anyMatch(line -> line.matches("Max processes +99 +99 .*")), limits::toString);
         } finally {
             child.destroyForcibly();

@@ -21,8 +21,8 @@ class NoSandboxTest {
         Path folder = Files.createTempDirectory("assay-child-").toRealPath();
         SandboxPlatform ground = new NoSandbox(folder, "there is nothing for it on Plan 9");
         try (Sandbox isolation = new SandboxProbe(ground, List.of(), EnumSet.allOf(SandboxLayer.class)).find()) {
-            assertEquals(0, isolation.posture().level());
-            for (SandboxStatus.Wall wall : isolation.posture().walls()) {
+            assertEquals(0, isolation.sandboxStatus().level());
+            for (SandboxStatus.Wall wall : isolation.sandboxStatus().walls()) {
                 assertEquals(SandboxStatus.State.OFF, wall.state());
                 assertEquals("there is nothing for it on Plan 9", wall.reason());
             }

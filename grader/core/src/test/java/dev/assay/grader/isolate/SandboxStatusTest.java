@@ -15,17 +15,18 @@ class SandboxStatusTest {
     @Test
     @DisplayName("is 2 when only bubblewrap is missing, and 3 with it in the place of Landlock")
     void highest() {
-        assertEquals(2, posture(Set.of(SandboxLayer.NAMESPACES), Set.of()).level());
-        assertEquals(3, posture(Set.of(), Set.of(SandboxLayer.FILES)).level());
+        assertEquals(2, sandboxStatus(Set.of(SandboxLayer.NAMESPACES), Set.of()).level());
+        assertEquals(3, sandboxStatus(Set.of(), Set.of(SandboxLayer.FILES)).level());
     }
 
     @Test
     @DisplayName("is below that of any layer that is missing, but not of one that has nothing to do")
     void missing() {
-        assertEquals(1, posture(Set.of(SandboxLayer.NAMESPACES, SandboxLayer.CALLS), Set.of()).level());
-        assertEquals(0, posture(Set.of(SandboxLayer.NAMESPACES, SandboxLayer.USER), Set.of()).level());
-        assertEquals(2, posture(Set.of(SandboxLayer.NAMESPACES), Set.of(SandboxLayer.USER, SandboxLayer.CAPABILITIES)).level());
-        assertEquals(0, posture(Set.of(SandboxLayer.values()), Set.of()).level());
+        assertEquals(1, sandboxStatus(Set.of(SandboxLayer.NAMESPACES, SandboxLayer.CALLS), Set.of()).level());
+        assertEquals(0, sandboxStatus(Set.of(SandboxLayer.NAMESPACES, SandboxLayer.USER), Set.of()).level());
+        assertEquals(2, sandboxStatus(Set.of(SandboxLayer.NAMESPACES),
+                Set.of(SandboxLayer.USER, SandboxLayer.CAPABILITIES)).level());
+        assertEquals(0, sandboxStatus(Set.of(SandboxLayer.values()), Set.of()).level());
     }
 
     @Test
@@ -39,14 +40,15 @@ class SandboxStatusTest {
     @Test
     @DisplayName("is told in one line, with what is missing and what could be done")
     void summary() {
-        SandboxStatus posture = SandboxStatus.of(walls(Set.of(SandboxLayer.NAMESPACES, SandboxLayer.CALLS), Set.of()),
+        SandboxStatus sandboxStatus =
+                SandboxStatus.of(walls(Set.of(SandboxLayer.NAMESPACES, SandboxLayer.CALLS), Set.of()),
                 List.of(ForbiddenOperation.SEND_DATAGRAM));
         assertEquals("isolation level 1 of 3; missing: seccomp (not here); a child sends a datagram",
-                posture.summary());
-        assertEquals("isolation level 2 of 3", posture(Set.of(SandboxLayer.NAMESPACES), Set.of()).summary());
+                sandboxStatus.summary());
+        assertEquals("isolation level 2 of 3", sandboxStatus(Set.of(SandboxLayer.NAMESPACES), Set.of()).summary());
     }
 
-    private static SandboxStatus posture(Set<SandboxLayer> off, Set<SandboxLayer> notNeeded) {
+    private static SandboxStatus sandboxStatus(Set<SandboxLayer> off, Set<SandboxLayer> notNeeded) {
         return SandboxStatus.of(walls(off, notNeeded), List.of());
     }
 

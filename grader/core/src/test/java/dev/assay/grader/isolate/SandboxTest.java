@@ -35,11 +35,12 @@ class SandboxTest {
     void everything() {
         assumeTrue(landlock > 0, "a kernel with Landlock");
         try (Sandbox isolation = Sandbox.probe(List.of())) {
-            assertEquals(List.of(), isolation.posture().breaches());
-            assertEquals(List.of(), fallen(isolation.posture(), EnumSet.allOf(SandboxLayer.class)));
-            assumeTrue(isolation.posture().walls().stream().noneMatch(wall -> wall.reason().contains("closed to")),
+            assertEquals(List.of(), isolation.sandboxStatus().breaches());
+            assertEquals(List.of(), fallen(isolation.sandboxStatus(), EnumSet.allOf(SandboxLayer.class)));
+            assumeTrue(
+                    isolation.sandboxStatus().walls().stream().noneMatch(wall -> wall.reason().contains("closed to")),
                     "a folder that a user of its own can enter");
-            assertTrue(isolation.posture().level() >= 2, isolation.posture()::summary);
+            assertTrue(isolation.sandboxStatus().level() >= 2, isolation.sandboxStatus()::summary);
             assertEquals(Optional.empty(), isolation.shortOf(2));
         }
     }
@@ -54,21 +55,21 @@ class SandboxTest {
                 .map(wanted -> DynamicTest.dynamicTest("with " + wanted, () -> {
                     try (Sandbox isolation = Sandbox.probe(List.of(), wanted)) {
                         List<String> expected = Stream.of(ForbiddenOperation.values())
-                                .filter(act -> isolation.posture().layersOn().stream()
+                                .filter(act -> isolation.sandboxStatus().layersOn().stream()
                                         .noneMatch(layer -> refuses(layer, act)))
                                 .map(act -> "a child " + act.sentence())
                                 .toList();
-                        assertEquals(expected, isolation.posture().breaches());
-                        assertEquals(List.of(), fallen(isolation.posture(), wanted));
-                        assertEquals(0, isolation.posture().level());
+                        assertEquals(expected, isolation.sandboxStatus().breaches());
+                        assertEquals(List.of(), fallen(isolation.sandboxStatus(), wanted));
+                        assertEquals(0, isolation.sandboxStatus().level());
                         assertFalse(isolation.shortOf(1).isEmpty());
                     }
                 }));
     }
 
     /** Layers that should stand and do not, for no reason that lies in where this is run. */
-    private static List<SandboxStatus.Wall> fallen(SandboxStatus posture, Set<SandboxLayer> wanted) {
-        return posture.walls().stream()
+    private static List<SandboxStatus.Wall> fallen(SandboxStatus sandboxStatus, Set<SandboxLayer> wanted) {
+        return sandboxStatus.walls().stream()
                 .filter(wall -> wanted.contains(wall.layer()) && wall.state() == SandboxStatus.State.OFF)
                 .filter(wall -> wall.layer() != SandboxLayer.NAMESPACES && !wall.reason().contains("closed to other users"))
                 .toList();

@@ -54,22 +54,23 @@ class LabFoldersTest {
         lab("own/big", "big");
         lab("guest/tiny", "tiny");
         Files.createDirectories(temp.resolve("own/empty"));
-        LabFolders shelf = new LabFolders(List.of(temp.resolve("own"), temp.resolve("guest"), temp.resolve("nowhere")));
-        assertEquals(List.of("big", "tiny"), shelf.ids());
-        assertEquals(temp.resolve("own/tiny"), shelf.lab("tiny").folder());
+        LabFolders labFolders =
+                new LabFolders(List.of(temp.resolve("own"), temp.resolve("guest"), temp.resolve("nowhere")));
+        assertEquals(List.of("big", "tiny"), labFolders.ids());
+        assertEquals(temp.resolve("own/tiny"), labFolders.lab("tiny").folder());
     }
 
     @Test
     void a_lab_that_is_not_there_is_answered_with_those_that_are() throws IOException {
         lab("own/tiny", "tiny");
         lab("own/big", "big");
-        LabFolders shelf = new LabFolders(List.of(temp.resolve("own")));
+        LabFolders labFolders = new LabFolders(List.of(temp.resolve("own")));
         assertEquals(
                 "there is no lab \"small\"; the labs are: big, tiny",
-                assertThrows(UnknownLab.class, () -> shelf.lab("small")).getMessage());
+                assertThrows(UnknownLab.class, () -> labFolders.lab("small")).getMessage());
         assertEquals(
                 "there is no lab \"ti\"; did you mean tiny?",
-                assertThrows(UnknownLab.class, () -> shelf.lab("ti")).getMessage());
+                assertThrows(UnknownLab.class, () -> labFolders.lab("ti")).getMessage());
         assertEquals(
                 "there is no lab \"tiny\", for there are no labs at all; build the project first",
                 assertThrows(UnknownLab.class, () -> new LabFolders(List.of()).lab("tiny")).getMessage());
@@ -79,25 +80,25 @@ class LabFoldersTest {
     void a_lab_in_a_folder_of_another_name_or_without_its_jars_is_refused() throws IOException {
         lab("own/tiny", "other");
         Files.delete(temp.resolve("own/tiny/contract.jar"));
-        LabFolders shelf = new LabFolders(List.of(temp.resolve("own")));
+        LabFolders labFolders = new LabFolders(List.of(temp.resolve("own")));
         assertEquals(
                 List.of(
                         "own/tiny/lab.json: id is \"other\", its folder is \"tiny\"; rename one of them",
                         "own/tiny/lab.json: contract.jar is not beside it; build again"),
-                assertThrows(InvalidLab.class, () -> shelf.lab("tiny")).problems());
+                assertThrows(InvalidLab.class, () -> labFolders.lab("tiny")).problems());
     }
 
     @Test
     void the_digest_depends_on_contents_and_not_on_packing() throws IOException {
         lab("own/tiny", "tiny");
-        LabFolders shelf = new LabFolders(List.of(temp.resolve("own")));
-        String digest = shelf.lab("tiny").digest();
+        LabFolders labFolders = new LabFolders(List.of(temp.resolve("own")));
+        String digest = labFolders.lab("tiny").digest();
         assertTrue(digest.matches("[0-9a-f]{64}"), digest);
 
         jar(temp.resolve("own/tiny/hidden.jar"), 2, "b/B.class", "a/A.class");
-        assertEquals(digest, shelf.lab("tiny").digest());
+        assertEquals(digest, labFolders.lab("tiny").digest());
 
         jar(temp.resolve("own/tiny/hidden.jar"), 2, "b/B.class", "a/A2.class");
-        assertNotEquals(digest, shelf.lab("tiny").digest());
+        assertNotEquals(digest, labFolders.lab("tiny").digest());
     }
 }

@@ -53,15 +53,15 @@ final class Examinee {
     private static void sit(Path folder, String type, String call, long steps) {
         try (URLClassLoader loader = loader(folder)) {
             int bracket = call.indexOf('(');
-            Class<?> sitting = loader.loadClass(type);
+            Class<?> testContext = loader.loadClass(type);
             Fuel.refill(steps);
             if (bracket >= 0) {
                 int rounds = Integer.parseInt(call.substring(bracket + 1, call.length() - 1));
-                Object result = sitting.getMethod(call.substring(0, bracket), int.class).invoke(null, rounds);
+                Object result = testContext.getMethod(call.substring(0, bracket), int.class).invoke(null, rounds);
                 REPORT.println(call + " " + result + " fuel " + Fuel.spent() + " bytes " + Fuel.allocated());
                 return;
             }
-            Method method = sitting.getDeclaredMethod(call);
+            Method method = testContext.getDeclaredMethod(call);
             method.setAccessible(true);
             Object result = method.invoke(null);
             REPORT.print(method.getReturnType() == void.class ? ending(call, "returned") : result);

@@ -29,7 +29,7 @@ public final class PlayRunners implements AutoCloseable {
     private static final int MOST_PROBLEMS = 20;
 
     private final Compiler compiler;
-    private final Installation stage;
+    private final Installation installation;
     private final PlayChild.Factory children;
 
     /** The code does not compile, or uses what a submission may not use; the message names each place. */
@@ -63,11 +63,11 @@ public final class PlayRunners implements AutoCloseable {
     }
 
     /** For the labs of a program; {@code announce} is told when something has to be made first that takes seconds. */
-    public PlayRunners(Installation stage, Consumer<String> announce) {
-        AotCaches caches = AotCaches.postponedIn(stage.cache(), announce);
-        this.stage = stage;
+    public PlayRunners(Installation installation, Consumer<String> announce) {
+        AotCaches caches = AotCaches.postponedIn(installation.cache(), announce);
+        this.installation = installation;
         this.compiler = new Compiler(caches);
-        this.children = new PlayChild.Factory(stage, caches, announce);
+        this.children = new PlayChild.Factory(installation, caches, announce);
     }
 
     /**
@@ -79,10 +79,10 @@ public final class PlayRunners implements AutoCloseable {
      */
     public PlayRunner of(Lab lab, String path) throws Rejected, NotRunnable, IOException {
         LabManifest manifest = lab.manifest();
-        List<Path> jars = List.of(lab.contractJar(), stage.kitJar());
+        List<Path> jars = List.of(lab.contractJar(), installation.kitJar());
         Compiler.Contract contract =
                 new Compiler.Contract(jars, manifest.studentPackage(), manifest.entry(), manifest.solution());
-        AdmissionCheck admission = new AdmissionCheck(jars, stage.simulatorJar(), manifest.entry());
+        AdmissionCheck admission = new AdmissionCheck(jars, installation.simulatorJar(), manifest.entry());
         return switch (compiler.compile(sources(path), contract)) {
             case Compiled.Diagnostics errors -> throw notRunnable(errors.diagnostics());
             case Compiled.Classes classes -> switch (admission.admit(classes)) {

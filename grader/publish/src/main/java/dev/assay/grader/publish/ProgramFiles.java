@@ -15,7 +15,7 @@ import java.util.zip.ZipFile;
 
 /**
  * The built program as it lies in everything that is published with one: {@code lib/}, {@code box/} and {@code labs/},
- * as on the stage. What everybody may read of a lab is decided here and nowhere else.
+ * as in an installation. What everybody may read of a lab is decided here and nowhere else.
  *
  * @param bundle where the files go
  * @param prefix the program's folder in it, with a slash at its end
@@ -35,37 +35,37 @@ public record ProgramFiles(Bundle bundle, String prefix) {
     private static final List<String> UNPACKS = List.of("commons-compress", "commons-io", "commons-lang3", "xz");
 
     /** Adds the jars of the grader and of the child, and who has written those that are not ours. */
-    public void addJars(Installation stage) throws IOException {
-        addJars(stage, named(stage, Stream.concat(GRADES.stream(), UNPACKS.stream()).toList()));
+    public void addJars(Installation installation) throws IOException {
+        addJars(installation, named(installation, Stream.concat(GRADES.stream(), UNPACKS.stream()).toList()));
     }
 
     /** The same for a place that only ever has folders and zips, and takes no large program. */
-    public void addJarsForFolders(Installation stage) throws IOException {
-        addJars(stage, named(stage, GRADES));
+    public void addJarsForFolders(Installation installation) throws IOException {
+        addJars(installation, named(installation, GRADES));
     }
 
-    private static List<Path> named(Installation stage, List<String> names) {
+    private static List<Path> named(Installation installation, List<String> names) {
         List<Path> grading = new ArrayList<>();
         for (String name : names) {
-            grading.add(stage.lib().stream()
+            grading.add(installation.lib().stream()
                     .filter(file -> file.getFileName().toString().matches(name + "-[0-9].*\\.jar"))
                     .findFirst()
                     .orElseThrow(() -> new IllegalStateException("%s is missing in %s; build again".formatted(
-                            name, stage.home().resolve("lib")))));
+                            name, installation.home().resolve("lib")))));
         }
         return grading;
     }
 
     /** Adds every jar of the program, those that publish and that grade a class included. */
-    public void addAllJars(Installation stage) throws IOException {
-        addJars(stage, stage.lib());
+    public void addAllJars(Installation installation) throws IOException {
+        addJars(installation, installation.lib());
     }
 
-    private void addJars(Installation stage, List<Path> lib) throws IOException {
+    private void addJars(Installation installation, List<Path> lib) throws IOException {
         for (Path jar : lib) {
             bundle.add(prefix + "lib/" + jar.getFileName(), Files.readAllBytes(jar));
         }
-        for (Path jar : stage.box()) {
+        for (Path jar : installation.box()) {
             bundle.add(prefix + "box/" + jar.getFileName(), Files.readAllBytes(jar));
         }
         ThirdPartyNotices.addTo(bundle, prefix + "THIRD-PARTY.txt");

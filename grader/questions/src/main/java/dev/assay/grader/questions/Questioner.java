@@ -66,9 +66,9 @@ public final class Questioner implements AutoCloseable {
         AotCaches caches = AotCaches.in(program.cache(), announce);
         this.compiler = new Compiler(caches);
         this.examiner = Examiner.on(program, caches, announce);
-        AdmissionCheck gate = new AdmissionCheck(
+        AdmissionCheck admissionCheck = new AdmissionCheck(
                 List.of(lab.contractJar(), program.kitJar()), program.simulatorJar(), lab.manifest().entry());
-        this.reference = ReferenceSolution.of(lab, gate);
+        this.reference = ReferenceSolution.of(lab, admissionCheck);
         this.sentences = RuleSentences.of(lab, program);
         this.skeleton = skeleton(program, lab.manifest().id());
     }

@@ -93,27 +93,28 @@ final class Examination {
     }
 
     private Sat sit(ExaminationOrder.Test test, SubmissionClassLoader border) {
-        FaultAttribution referee = new FaultAttribution(test);
+        FaultAttribution attribution = new FaultAttribution(test);
         SolutionLoader submission = new SolutionLoader(SolutionLoader.SUBMISSION, order.submission(), border);
         Optional<ClassLoader> reference = order.reference().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new SolutionLoader(SolutionLoader.REFERENCE, order.reference(), border));
-        TestContext fresh = TestContext.inBox(submission, reference, order.rootSeedOf(test), order.seedFactor(), referee);
+        TestContext fresh =
+                TestContext.inBox(submission, reference, order.rootSeedOf(test), order.seedFactor(), attribution);
         Optional<Trial> repeated = order.replay().map(replay -> Trial.recorded(new LinkedHashSet<>(replay.acts())));
-        TestContext sitting = repeated
+        TestContext testContext = repeated
                 .map(trial -> fresh.repeating(Schedule.of(order.replay().orElseThrow().seed(), trial)))
                 .orElse(fresh);
-        Submission.begin(sitting);
+        Submission.begin(testContext);
         long budget = ofTests.next();
         Fuel.refill(budget);
-        Optional<Verdict> around = initialized(submission, referee).or(() -> around(test, referee));
+        Optional<Verdict> around = initialized(submission, attribution).or(() -> around(test, attribution));
         // A failure that came first stays one, even if shrinking it has used up the fuel; and a test in which student
         // code has swallowed the error that told it to stop has not passed.
-        Optional<Verdict> verdict = sitting.verdict()
+        Optional<Verdict> verdict = testContext.verdict()
                 .or(() -> Fuel.tripped() ? Optional.of(FaultAttribution.spent()) : around);
-        Finished finished = finished(test, sitting, verdict.map(one -> explained(one, budget)));
+        Finished finished = finished(test, testContext, verdict.map(one -> explained(one, budget)));
         ofTests.spent(finished.fuelSpent());
-        return repeated.isPresent() ? repeated(finished, repeated.get()) : traced(finished, sitting);
+        return repeated.isPresent() ? repeated(finished, repeated.get()) : traced(finished, testContext);
     }
 
     /** Whoever reads that a test had too little has to know that it had less than others. */
@@ -124,8 +125,8 @@ final class Examination {
         return isShort ? verdict.saying(verdict.message() + SHORT) : verdict;
     }
 
-    private static Finished finished(ExaminationOrder.Test test, TestContext sitting, Optional<Verdict> verdict) {
-        int schedulesRun = Math.max(1, sitting.schedulesBegun());
+    private static Finished finished(ExaminationOrder.Test test, TestContext testContext, Optional<Verdict> verdict) {
+        int schedulesRun = Math.max(1, testContext.schedulesBegun());
         return verdict.map(one -> new Finished(
                         test.id(),
                         status(one.kind()),
@@ -133,7 +134,7 @@ final class Examination {
                         one.message(),
                         one.file(),
                         one.line(),
-                        sitting.schedule(),
+                        testContext.schedule(),
                         schedulesRun,
                         Fuel.spent()))
                 .orElseGet(() -> new Finished(
@@ -141,8 +142,8 @@ final class Examination {
     }
 
     /** A failure with its small form. Whoever reads the sentence sees the small run, so the sentence is that run's. */
-    private Sat traced(Finished finished, TestContext sitting) {
-        Optional<Traced> traced = sitting.failedSchedule()
+    private Sat traced(Finished finished, TestContext testContext) {
+        Optional<Traced> traced = testContext.failedSchedule()
                 .filter(failed -> order.withTraces()
                         && finished.status() == Finished.Status.FAILED
                         && finished.rule().equals(failed.violation().rule()))
@@ -176,25 +177,25 @@ final class Examination {
     }
 
     /** Makes the submission ready, and judges what its static initialisers throw. */
-    private static Optional<Verdict> initialized(SolutionLoader submission, FaultAttribution referee) {
+    private static Optional<Verdict> initialized(SolutionLoader submission, FaultAttribution attribution) {
         try {
             submission.initializeAll();
             return Optional.empty();
         } catch (Throwable thrown) {
-            return Optional.of(referee.judge(thrown));
+            return Optional.of(attribution.judge(thrown));
         }
     }
 
     /** Runs the test, and judges what went wrong outside of its methods. */
-    private Optional<Verdict> around(ExaminationOrder.Test test, FaultAttribution referee) {
+    private Optional<Verdict> around(ExaminationOrder.Test test, FaultAttribution attribution) {
         try {
             Class<?> type = Class.forName(
                     test.method().substring(0, test.method().indexOf('#')), false, Examination.class.getClassLoader());
-            return tests.run(type, method(type, test)).map(referee::judge);
+            return tests.run(type, method(type, test)).map(attribution::judge);
         } catch (ClassNotFoundException | StringIndexOutOfBoundsException e) {
-            return Optional.of(referee.judge(missing(test)));
+            return Optional.of(attribution.judge(missing(test)));
         } catch (Throwable thrown) {
-            return Optional.of(referee.judge(thrown));
+            return Optional.of(attribution.judge(thrown));
         }
     }
 

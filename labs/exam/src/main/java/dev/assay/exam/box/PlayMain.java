@@ -65,16 +65,16 @@ public final class PlayMain {
         Play play = start.test().isEmpty()
                 ? Play.in(solutionType)
                 : Play.ofTest(test.method(), start.world(), start.seed(), start.acts());
-        FaultAttribution referee = new FaultAttribution(test);
+        FaultAttribution attribution = new FaultAttribution(test);
         Capture capture = Capture.install();
         Optional<Verdict> verdict = Optional.empty();
         try {
-            Submission.begin(TestContext.inBox(submission(), Optional.empty(), order.rootSeed(), 1, referee));
+            Submission.begin(TestContext.inBox(submission(), Optional.empty(), order.rootSeed(), 1, attribution));
             Fuel.refill(order.fuelPerTest());
             play.make(wanted.moves());
             Fuel.check();
         } catch (Throwable thrown) {
-            verdict = Optional.of(referee.judge(thrown));
+            verdict = Optional.of(attribution.judge(thrown));
         }
         Fuel.refill(order.fuelPerTest()); // to look into metered collections
         return new PlayExcerpt(play, wanted).view(verdict, capture.printed().text());

@@ -35,7 +35,7 @@ class PropertyTest {
     private final FaultAttribution referee =
             new FaultAttribution(new ExaminationOrder.Test("D1", "Draws", "Draws#drawsAll", true, List.of()));
 
-    private TestContext sitting;
+    private TestContext testContext;
 
     @BeforeEach
     void forget() {
@@ -50,8 +50,8 @@ class PropertyTest {
     private List<String> draw(String method, long rootSeed, int factor) {
         ClassLoader solution =
                 new SolutionLoader(SolutionLoader.SUBMISSION, Pupil.honest(), new SubmissionClassLoader(CounterSolution.class));
-        sitting = TestContext.inBox(solution, Optional.empty(), rootSeed, factor, referee);
-        Submission.begin(sitting);
+        testContext = TestContext.inBox(solution, Optional.empty(), rootSeed, factor, referee);
+        Submission.begin(testContext);
         Draws.DRAWN.clear();
         Method found = Arrays.stream(Draws.class.getDeclaredMethods())
                 .filter(one -> one.getName().equals(method))
@@ -83,7 +83,7 @@ class PropertyTest {
     @DisplayName("is tried as often as it says, times the factor, and what it says against determinism is overruled")
     void tries() {
         assertEquals(150, draw("drawsAll", 1, 3).size());
-        assertEquals(150, sitting.schedulesBegun());
+        assertEquals(150, testContext.schedulesBegun());
         List<String> own = draw("drawsByItsOwnRules", 1, 2);
         assertEquals(40, own.size());
         assertNotEquals(own, draw("drawsByItsOwnRules", 2, 2), "its own seed would be the same under every root seed");
@@ -93,11 +93,11 @@ class PropertyTest {
     @DisplayName("shrinks to an example of the mistake that it found first, the same every time")
     void shrinksToTheSameMistake() {
         List<String> first = draw("failsInTwoWays", 1, 1);
-        Verdict verdict = sitting.verdict().orElseThrow();
-        int begun = sitting.schedulesBegun();
+        Verdict verdict = testContext.verdict().orElseThrow();
+        int begun = testContext.schedulesBegun();
         assertEquals(first, draw("failsInTwoWays", 1, 1));
-        assertEquals(verdict, sitting.verdict().orElseThrow());
-        assertEquals(begun - 1, sitting.schedule(), "shrinking is no further schedule");
+        assertEquals(verdict, testContext.verdict().orElseThrow());
+        assertEquals(begun - 1, testContext.schedule(), "shrinking is no further schedule");
         assertEquals("long", verdict.rule());
         assertEquals("Too long: 8.", verdict.message());
     }
@@ -106,8 +106,8 @@ class PropertyTest {
     @DisplayName("ends to shrink after a number of tries, not after a time")
     void boundedShrinking() {
         List<String> drawn = draw("neverGetsSmall", 1, 1);
-        assertEquals("Too many odd ones.", sitting.verdict().orElseThrow().message());
-        assertEquals(sitting.schedulesBegun() + MOST_SHRINKING_TRIES, drawn.size());
+        assertEquals("Too many odd ones.", testContext.verdict().orElseThrow().message());
+        assertEquals(testContext.schedulesBegun() + MOST_SHRINKING_TRIES, drawn.size());
     }
 
     @Test
@@ -120,7 +120,7 @@ class PropertyTest {
     @DisplayName("that rejects all its values is trouble, not a failure of the submission")
     void rejects() {
         draw("rejects", 1, 1);
-        assertEquals(Verdict.Kind.TROUBLE, sitting.verdict().orElseThrow().kind());
+        assertEquals(Verdict.Kind.TROUBLE, testContext.verdict().orElseThrow().kind());
     }
 
     @Test

@@ -15,23 +15,23 @@ final class BuiltProgram {
     /** Where it goes in every package. */
     static final String FOLDER = "assay/";
 
-    private final Installation stage;
+    private final Installation installation;
 
-    BuiltProgram(Installation stage) {
-        this.stage = stage;
+    BuiltProgram(Installation installation) {
+        this.installation = installation;
     }
 
     /** Adds everything but labs, for which there is what it gives back. */
     ProgramFiles addTo(Bundle bundle, String prefix) throws IOException {
         ProgramFiles program = new ProgramFiles(bundle, prefix);
-        program.addJars(stage);
+        program.addJars(installation);
         return withLauncher(program);
     }
 
     /** The same without what only archives need, for a platform that grades folders and takes no large program. */
     ProgramFiles addForFoldersTo(Bundle bundle, String prefix) throws IOException {
         ProgramFiles program = new ProgramFiles(bundle, prefix);
-        program.addJarsForFolders(stage);
+        program.addJarsForFolders(installation);
         return withLauncher(program);
     }
 

@@ -18,10 +18,10 @@ public final class Classroom50Bundle {
     /** What Classroom 50 takes at most. */
     private static final int MOST_BYTES = 10 * 1024 * 1024;
 
-    private final Installation stage;
+    private final Installation installation;
 
-    public Classroom50Bundle(Installation stage) {
-        this.stage = stage;
+    public Classroom50Bundle(Installation installation) {
+        this.installation = installation;
     }
 
     /**
@@ -38,7 +38,7 @@ public final class Classroom50Bundle {
 
     private Bundle of(Lab lab) throws IOException {
         Bundle bundle = new Bundle();
-        new BuiltProgram(stage).addForFoldersTo(bundle, BuiltProgram.FOLDER).addPublic(lab);
+        new BuiltProgram(installation).addForFoldersTo(bundle, BuiltProgram.FOLDER).addPublic(lab);
         bundle.add("autograder.py", PackageTemplate.text("classroom50-autograder.py", lab.manifest()));
         long bytes = packedBytes(bundle);
         if (bytes > MOST_BYTES) {

@@ -14,21 +14,21 @@ import java.nio.charset.StandardCharsets;
 public final class GradescopePackage {
     private static final String SOURCES = "src/main/java/";
 
-    private final Installation stage;
+    private final Installation installation;
     private final JavaRuntime java;
 
-    /** @param stage the built program, with its checkout */
-    public GradescopePackage(Installation stage, JavaRuntime java) {
-        this.stage = stage;
+    /** @param installation the built program, with its checkout */
+    public GradescopePackage(Installation installation, JavaRuntime java) {
+        this.installation = installation;
         this.java = java;
     }
 
     /** The files of the zip. Hidden tests are among them. */
     public Bundle of(Lab lab) throws IOException {
         Bundle bundle = new Bundle();
-        new BuiltProgram(stage).addTo(bundle, BuiltProgram.FOLDER).addWhole(lab);
+        new BuiltProgram(installation).addTo(bundle, BuiltProgram.FOLDER).addWhole(lab);
         java.addTo(bundle, BuiltProgram.FOLDER + "jdk/");
-        new Skeleton(stage, lab.manifest().id()).files().forEach((path, text) -> {
+        new Skeleton(installation, lab.manifest().id()).files().forEach((path, text) -> {
             if (path.startsWith(SOURCES)) {
                 bundle.add("skeleton/" + path, text);
             }

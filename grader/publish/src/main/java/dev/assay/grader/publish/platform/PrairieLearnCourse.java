@@ -17,10 +17,10 @@ import java.util.UUID;
 public final class PrairieLearnCourse {
     private static final String SHARED = "serverFilesCourse/assay/";
 
-    private final Installation stage;
+    private final Installation installation;
 
-    public PrairieLearnCourse(Installation stage) {
-        this.stage = stage;
+    public PrairieLearnCourse(Installation installation) {
+        this.installation = installation;
     }
 
     /**
@@ -35,7 +35,7 @@ public final class PrairieLearnCourse {
     /** Hidden tests are among the files; students never see these folders. */
     private Bundle of(List<Lab> labs) throws IOException {
         Bundle bundle = new Bundle();
-        ProgramFiles program = new BuiltProgram(stage).addTo(bundle, SHARED);
+        ProgramFiles program = new BuiltProgram(installation).addTo(bundle, SHARED);
         bundle.add(SHARED + "unfinished.json", PackageTemplate.text("prairielearn-unfinished.json"));
         bundle.addProgram(
                 SHARED + "grade.sh", PackageTemplate.text("prairielearn-grade.sh").getBytes(StandardCharsets.UTF_8));

@@ -20,16 +20,16 @@ public final class InstallableProgram {
     /** Stands in for the checkout when the installed program publishes something. */
     private static final String SHARE = "share/";
 
-    private final Installation stage;
+    private final Installation installation;
 
-    /** @param stage the built program, with its checkout */
-    public InstallableProgram(Installation stage) {
-        this.stage = stage;
+    /** @param installation the built program, with its checkout */
+    public InstallableProgram(Installation installation) {
+        this.installation = installation;
     }
 
     /** The name of the folder and of the archives, without their endings: {@code assay-0.1.0}. */
     public String name() {
-        return "assay-" + stage.versionOf("assay-kit");
+        return "assay-" + installation.versionOf("assay-kit");
     }
 
     /**
@@ -38,18 +38,18 @@ public final class InstallableProgram {
      * @throws IOException if something cannot be read
      */
     public Bundle bundle() throws IOException {
-        Path checkout = stage.checkout();
+        Path checkout = installation.checkout();
         Bundle bundle = new Bundle();
         String launcher = Launcher.forProgram("assay", Files.readString(checkout.resolve("assay")), "\n");
         bundle.addProgram("bin/assay", launcher.getBytes(StandardCharsets.UTF_8));
         bundle.add("bin/assay.cmd",
                 Launcher.forProgram("assay.cmd", Files.readString(checkout.resolve("assay.cmd")), "\r\n"));
         ProgramFiles program = new ProgramFiles(bundle, "");
-        program.addAllJars(stage);
-        for (String id : stage.shelf().ids()) {
-            program.addWhole(stage.shelf().lab(id));
+        program.addAllJars(installation);
+        for (String id : installation.labFolders().ids()) {
+            program.addWhole(installation.labFolders().lab(id));
         }
-        bundle.add("README.md", resource("README.md").replace("@version@", stage.versionOf("assay-kit")));
+        bundle.add("README.md", resource("README.md").replace("@version@", installation.versionOf("assay-kit")));
         bundle.add("Containerfile", resource("Containerfile"));
         bundle.add("LICENSE", Files.readString(checkout.resolve("LICENSE")));
         for (String file : List.of("assay", "assay.cmd", "LICENSE", "README.md")) {
@@ -58,8 +58,8 @@ public final class InstallableProgram {
         for (String folder : List.of("docs", "handouts", "labs/kit/src/main/java")) {
             bundle.addAll(SHARE + folder + "/", checkout.resolve(folder));
         }
-        for (String id : stage.shelf().ids()) {
-            addLab(bundle, stage.checkout(id), id);
+        for (String id : installation.labFolders().ids()) {
+            addLab(bundle, installation.checkout(id), id);
         }
         return bundle;
     }

@@ -18,21 +18,21 @@ import java.util.Map;
 /**
  * A lab as a student gets it: the skeleton with the public tests, what there is to read, and an Assay of its own, which
  * needs no build, no network and no Maven. Assay lies in the folder {@value #HOME}, which has the shape of the built
- * program's stage. Whoever takes in submissions passes over it, as over all folders that begin with a dot.
+ * program's folder. Whoever takes in submissions passes over it, as over all folders that begin with a dot.
  */
 public final class StudentPackage {
     /** The folder of the program in a project. No other folder of ours has one, so it marks what we have written. */
     public static final String HOME = ".assay";
 
-    private final Installation stage;
+    private final Installation installation;
     private final Lab lab;
 
     /**
-     * @param stage the built program, with its checkout
+     * @param installation the built program, with its checkout
      * @param lab one of its labs
      */
-    public StudentPackage(Installation stage, Lab lab) {
-        this.stage = stage;
+    public StudentPackage(Installation installation, Lab lab) {
+        this.installation = installation;
         this.lab = lab;
     }
 
@@ -44,7 +44,7 @@ public final class StudentPackage {
      */
     public Bundle bundle() throws IOException {
         Bundle bundle = new Bundle();
-        for (Map.Entry<String, String> file : new Skeleton(stage, lab.manifest().id()).files(HOME).entrySet()) {
+        for (Map.Entry<String, String> file : new Skeleton(installation, lab.manifest().id()).files(HOME).entrySet()) {
             if (!file.getKey().equals("README.md")) {
                 bundle.add(file.getKey(), file.getValue());
             }
@@ -55,15 +55,15 @@ public final class StudentPackage {
         bundle.add("assay.cmd", launcher("assay.cmd", "\r\n"));
         addPages(bundle);
         ProgramFiles program = new ProgramFiles(bundle, HOME + "/");
-        program.addJars(stage);
+        program.addJars(installation);
         program.addPublic(lab);
-        bundle.add(HOME + "/LICENSE", Files.readString(stage.checkout().resolve("LICENSE")));
+        bundle.add(HOME + "/LICENSE", Files.readString(installation.checkout().resolve("LICENSE")));
         return bundle;
     }
 
     /** What there is to read lies as it does in the checkout, so that its links lead somewhere. */
     private void addPages(Bundle bundle) throws IOException {
-        Path checkout = stage.checkout();
+        Path checkout = installation.checkout();
         for (String page : List.of("docs/reading-a-failure.md", "docs/what-you-may-use.md", "docs/explore.md")) {
             bundle.add(page, Files.readString(checkout.resolve(page)));
         }
@@ -81,7 +81,7 @@ public final class StudentPackage {
 
     /** Where the lab was written, which need not be our checkout. */
     private Path sources() {
-        return stage.checkout(lab.manifest().id());
+        return installation.checkout(lab.manifest().id());
     }
 
     private String handout() {
@@ -94,7 +94,7 @@ public final class StudentPackage {
     }
 
     private byte[] launcher(String name, String lineEnd) throws IOException {
-        String text = Files.readString(stage.checkout().resolve(name));
+        String text = Files.readString(installation.checkout().resolve(name));
         return filled(Launcher.forStudents(name, text, lineEnd)).getBytes(StandardCharsets.UTF_8);
     }
 
