@@ -26,14 +26,14 @@ final class MutantCheck {
     private final Lab lab;
     private final Path checkout;
     private final List<String> only;
-    private final Findings findings;
+    private final VerifyFindings findings;
 
     /**
      * @param checkout where solutions/ lies
      * @param only texts of which the line of a mutant has to contain one; empty for all mutants
      * @param findings gets mutants that nobody notices, and what is wrong with the list of equivalent ones
      */
-    MutantCheck(Lab lab, Path checkout, List<String> only, Findings findings) {
+    MutantCheck(Lab lab, Path checkout, List<String> only, VerifyFindings findings) {
         this.lab = lab;
         this.checkout = checkout;
         this.only = only;

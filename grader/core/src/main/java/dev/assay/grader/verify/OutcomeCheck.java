@@ -28,7 +28,7 @@ final class OutcomeCheck {
         this.problems = problems;
     }
 
-    VerifyReport.Result check(Candidate candidate, List<Outcome> outcomes) {
+    VerifyReport.Result check(KnownSolution candidate, List<Outcome> outcomes) {
         int score = outcomes.stream()
                 .filter(Outcome::hasPassed)
                 .mapToInt(outcome -> test(outcome).points())
@@ -47,7 +47,7 @@ final class OutcomeCheck {
      * Whether it passes every test that is worth points, and if it is the reference every public one too. Stretch
      * goals, hidden tests without points, are left to everybody.
      */
-    private boolean passesAll(Candidate candidate, List<Outcome> outcomes) {
+    private boolean passesAll(KnownSolution candidate, List<Outcome> outcomes) {
         List<Outcome> failed = outcomes.stream()
                 .filter(outcome -> !outcome.hasPassed())
                 .filter(outcome -> test(outcome).points() > 0
@@ -71,7 +71,7 @@ final class OutcomeCheck {
                         outcome.testId(), outcome.schedule(), outcome.rule(), outcome.message());
     }
 
-    private boolean scores(Candidate candidate, int score) {
+    private boolean scores(KnownSolution candidate, int score) {
         if (lab.overrides().isPresent() && manifest.skeletonFloor() > 0) {
             return true; // the floor is stated in the lab's own points
         }
@@ -82,9 +82,9 @@ final class OutcomeCheck {
         return score == manifest.skeletonFloor();
     }
 
-    private boolean isCaught(Candidate candidate, List<Outcome> outcomes) {
+    private boolean isCaught(KnownSolution candidate, List<Outcome> outcomes) {
         String killer = candidate.caughtBy().getFirst();
-        Set<String> caughtBy = Candidate.notPassed(outcomes);
+        Set<String> caughtBy = KnownSolution.notPassed(outcomes);
         if (caughtBy.contains(killer)) {
             return true;
         }

@@ -30,9 +30,9 @@ final class SolutionCheck {
     private final SolutionExaminer examiner;
     private final SortedMap<String, byte[]> reference;
     private final VerifyOptions options;
-    private final Findings findings;
-    private final Map<Candidate, PreparedSolution> prepared = new ConcurrentHashMap<>();
-    private final Map<Candidate, VerifyReport.Result> results = new LinkedHashMap<>();
+    private final VerifyFindings findings;
+    private final Map<KnownSolution, PreparedSolution> prepared = new ConcurrentHashMap<>();
+    private final Map<KnownSolution, VerifyReport.Result> results = new LinkedHashMap<>();
     private final Map<String, Set<String>> killers = new TreeMap<>();
     private int done;
 
@@ -42,7 +42,7 @@ final class SolutionCheck {
      */
     SolutionCheck(
             Lab lab, Solutions solutions, SolutionExaminer examiner, SortedMap<String, byte[]> reference,
-            VerifyOptions options, Findings findings) {
+            VerifyOptions options, VerifyFindings findings) {
         this.lab = lab;
         this.solutions = solutions;
         this.examiner = examiner;
@@ -86,13 +86,13 @@ final class SolutionCheck {
         });
     }
 
-    private PreparedSolution prepared(Candidate candidate) {
+    private PreparedSolution prepared(KnownSolution candidate) {
         return options.rootSeeds().size() == 1
                 ? examiner.prepare(candidate.submission())
                 : prepared.computeIfAbsent(candidate, one -> examiner.prepare(one.submission()));
     }
 
-    private void check(Candidate candidate, SolutionResult examined, String where) {
+    private void check(KnownSolution candidate, SolutionResult examined, String where) {
         switch (examined) {
             case SolutionResult.Unfit unfit -> results.computeIfAbsent(candidate, one -> {
                 findings.problems.add(one.place() + ": " + unfit.why());
@@ -107,7 +107,7 @@ final class SolutionCheck {
                 results.merge(candidate, result, (earlier, later) -> earlier.holds() ? later : earlier);
                 problems.forEach(problem -> findings.problems.add(where + problem));
                 if (candidate.role() == Role.FLAWED) {
-                    Set<String> failed = Candidate.notPassed(marked.outcomes());
+                    Set<String> failed = KnownSolution.notPassed(marked.outcomes());
                     killers.computeIfAbsent(candidate.name(), name -> new TreeSet<>(failed)).retainAll(failed);
                 }
             }

@@ -21,11 +21,11 @@ final class SolutionReader {
     private final Lab lab;
     private final LabManifest manifest;
     private final VerifyOptions options;
-    private final Findings findings;
+    private final VerifyFindings findings;
     private final String solutions;
-    private final List<Candidate> candidates = new ArrayList<>();
+    private final List<KnownSolution> candidates = new ArrayList<>();
 
-    private SolutionReader(Path checkout, Lab lab, VerifyOptions options, Findings findings) {
+    private SolutionReader(Path checkout, Lab lab, VerifyOptions options, VerifyFindings findings) {
         this.checkout = checkout;
         this.lab = lab;
         this.manifest = lab.manifest();
@@ -41,7 +41,7 @@ final class SolutionReader {
      * @param all all solutions, in the order in which they are reported
      * @param chosen those of them that are to be examined
      */
-    record Solutions(Optional<SubmittedSources> reference, List<Candidate> all, List<Candidate> chosen) {}
+    record Solutions(Optional<SubmittedSources> reference, List<KnownSolution> all, List<KnownSolution> chosen) {}
 
     /**
      * Reads them.
@@ -49,7 +49,7 @@ final class SolutionReader {
      * @param checkout where solutions/ and skeletons/ lie
      * @param findings gets a problem for each solution that cannot be read, or is not stated as it should be
      */
-    static Solutions read(Path checkout, Lab lab, VerifyOptions options, Findings findings) throws IOException {
+    static Solutions read(Path checkout, Lab lab, VerifyOptions options, VerifyFindings findings) throws IOException {
         SolutionReader reader = new SolutionReader(checkout, lab, options, findings);
         Optional<SubmittedSources> reference = reader.readAll();
         return new Solutions(reference, reader.candidates, reader.chosen());
@@ -65,7 +65,7 @@ final class SolutionReader {
             return reference;
         }
         for (Overlay one : overlays(folder, Overlay.Kind.UNUSUAL, reference.get())) {
-            candidates.add(new Candidate(
+            candidates.add(new KnownSolution(
                     Role.UNUSUAL, one.name(), one.place(), one.submission(), manifest.tests(), List.of()));
         }
         // Other schedules are a question to correct solutions.
@@ -86,7 +86,7 @@ final class SolutionReader {
         }
         try {
             SubmittedSources submission = new Intake().read(folder.toString());
-            candidates.add(new Candidate(role, role.word(), place, submission, manifest.tests(), List.of()));
+            candidates.add(new KnownSolution(role, role.word(), place, submission, manifest.tests(), List.of()));
             return Optional.of(submission);
         } catch (Rejected e) {
             findings.problems.add(place + ": " + e.getMessage());
@@ -120,10 +120,10 @@ final class SolutionReader {
                 .filter(test -> test.points() > 0)
                 .map(test -> test.withNeeds(List.of()))
                 .toList();
-        candidates.add(new Candidate(Role.FLAWED, one.name(), one.place(), one.submission(), met, one.caughtBy()));
+        candidates.add(new KnownSolution(Role.FLAWED, one.name(), one.place(), one.submission(), met, one.caughtBy()));
     }
 
-    private List<Candidate> chosen() {
+    private List<KnownSolution> chosen() {
         if (options.only().isEmpty()) {
             return candidates;
         }

@@ -12,14 +12,14 @@ import java.util.stream.Collectors;
 /** What the flawed solutions of a lab say about its tests: which catches what, and which catches nothing of its own. */
 final class TestCheck {
     private final LabManifest manifest;
-    private final List<Candidate> flawed;
+    private final List<KnownSolution> flawed;
     private final List<String> problems;
 
     /**
      * @param flawed all flawed solutions
      * @param problems gets what does not hold
      */
-    TestCheck(LabManifest manifest, List<Candidate> flawed, List<String> problems) {
+    TestCheck(LabManifest manifest, List<KnownSolution> flawed, List<String> problems) {
         this.manifest = manifest;
         this.flawed = flawed;
         this.problems = problems;
@@ -47,7 +47,7 @@ final class TestCheck {
 
     /** Finds flawed solutions that name tests which do not catch them, besides the first, which is checked anyway. */
     void falseClaims(Map<String, Set<String>> killers) {
-        for (Candidate one : flawed) {
+        for (KnownSolution one : flawed) {
             List<String> wrong = one.caughtBy().stream()
                     .skip(1)
                     .filter(id -> killers.containsKey(one.name()) && !killers.get(one.name()).contains(id))

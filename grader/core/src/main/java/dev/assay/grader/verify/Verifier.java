@@ -81,7 +81,7 @@ public final class Verifier {
         long begin = System.nanoTime();
         LabManifest manifest = lab.manifest();
         Path checkout = installation.checkout(manifest.id());
-        Findings findings = new Findings();
+        VerifyFindings findings = new VerifyFindings();
         Optional<DiscoveredTests> discovery = discover(lab, findings);
         Solutions solutions = read(checkout, lab, options, findings);
         SolutionExaminer examiner = new SolutionExaminer(installation, lab, compiler, exam::examine);
@@ -91,7 +91,7 @@ public final class Verifier {
         List<VerifyReport.Result> results = check.run(progress);
         Map<String, Set<String>> killers = check.killers();
 
-        List<Candidate> flawed = solutions.all().stream().filter(one -> one.role() == Role.FLAWED).toList();
+        List<KnownSolution> flawed = solutions.all().stream().filter(one -> one.role() == Role.FLAWED).toList();
         TestCheck tests = new TestCheck(manifest, flawed, findings.problems);
         Optional<KillMatrix> matrix = Optional.empty();
         if (options.isMatrix() && !killers.isEmpty()) {
@@ -112,7 +112,7 @@ public final class Verifier {
                 findings.troubles, (System.nanoTime() - begin) / 1_000_000);
     }
 
-    private Optional<DiscoveredTests> discover(Lab lab, Findings findings) {
+    private Optional<DiscoveredTests> discover(Lab lab, VerifyFindings findings) {
         try {
             DiscoveredTests discovery = exam.discover(lab);
             findings.problems.addAll(ManifestCheck.differences(lab.stated(), discovery));
@@ -123,7 +123,7 @@ public final class Verifier {
         }
     }
 
-    private static Solutions read(Path checkout, Lab lab, VerifyOptions options, Findings findings) {
+    private static Solutions read(Path checkout, Lab lab, VerifyOptions options, VerifyFindings findings) {
         try {
             return SolutionReader.read(checkout, lab, options, findings);
         } catch (IOException e) {

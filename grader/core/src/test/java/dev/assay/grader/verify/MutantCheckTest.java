@@ -66,7 +66,7 @@ class MutantCheckTest {
 
     private static Compiler compiler;
     private static Lab lab;
-    private final Findings findings = new Findings();
+    private final VerifyFindings findings = new VerifyFindings();
 
     @BeforeAll
     static void install() throws IOException {

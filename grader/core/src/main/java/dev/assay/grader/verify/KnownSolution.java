@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * @param tests the tests that it meets
  * @param caughtBy of a flawed one the ids of the tests that it names, the first of which must catch it; otherwise empty
  */
-record Candidate(
+record KnownSolution(
         Role role,
         String name,
         String place,

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What a verification has found so far, in its order. */
-final class Findings {
+final class VerifyFindings {
     /** What does not hold, a sentence or more each. */
     final List<String> problems = new ArrayList<>();
     /** What could not be found out, through no fault of the lab's. */
