@@ -45,6 +45,7 @@ public final class Questioner implements AutoCloseable {
     /** A sheet of few questions needs wrong answers all the same. */
     private static final int SPARE_CHANGES = 24;
     private static final int QUICK_OF_TEN = 6;
+    private static final int FEW_CHANGES = 72;
     /** So many runs are tried for a question about what happens next, and so many changed programs in each. */
     private static final int MOST_RUNS = 5;
     private static final int MOST_REPLAYS = 8;
@@ -110,13 +111,16 @@ public final class Questioner implements AutoCloseable {
         try (ProgramRuns runs = new ProgramRuns(program, lab, compiler, examiner, reference)) {
             List<Outcome> own = own(runs, submission);
             List<LabManifest.Test> passed = quickestFirst(own);
-            // The slowest few take most of the time.
-            List<LabManifest.Test> quick = passed.subList(0, Math.ceilDiv(passed.size() * QUICK_OF_TEN, 10));
+            List<List<Mutant>> changes = ChangeBatches.of(changes(submission), draw);
+            // The slowest few tests take most of the time, but a short program needs all that they can tell.
+            List<LabManifest.Test> quick = changes.stream().mapToInt(List::size).sum() <= FEW_CHANGES
+                    ? passed
+                    : passed.subList(0, Math.ceilDiv(passed.size() * QUICK_OF_TEN, 10));
             List<String> ids = manifest.tests().stream().filter(quick::contains).map(LabManifest.Test::id).toList();
             Findings findings = new Findings(Set.copyOf(ids), reader);
             own.forEach(findings::exclude);
             QuestionMaker maker = new QuestionMaker(submission, findings, draw);
-            Iterator<List<Mutant>> batches = ChangeBatches.of(changes(submission), draw).iterator();
+            Iterator<List<Mutant>> batches = changes.iterator();
             while (batches.hasNext() && findings.changes().size() < count * LEAST_CHANGES_PER_QUESTION) {
                 runs.changed(submission, batches.next(), quick).forEach(findings::add);
             }
@@ -181,8 +185,12 @@ public final class Questioner implements AutoCloseable {
             if (tried.size() == MOST_RUNS || !tried.add(one.test())) {
                 continue;
             }
-            Optional<FailedRun.Replay> run =
-                    runs.failure(one.change().in(submission), one.test()).flatMap(FailedRun::replay);
+            Optional<FailedRun> failure = runs.failure(one.change().in(submission), one.test());
+            // The answer of a service has no body that a step could tell, so nobody could know what comes next.
+            if (failure.stream().flatMap(it -> it.messages().stream()).anyMatch(sent -> sent.body().isEmpty())) {
+                return List.of();
+            }
+            Optional<FailedRun.Replay> run = failure.flatMap(FailedRun::replay);
             // Of a long run only the end is recorded.
             Optional<NextSteps> steps = run.flatMap(replay -> runs.repeated(submission, one.test(), replay))
                     .filter(own -> own.omitted() == 0)
