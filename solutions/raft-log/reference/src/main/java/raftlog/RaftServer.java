@@ -316,7 +316,9 @@ public final class RaftServer implements RaftNode {
                 restore(disk.snapshot());
             }
         }
-        ctx.send(from, new InstallSnapshotReply(term, request.lastIncludedIndex(), request.data().length()));
+        // The sender of an old request may lead this term by now, and must not take the answer for a success.
+        long installed = request.term() < term ? 0 : request.lastIncludedIndex();
+        ctx.send(from, new InstallSnapshotReply(term, installed, request.data().length()));
     }
     // END SOLUTION
 
