@@ -86,7 +86,28 @@ final class Counting {
             arena.world().runFor(3_000);
             Truth.of(arena).requireAtRest(arena, "3 s after the last event");
             underLoad(solution, schedule);
+            overtaken(solution, schedule);
         });
+    }
+
+    /** One instance stands still on its way to the store, while the other stores the same event. */
+    private static void overtaken(LeaderboardSolution solution, Schedule schedule) {
+        boolean[] pauses = {false};
+        Faults faults = call -> {
+            if (!pauses[0] || !call.instance().equals("b") || !call.port().equals("store")) {
+                return Faults.NONE;
+            }
+            pauses[0] = false;
+            return new Fault.Pause(500);
+        };
+        Arena arena = arena(solution, schedule, Latency.millis(1, 8), faults, Arena.MID_JANUARY);
+        arena.counting("a");
+        arena.counting("b");
+        arena.world().runFor(500);
+        pauses[0] = true;
+        arena.win("e0", "u0", 5);
+        arena.world().runFor(8_500); // 3 s until b gets there, its pause, and 5 s after it
+        Truth.of(arena).requireAtRest(arena, "After one instance has stored an event well before the other");
     }
 
     private static void underLoad(LeaderboardSolution solution, Schedule schedule) {

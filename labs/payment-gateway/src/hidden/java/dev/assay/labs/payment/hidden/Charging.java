@@ -68,7 +68,7 @@ final class Charging {
             Expect.equal("reason", "The reason of a declined order", Cards.CODE, shop.audit().view("oc2_0").reason());
             shop.settle(120_000);
             shop.audit().creates(1, 3);
-            for (int feeBps : new int[] {0, 10_000}) {
+            for (int feeBps : new int[] {0, 275, 10_000}) {
                 Shop other = Orders.plan(solution, schedule).config(Orders.keeping(feeBps)).open();
                 other.pay(Orders.single("c1", Cards.GOOD, "s1", "5.00"));
                 other.settle(120_000);
