@@ -47,8 +47,8 @@ final class Explore {
         print(lab + ", a step", steps, processorMillis(assay) - before);
         List<Double> jumps = new ArrayList<>();
         before = processorMillis(assay);
-        for (int jump = 0; jump < 20; jump++) { // each to a step of which no view is kept
-            jumps.add(millis("go", "", STEPS - BACK + 2 * jump));
+        for (int jump = 0; jump < 20; jump++) { // each to a step that has to be run from the beginning
+            jumps.add(millis("go", "", STEPS - BACK + 20 - 2 * jump));
         }
         print(lab + ", 500 steps back", jumps, processorMillis(assay) - before);
     }

@@ -93,6 +93,7 @@ class PlaygroundsIT {
                 assertEquals("", view.steps().getLast().refusal(), moves::toString);
             }
         }
+        assertEquals(view, holding(runner, moves), "step by step, and all at once from the beginning");
         view.offers().stream().filter(offer -> offer.startsWith("check")).forEach(moves::add);
         return moves;
     }

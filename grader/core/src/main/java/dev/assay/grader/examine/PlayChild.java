@@ -74,7 +74,7 @@ public final class PlayChild implements AutoCloseable {
     }
 
     /**
-     * Runs a play from its beginning.
+     * Runs a play.
      *
      * @throws IOException if the child dies, falls silent or says nonsense; the next play gets a new one
      */

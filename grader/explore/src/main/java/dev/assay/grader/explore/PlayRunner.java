@@ -11,7 +11,7 @@ public interface PlayRunner extends AutoCloseable {
     PlayReady ready();
 
     /**
-     * Runs a play from its beginning.
+     * Runs a play.
      *
      * @throws IOException if nothing can be said, through no fault of the code
      */

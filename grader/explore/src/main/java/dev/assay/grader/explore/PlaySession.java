@@ -75,7 +75,10 @@ public final class PlaySession implements AutoCloseable {
         String said = "";
         switch (action) {
             case "move" -> said = move(Branch.turn(text.strip(), ""));
-            case "go" -> step = view(branch(), number).lastStep();
+            case "go" -> {
+                view(branch(), number - 1); // it is needed too, and from there one step forward is cheap
+                step = view(branch(), number).lastStep();
+            }
             case "branch" -> open(branch(number), Branch.MOST_MOVES);
             case "fresh" -> open(Branch.fresh(), 0);
             case "scenario" -> open(Branch.ofScenario(runner.ready(), text), 0);

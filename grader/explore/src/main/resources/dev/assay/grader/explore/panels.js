@@ -79,7 +79,7 @@ function marked(text, former) {
   const [words, old] = [text, former].map(one => one.split(/([\s,=()[\]{}]+)/));
   if (words.length === old.length) {
     return words.map((word, index) =>
-      word === old[index] ? word : [html('del', {}, old[index]), ' ', html('mark', {}, word)]);
+      word === old[index] ? word : [html('del', {}, old[index]), '\u00a0', html('mark', {}, word)]);
   }
   return [former.length <= LONGEST_FORMER_VALUE && [html('del', {}, former), ' '], html('mark', {}, text)];
 }
@@ -89,10 +89,8 @@ function values(party, before, group) {
   const own = party.values.filter(one => one.group === group);
   const gone = group === 'rows' ? [...old.keys()].filter(name => own.every(one => one.name !== name)) : [];
   return html('ul', {class: `values ${group}`},
-    own.map(({name, text}) => html('li', {},
-      html('span', {class: 'quiet'}, name), ' ',
-      old.get(
-        name) === text ? text : [html('mark', {}, text), old.has(name) && [' ', html('del', {}, old.get(name))]])),
+    own.map(({name, text}) =>
+      html('li', {}, html('span', {class: 'quiet'}, name), ' ', marked(text, old.get(name)))),
     gone.map(name => html('li', {}, html('del', {}, name))));
 }
 

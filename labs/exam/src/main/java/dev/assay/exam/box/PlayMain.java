@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /**
  * The main class of a child that plays. It gets an order with the submission and the public tests, then plays, and runs
- * each from its beginning with the fuel of one test. It ends when its input does.
+ * each with the fuel of one test. It ends when its input does.
  */
 public final class PlayMain {
     private static final ExaminationOrder.Test PLAYGROUND =
@@ -27,6 +27,10 @@ public final class PlayMain {
     private final Class<?> solutionType;
     /** Null until its classes have been initialised. All plays share it, as all schedules of a test do. */
     private SolutionLoader submission;
+    /** The last play, which a step forward goes on with; null if it has ended. */
+    private Running kept;
+
+    private record Running(PlayOrder.Start start, Play play, Capture capture) {}
 
     private PlayMain(ExaminationOrder order) throws ClassNotFoundException {
         this.order = order;
@@ -62,22 +66,34 @@ public final class PlayMain {
         ExaminationOrder.Test test = start.test().isEmpty()
                 ? PLAYGROUND
                 : order.tests().stream().filter(one -> one.id().equals(start.test())).findFirst().orElseThrow();
-        Play play = start.test().isEmpty()
-                ? Play.in(solutionType)
-                : Play.ofTest(test.method(), start.world(), start.seed(), start.acts());
         FaultAttribution attribution = new FaultAttribution(test);
-        Capture capture = Capture.install();
+        // What is saved or compared comes from a run that nobody has looked into on the way.
+        boolean goesOn = kept != null && !wanted.withDigests() && kept.start().equals(start)
+                && kept.play().canGoOnTo(wanted.moves());
+        Running running = goesOn ? kept : new Running(start, fresh(start, test), Capture.install());
         Optional<Verdict> verdict = Optional.empty();
         try {
-            Submission.begin(TestContext.inBox(submission(), Optional.empty(), order.rootSeed(), 1, attribution));
-            Fuel.refill(order.fuelPerTest());
-            play.make(wanted.moves());
+            if (!goesOn) {
+                Submission.begin(TestContext.inBox(submission(), Optional.empty(), order.rootSeed(), 1, attribution));
+                Fuel.refill(order.fuelPerTest());
+            }
+            running.play().make(wanted.moves());
             Fuel.check();
         } catch (Throwable thrown) {
             verdict = Optional.of(attribution.judge(thrown));
+            Fuel.refill(order.fuelPerTest());
         }
-        Fuel.refill(order.fuelPerTest()); // to look into metered collections
-        return new PlayExcerpt(play, wanted).view(verdict, capture.printed().text());
+        long[] fuel = Fuel.pause(); // looking into metered collections costs the play nothing
+        PlayView view = new PlayExcerpt(running.play(), wanted).view(verdict, running.capture().printed().text());
+        Fuel.resume(fuel);
+        kept = verdict.isEmpty() && !Fuel.tripped() ? running : null;
+        return view;
+    }
+
+    private Play fresh(PlayOrder.Start start, ExaminationOrder.Test test) {
+        return start.test().isEmpty()
+                ? Play.in(solutionType)
+                : Play.ofTest(test.method(), start.world(), start.seed(), start.acts());
     }
 
     private SolutionLoader submission() {

@@ -51,12 +51,13 @@ public final class Play {
     private final Schedule schedule;
     private final ClientMoves clients = new ClientMoves();
     private final List<Step> steps = new ArrayList<>();
-    private List<Move> moves = List.of();
+    private List<String> moves = List.of();
     private Controls controls;
     private Recording recording;
     private int world = -1;
     private int followed;
     private boolean canFollow;
+    private boolean isOver;
 
     private Play(BiConsumer<Schedule, ClientMoves> beginning, boolean isOfTest, int world, long seed, List<Long> acts) {
         this.beginning = beginning;
@@ -98,23 +99,26 @@ public final class Play {
     }
 
     /**
-     * Makes moves; can be called once. A move that cannot be made is left out.
+     * Makes moves: once, and again if it {@link #canGoOnTo} them. A move that cannot be made is left out.
      *
      * @param lines one move each
      * @return a sentence for each move that was left out
      * @throws Violation if a rule is broken; the play ends with that step
      */
     public List<String> make(List<String> lines) {
-        if (!steps.isEmpty()) {
-            throw new IllegalStateException("a play is made once; begin another one");
+        if (!steps.isEmpty() && !canGoOnTo(lines)) {
+            throw new IllegalStateException("this play cannot go on to these moves; begin another one");
         }
-        moves = lines.stream().map(Move::of).toList();
+        moves = List.copyOf(lines);
         try {
-            begin();
+            if (steps.isEmpty()) {
+                begin();
+            }
             while (steps.size() <= moves.size()) {
-                endStep(attempt(moves.get(steps.size() - 1)));
+                endStep(attempt(nextMove()));
             }
         } catch (Throwable ending) {
+            isOver = true;
             endStep("");
             throw ending;
         }
@@ -123,6 +127,16 @@ public final class Play {
                 .mapToObj(
                         at -> "Step %d, %s, is left out. %s".formatted(at, lines.get(at - 1), steps.get(at).refusal()))
                 .toList();
+    }
+
+    /** Whether these moves are those that it has made and some more, and nothing has ended it or its test. */
+    public boolean canGoOnTo(List<String> lines) {
+        return !steps.isEmpty() && !isOver && !canFollow && steps.getLast().refusal().isEmpty()
+                && lines.size() > moves.size() && lines.subList(0, moves.size()).equals(moves);
+    }
+
+    private Move nextMove() {
+        return Move.of(moves.get(steps.size() - 1));
     }
 
     private void begin() {
@@ -201,7 +215,7 @@ public final class Play {
                 return;
             }
             endStep("");
-            left = steps.size() > moves.size() ? 0 : distance(moves.get(steps.size() - 1));
+            left = steps.size() > moves.size() ? 0 : distance(nextMove());
             if (left == 0) {
                 canFollow = true;
                 throw new TestLeft();

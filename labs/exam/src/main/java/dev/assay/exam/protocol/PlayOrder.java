@@ -3,7 +3,7 @@ package dev.assay.exam.protocol;
 import java.util.List;
 
 /**
- * A play to run from its beginning; the answer is a {@link PlayView}.
+ * A play to run; the answer is a {@link PlayView}.
  *
  * @param start where it begins
  * @param moves one line each

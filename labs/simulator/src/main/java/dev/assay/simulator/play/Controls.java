@@ -27,7 +27,7 @@ public interface Controls {
     /** Ends all trouble, and runs a part of a test, which may let time pass. */
     void withoutTrouble(Runnable test);
 
-    /** How things stand. It reads the solution's collections, so the run must not go on afterwards. */
+    /** How things stand. It reads the solution's collections, which costs fuel. */
     Situation situation();
 
     /** Follows a run that a test drives, until it takes over. */
