@@ -68,6 +68,7 @@ final class Devices {
         longHistory(solution);
         new SyncScripts(solution).deletionStays();
         new SyncScripts(solution).equalContentIsNoChange();
+        new SyncScripts(solution).equalEditsAreNoConflict();
     }
 
     /** A device joins when the journal has more entries than anybody is given at once. */

@@ -44,6 +44,14 @@ final class SyncScripts {
         household.requireConverged();
     }
 
+    void equalEditsAreNoConflict() {
+        household.save(0, PATH, "second", "edit that both users make");
+        household.save(1, PATH, "second", "edit that both users make");
+        household.syncAll(3);
+        Expect.that("J4", household.copies() == 0, "Two users saved the same content, and there is a conflict copy.");
+        household.requireConverged();
+    }
+
     void pullsBeforeItPushes() {
         household.remove(0, PATH);
         household.sync(0);
