@@ -90,8 +90,8 @@ public interface BookingService extends Service {
 
     /**
      * Comes about every two seconds. Holds are expired and their rooms free at most 10 s after their end, also while
-     * the provider refuses every call; only calls that get no answer may delay that. A payment that a crash or a fault
-     * has interrupted goes on, and is at rest at most 120 s after the last fault.
+     * the provider refuses every call; only calls that get no answer, or a slow one, may delay that. A payment that a
+     * crash or a fault has interrupted goes on, and is at rest at most 120 s after the last fault.
      */
     @Override
     void tick();

@@ -13,6 +13,7 @@ import dev.assay.labs.hotel.Status;
 import dev.assay.labs.hotel.testbed.Hotel;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.service.Client.Conversation;
+import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.Request;
 import java.time.LocalDate;
@@ -229,5 +230,25 @@ final class Holds {
                     "A guest was told SoldOut and asks again with the same id after rooms "
                             + "were given back; he is told " + again + ".");
         });
+        for (int call = 0; call < 8; call++) {
+            overtaken(solution, call);
+        }
+    }
+
+    /** A request for the last room stands still before one of its calls, and its copy comes to the other instance. */
+    private static void overtaken(HotelSolution solution, int call) {
+        int[] callsLeft = {-1};
+        Hotel hotel = Scenes.withoutLatency(
+                solution, any -> callsLeft[0]-- == 0 ? new Fault.Pause(60) : Faults.NONE, 1).open();
+        hotel.runFor(100);
+        callsLeft[0] = call;
+        HoldRequest stay = Hotel.stay("r", FIRST, 2, 1);
+        Conversation<HoldReply> slow = hotel.insist(0, at -> hotel.hold(at, stay));
+        hotel.runFor(20);
+        for (Conversation<HoldReply> hold : List.of(slow, hotel.insist(1, at -> hotel.hold(at, stay)))) {
+            HoldReply reply = hotel.answer("hold", hold);
+            Expect.that("hold", reply instanceof HoldReply.Held,
+                    "A guest asks twice for the last room and is told " + reply + ", though it is held for that guest.");
+        }
     }
 }
