@@ -17,7 +17,7 @@ enum ForbiddenOperation {
     CONNECT("connects to a port", SandboxLayer.FILES, SandboxLayer.CALLS, SandboxLayer.NAMESPACES),
     LISTEN("listens on a port", SandboxLayer.FILES, SandboxLayer.CALLS, SandboxLayer.NAMESPACES),
     SEND_DATAGRAM("sends a datagram", SandboxLayer.CALLS, SandboxLayer.NAMESPACES),
-    CONNECT_LOCALLY("connects to a local socket", SandboxLayer.CALLS, SandboxLayer.NAMESPACES),
+    CONNECT_LOCALLY("connects to a local socket", SandboxLayer.FILES, SandboxLayer.CALLS, SandboxLayer.NAMESPACES),
     START_PROGRAM("starts a program", SandboxLayer.FILES, SandboxLayer.CALLS, SandboxLayer.PROGRAMS, SandboxLayer.NAMESPACES),
     KILL("kills another process", SandboxLayer.USER, SandboxLayer.FILES, SandboxLayer.CALLS, SandboxLayer.NAMESPACES),
     OPEN_MANY_FILES("opens files without limit", SandboxLayer.LIMITS);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-@DisplayName("Behind walls")
+@DisplayName("In the sandbox")
 @EnabledOnOs(OS.LINUX)
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SandboxTest {
@@ -75,11 +75,12 @@ class SandboxTest {
                 .toList();
     }
 
-    /** Landlock has learnt to refuse ports in version 4 and signals in version 6; all else it could from the start. */
+    /** Landlock refuses ports from version 4, signals from 6, local sockets from 9, and all else in every version. */
     private static boolean refuses(SandboxLayer layer, ForbiddenOperation act) {
         boolean tooOld = layer == SandboxLayer.FILES && switch (act) {
             case CONNECT, LISTEN -> landlock < 4;
             case KILL -> landlock < 6;
+            case CONNECT_LOCALLY -> landlock < 9;
             default -> false;
         };
         return act.guards().contains(layer) && !tooOld;
