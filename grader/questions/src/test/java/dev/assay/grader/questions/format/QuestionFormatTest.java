@@ -10,6 +10,7 @@ import dev.assay.grader.questions.Question;
 import dev.assay.grader.questions.QuestionSheet;
 import dev.assay.grader.questions.Sheets;
 import java.io.ByteArrayInputStream;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.SAXParserFactory;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
 import org.jsoup.Jsoup;
@@ -25,6 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
+import org.xml.sax.InputSource;
+import org.xml.sax.SAXParseException;
+import org.xml.sax.helpers.DefaultHandler;
 
 /** Every format is read as those read it that it is for, with texts in it that mean something there. */
 class QuestionFormatTest {
@@ -171,6 +176,32 @@ class QuestionFormatTest {
                 assertReads(sheet, all(quiz.getDocumentElement(), "item").stream().map(QuestionFormatTest::item).toList());
             }
         }
+    }
+
+    @Test
+    void aQuizForCanvasIsValidQti() throws Exception {
+        for (String text : Sheets.HOSTILE) {
+            Map<String, byte[]> files = unzipped(QuestionFormat.CANVAS.quiz(List.of(Sheets.with(text))));
+            files.remove("imsmanifest.xml");
+            String quiz = new String(files.values().iterator().next(), StandardCharsets.UTF_8);
+            assertEquals(List.of(), qtiErrors(quiz));
+            assertFalse(qtiErrors(quiz.replace("respident=", "ident=")).isEmpty());
+        }
+    }
+
+    private static List<String> qtiErrors(String quiz) throws Exception {
+        String typed = quiz.replace("<questestinterop", "<!DOCTYPE questestinterop SYSTEM \"%s\"><questestinterop"
+                .formatted(QuestionFormatTest.class.getResource("qti-choice.dtd")));
+        SAXParserFactory parsers = SAXParserFactory.newInstance();
+        parsers.setValidating(true);
+        List<String> errors = new ArrayList<>();
+        parsers.newSAXParser().parse(new InputSource(new StringReader(typed)), new DefaultHandler() {
+            @Override
+            public void error(SAXParseException invalid) {
+                errors.add(invalid.getMessage());
+            }
+        });
+        return errors;
     }
 
     private static Read item(Element item) {
