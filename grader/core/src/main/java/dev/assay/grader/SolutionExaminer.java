@@ -62,9 +62,10 @@ public final class SolutionExaminer {
      * Measures what each test reaches of a program, which takes as long as examining it.
      *
      * @param request as for {@link #examine}
+     * @param atOnce how many tests run at the same time, at least 1
      */
-    public Coverage coverage(SubmittedSources program, UnaryOperator<ExaminationRequest> request) {
-        return new Coverage(request.apply(ExaminationRequest.of(lab, classes(program))), examine);
+    public Coverage coverage(SubmittedSources program, UnaryOperator<ExaminationRequest> request, int atOnce) {
+        return new Coverage(request.apply(ExaminationRequest.of(lab, classes(program))), examine, atOnce);
     }
 
     /** An examiner of changed versions of a program that runs only those tests which reach a change. */

@@ -85,8 +85,12 @@ class QuestionsIT {
                     }
                     case WHICH_LINE -> {
                         String sentence = question.text().replaceFirst("(?s).*\u201c(.*)\u201d.*", "$1");
+                        List<String> named = lab.manifest().tests().stream()
+                                .filter(test -> question.text().contains("\u201c" + test.title() + "\u201d"))
+                                .map(LabManifest.Test::id)
+                                .toList();
                         for (int i = 0; i < question.answers().size(); i++) {
-                            Set<String> said = failures(solutions, changed(question.answers().get(i)), sheet.tests());
+                            Set<String> said = failures(solutions, changed(question.answers().get(i)), named);
                             assertEquals(i == question.right(), isSaid(sentence, said),
                                     "%s\n%s\n%s".formatted(question.text(), question.answers().get(i), said));
                         }
@@ -190,6 +194,7 @@ class QuestionsIT {
     void pages() throws Exception {
         StudentProject.in(Files.createDirectories(folder.resolve("in/ada")))
                 .edited("votes.size() > ctx.clusterSize() / 2", "votes.size() == ctx.clusterSize()");
+        StudentProject.in(Files.createDirectories(folder.resolve("in/grace")));
         Program assay = new Program(folder);
         assertEquals(0, assay.run("class", "grade", "--lab", "raft-election", "--submissions", "in").exitCode());
         Program.Result asked = assay.run(
@@ -199,6 +204,10 @@ class QuestionsIT {
         assertFalse(Files.readString(page).contains("Ask aloud"));
         assertTrue(Files.readString(folder.resolve("questions/keys/ada.html")).contains("Ask aloud"));
         assertTrue(Files.exists(folder.resolve("questions/quizzes.moodle.xml")));
+        // Alone, a student has all processors; beside another one, fewer.
+        assertEquals(0, assay.run("class", "questions", "--lab", "raft-election", "--count", "4", "--student", "grace",
+                "--out", "alone").exitCode());
+        assertEquals(-1, Files.mismatch(folder.resolve("questions/keys/grace.html"), folder.resolve("alone/keys/grace.html")));
         Optional<Path> browser = Browser.find();
         if (browser.isEmpty()) {
             System.err.println("QuestionsIT: there is no Chromium on the path, so nobody has looked at the page");

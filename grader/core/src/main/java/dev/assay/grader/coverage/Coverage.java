@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -34,13 +35,14 @@ public final class Coverage {
      *
      * @param original the program, its tests and their seed
      * @param examine runs tests in a child; is called by several threads
+     * @param atOnce by how many, at least 1
      */
-    public Coverage(ExaminationRequest original, Function<ExaminationRequest, ExaminationResult> examine) {
+    public Coverage(ExaminationRequest original, Function<ExaminationRequest, ExaminationResult> examine, int atOnce) {
         this.original = original;
         this.examine = examine;
         this.blocks = new ProgramBlocks(original.submission());
         SortedMap<String, byte[]> instrumented = blocks.instrumented();
-        Parallel.map(original.tests(), Runtime.getRuntime().availableProcessors(), test -> examine.apply(
+        Parallel.map(original.tests(), atOnce, test -> examine.apply(
                         original.withSubmission(instrumented).withTests(List.of(test.withNeeds(List.of())))))
                 .forEach(this::keep);
     }
@@ -78,9 +80,15 @@ public final class Coverage {
         return result instanceof ExaminationResult.Outcomes run ? completed(changed.tests(), run) : result;
     }
 
+    /** Tells by a test's id whether it can end otherwise for these admitted classes than for the original. */
+    public Predicate<String> affectedBy(SortedMap<String, byte[]> changed) {
+        Optional<BitSet> departures = blocks.departures(changed);
+        return id -> !passed.containsKey(id) || departures.map(passed.get(id).reached()::intersects).orElse(true);
+    }
+
     /** The tests to run. One that needs a test that is not run needs what that one needs. */
     private List<LabManifest.Test> affected(ExaminationRequest changed) {
-        Optional<BitSet> departures = blocks.departures(changed.submission());
+        Predicate<String> isAffected = affectedBy(changed.submission());
         Map<String, List<String>> needsOfLeftOut = new HashMap<>();
         List<LabManifest.Test> affected = new ArrayList<>();
         for (LabManifest.Test test : changed.tests()) {
@@ -88,8 +96,7 @@ public final class Coverage {
                     .flatMap(need -> needsOfLeftOut.getOrDefault(need, List.of(need)).stream())
                     .distinct()
                     .toList();
-            PassedTest known = passed.get(test.id());
-            if (known == null || departures.map(known.reached()::intersects).orElse(true)) {
+            if (isAffected.test(test.id())) {
                 affected.add(test.withNeeds(needs));
             } else {
                 needsOfLeftOut.put(test.id(), needs);

@@ -36,10 +36,11 @@ public final class MutantExamination {
      */
     public List<MutantResult> examine(SubmittedSources program, List<Mutant> mutants, Consumer<MutantResult> done) {
         List<LabManifest.Test> tests = lab.manifest().tests().stream().filter(test -> test.points() > 0).toList();
-        Coverage coverage = solutions.coverage(program, all -> all.withTests(tests).withReference(reference));
+        int atOnce = Runtime.getRuntime().availableProcessors();
+        Coverage coverage = solutions.coverage(program, all -> all.withTests(tests).withReference(reference), atOnce);
         SolutionExaminer selective = solutions.using(coverage);
         TestOrder order = new TestOrder(tests, coverage::wallMillis);
-        return Parallel.map(mutants, Runtime.getRuntime().availableProcessors(), mutant -> {
+        return Parallel.map(mutants, atOnce, mutant -> {
             MutantResult result = new MutantResult(mutant, selective.examine(
                     mutant.in(program), all -> all.withTests(order.chainFor(mutant)).withReference(reference)));
             order.learn(result);

@@ -155,7 +155,7 @@ public final class RuleSentences {
     }
 
     /** What a sentence says whatever the values are; empty if nobody is known to have written it. */
-    public Optional<String> general(String sentence) {
+    public synchronized Optional<String> general(String sentence) {
         if (templates == null) {
             templates = read();
         }

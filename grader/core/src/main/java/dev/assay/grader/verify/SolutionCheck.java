@@ -74,7 +74,7 @@ final class SolutionCheck {
         long meetAll = solutions.chosen().stream().filter(one -> one.tests().size() > 1).count();
         SolutionExaminer selective = meetAll < WORTH_COVERAGE || reference.isEmpty()
                 ? examiner
-                : examiner.using(examiner.coverage(solutions.reference().orElseThrow(), seeded));
+                : examiner.using(examiner.coverage(solutions.reference().orElseThrow(), seeded, options.atOnce()));
         return Parallel.map(solutions.chosen(), options.atOnce(), candidate -> {
             // The reference runs every test exactly as it does in a grading.
             SolutionResult result = (candidate.role() == Role.REFERENCE ? examiner : selective)

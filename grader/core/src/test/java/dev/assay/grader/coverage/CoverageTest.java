@@ -77,7 +77,7 @@ class CoverageTest {
                         List.of(test("A1"), test("A2"), test("A3", "A2"), test("A4", "A3"), test("A5"))),
                 home.resolve("labs/tiny"));
         whole = new SolutionExaminer(new Installation(home, Optional.empty()), lab, compiler, CoverageTest::examine);
-        selective = whole.using(whole.coverage(program(SOURCE), all -> all));
+        selective = whole.using(whole.coverage(program(SOURCE), all -> all, 2));
     }
 
     @AfterAll

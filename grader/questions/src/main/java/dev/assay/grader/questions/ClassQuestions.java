@@ -1,5 +1,6 @@
 package dev.assay.grader.questions;
 
+import dev.assay.grader.Parallel;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.ClassStore.Filed;
 import dev.assay.grader.course.Student;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ObjIntConsumer;
 
 /**
@@ -28,6 +30,13 @@ import java.util.function.ObjIntConsumer;
 public record ClassQuestions(Bundle files, int students, Map<Student, String> silent) {
     private static final String STUDENTS = "students/";
     private static final String KEYS = "keys/";
+
+    /** What one student is asked. */
+    private sealed interface Asked {
+        record Sheet(Student student, QuestionSheet sheet) implements Asked {}
+
+        record Nothing(Student student, String why) implements Asked {}
+    }
 
     /**
      * Asks everybody.
@@ -45,31 +54,44 @@ public record ClassQuestions(Bundle files, int students, Map<Student, String> si
             int count,
             Collection<QuestionFormat> formats,
             ObjIntConsumer<Student> progress) {
+        // A student for each processor: one child that stays busy costs less than several that each have to warm up.
+        int processors = Runtime.getRuntime().availableProcessors();
+        int childrenEach = Math.max(1, processors / Math.max(1, marks.size()));
+        AtomicInteger begun = new AtomicInteger();
+        List<Asked> all = Parallel.map(marks, processors, mark -> {
+            Student student = mark.student();
+            Optional<SubmittedSources> submission;
+            synchronized (begun) {
+                progress.accept(student, begun.getAndIncrement());
+                submission = mark.filed(store).map(Filed::key).flatMap(filed -> store.submission(filed.submission()));
+            }
+            try {
+                SubmittedSources code = submission.orElseThrow(() -> new NothingToAsk("nothing handed in"));
+                return new Asked.Sheet(
+                        student, questioner.ask(code, student.name(), key + '\n' + student.id(), count, childrenEach));
+            } catch (NothingToAsk nothing) {
+                return new Asked.Nothing(student, nothing.getMessage());
+            }
+        });
+        return written(all, formats);
+    }
+
+    private static ClassQuestions written(List<Asked> all, Collection<QuestionFormat> formats) {
         Bundle files = new Bundle();
         FolderNames folders = new FolderNames();
         List<QuestionSheet> sheets = new ArrayList<>();
         Map<Student, String> silent = new LinkedHashMap<>();
-        for (int i = 0; i < marks.size(); i++) {
-            Student student = marks.get(i).student();
-            progress.accept(student, i);
-            Optional<SubmittedSources> submission =
-                    marks.get(i).filed(store).map(Filed::key).flatMap(filed -> store.submission(filed.submission()));
-            if (submission.isEmpty()) {
-                silent.put(student, "nothing handed in");
-                continue;
-            }
-            try {
-                QuestionSheet sheet = questioner.ask(submission.get(), student.name(), key + '\n' + student.id(), count);
-                String folder = folders.of(student.id());
-                for (QuestionFormat format : formats) {
-                    if (format.isForPeople()) {
-                        files.add("%s%s/questions.%s".formatted(STUDENTS, folder, format.ending()), format.questions(sheet));
-                        files.add("%s%s.%s".formatted(KEYS, folder, format.ending()), format.key(sheet));
-                    }
+        for (Asked asked : all) {
+            switch (asked) {
+                case Asked.Nothing(Student student, String why) -> silent.put(student, why);
+                case Asked.Sheet(Student student, QuestionSheet sheet) -> {
+                    String folder = folders.of(student.id());
+                    formats.stream().filter(QuestionFormat::isForPeople).forEach(format -> {
+                        files.add(STUDENTS + folder + "/questions." + format.ending(), format.questions(sheet));
+                        files.add(KEYS + folder + "." + format.ending(), format.key(sheet));
+                    });
+                    sheets.add(sheet);
                 }
-                sheets.add(sheet);
-            } catch (NothingToAsk nothing) {
-                silent.put(student, nothing.getMessage());
             }
         }
         for (QuestionFormat format : formats) {

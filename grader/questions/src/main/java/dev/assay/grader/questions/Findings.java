@@ -17,11 +17,13 @@ import java.util.TreeMap;
  * submission itself passes.
  */
 final class Findings {
-    private static final int FEW_TESTS = 4;
+    /** A change that fails more tests than these breaks the program as a whole. */
+    static final int FEW_TESTS = 4;
 
     private final Set<String> sound;
     private final ConsequenceReader reader;
-    private final Map<MutantResult, List<Consequence>> broken = new LinkedHashMap<>();
+    private final Map<Mutant, MutantResult> results = new LinkedHashMap<>();
+    private final Map<Mutant, List<Consequence>> broken = new LinkedHashMap<>();
     /** By the id of a consequence the tests that have ever said it. */
     private final Map<String, Set<String>> saidBy = new TreeMap<>();
     private final Map<String, Integer> frequencies = new TreeMap<>();
@@ -41,7 +43,7 @@ final class Findings {
         reader.read(own).ifPresent(one -> excluded.add(one.id()));
     }
 
-    /** Takes note of a change that compiles and has been examined by every test. */
+    /** Takes note of a change that compiles, in place of what was known of it from fewer tests. */
     void add(MutantResult result) {
         Map<String, Consequence> all = new LinkedHashMap<>();
         for (Outcome failure : result.failures()) {
@@ -53,17 +55,19 @@ final class Findings {
             }
         }
         all.keySet().forEach(id -> frequencies.merge(id, 1, Integer::sum));
-        broken.put(result, List.copyOf(all.values()));
+        broken.getOrDefault(result.mutant(), List.of()).forEach(one -> frequencies.merge(one.id(), -1, Integer::sum));
+        results.put(result.mutant(), result);
+        broken.put(result.mutant(), List.copyOf(all.values()));
     }
 
     /** All changes, in the order in which they were added. */
     List<MutantResult> changes() {
-        return List.copyOf(broken.keySet());
+        return List.copyOf(results.values());
     }
 
     /** What a change breaks; one consequence for all sentences that differ only in values. */
     List<Consequence> of(MutantResult change) {
-        return broken.get(change);
+        return broken.get(change.mutant());
     }
 
     /**
@@ -76,7 +80,7 @@ final class Findings {
                 : of(change).stream().filter(one -> !one.isTitle()).limit(1).toList();
     }
 
-    /** Whether no test that the submission passes can tell the change from it. */
+    /** Whether none of the tests that a change has met can tell it from the submission. */
     boolean isUnnoticed(MutantResult change) {
         return failed(change).isEmpty();
     }
@@ -93,8 +97,19 @@ final class Findings {
 
     /** Whether a change is proven not to break it: it passes every test that has ever said so of any change. */
     boolean isRefuted(Consequence consequence, MutantResult by) {
-        Set<String> failed = failed(by);
-        return saidBy.getOrDefault(consequence.id(), Set.of()).stream().noneMatch(failed::contains);
+        return by.tests(Outcome.Status.PASSED).containsAll(saidBy.getOrDefault(consequence.id(), Set.of()));
+    }
+
+    /**
+     * Whether the consequence's own test is proven not to say it of a change, and no other test has: the change passes
+     * that test, or breaks another rule there. A title is said by every failure of its test.
+     */
+    boolean isRefutedByItsTest(Consequence consequence, MutantResult by) {
+        boolean breaksOtherRule = !consequence.isTitle()
+                && by.tests(Outcome.Status.FAILED).contains(consequence.testId())
+                && !breaks(by, consequence.rule());
+        return !shows(by, consequence)
+                && (breaksOtherRule || by.tests(Outcome.Status.PASSED).contains(consequence.testId()));
     }
 
     /** The title of the test that says it. */

@@ -1,5 +1,6 @@
 package dev.assay.grader.questions;
 
+import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.mutate.Mutant;
@@ -121,7 +122,7 @@ final class QuestionMaker {
                 .orElseThrow();
         int failures = findings.failures(change);
         return "%s (%s, rule %s%s)".formatted(
-                exact, truth.testId(), truth.rule(), failures > 1 ? "; %d tests fail".formatted(failures) : "");
+                exact, truth.testId(), truth.rule(), failures > 1 ? "; at least %d tests fail".formatted(failures) : "");
     }
 
     // ------------------------------------------------------------------------------------------- which of these lines
@@ -133,7 +134,7 @@ final class QuestionMaker {
         // A change that is known to break something else is more clearly wrong than one that no quick test notices.
         List<MutantResult> shown = among(
                 truth,
-                other -> findings.isRefuted(consequence, other),
+                other -> findings.isRefutedByItsTest(consequence, other),
                 Comparator.comparing(findings::isUnnoticed)
                         .thenComparing(other -> findings.breaks(other, consequence.rule())));
         if (shown.size() < ANSWERS) {
@@ -142,7 +143,7 @@ final class QuestionMaker {
         String file = ChangeWords.fileName(truth.mutant());
         String happens = "Then the test \u201c%s\u201d fails%s".formatted(
                 findings.testTitle(consequence),
-                consequence.isTitle() ? "." : ": \u201c%s\u201d".formatted(consequence.words()));
+                consequence.isTitle() ? "." : ", and first finds this: \u201c%s\u201d".formatted(consequence.words()));
         Question question = new Question(
                 Kind.WHICH_LINE,
                 "One of these changes is made to %s. %s Which change is it?".formatted(file, happens),
@@ -192,7 +193,9 @@ final class QuestionMaker {
         return findings.of(change).stream()
                 .min(MOST_TELLING.thenComparingInt(findings::frequency).thenComparing(Consequence::id))
                 .map(one -> "With this change: " + one.words())
-                .orElse("With this change that test passes.");
+                .orElse(findings.isUnnoticed(change)
+                        ? "With this change that test passes."
+                        : "With this change the program fails in another way.");
     }
 
     // --------------------------------------------------------------------------------- which change can nobody notice
@@ -204,7 +207,8 @@ final class QuestionMaker {
     Optional<Candidate> unnoticed() {
         return draw.shuffled(findings.changes(), change -> "unnoticed " + label(change.mutant())).stream()
                 .filter(change -> findings.isUnnoticed(change) && !isLong(change.mutant()))
-                .sorted(Comparator.comparing(change -> !OFTEN_HARMLESS.contains(change.mutant().kind())))
+                .sorted(Comparator.comparing((MutantResult change) -> !OFTEN_HARMLESS.contains(change.mutant().kind()))
+                        .thenComparingInt(change -> change.tests(Outcome.Status.SKIPPED).size()))
                 .flatMap(change -> unnoticed(change).stream())
                 .findFirst();
     }

@@ -9,7 +9,7 @@ import java.util.List;
  * @param labTitle what people call the lab
  * @param student what people call the student; empty if nobody has said
  * @param submission the digest of what was handed in
- * @param tests ids of the tests that the answers come from
+ * @param tests ids of the tests that every change has met of which the sheet asks what can go wrong
  * @param questions from easy to hard
  */
 public record QuestionSheet(

@@ -24,28 +24,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * Asks questions about submissions to one lab. It changes a submission a little, lets the lab's tests say what each
  * change breaks, and asks about that: so every answer is computed, the wrong ones too. The same submission, lab, count
- * and key give the same questions.
+ * and key give the same questions. Safe for use by several threads.
  */
 public final class Questioner implements AutoCloseable {
-    /** For each question that is wanted at least so many changes are examined, and more as long as questions lack. */
-    private static final int LEAST_CHANGES_PER_QUESTION = 2;
-    private static final int MOST_CHANGES_PER_QUESTION = 6;
-    /** A sheet of few questions needs wrong answers all the same. */
-    private static final int SPARE_CHANGES = 24;
-    private static final int QUICK_OF_TEN = 6;
-    private static final int FEW_CHANGES = 72;
     /** So many runs are tried for a question about what happens next, and so many changed programs in each. */
     private static final int MOST_RUNS = 5;
     private static final int MOST_REPLAYS = 8;
@@ -104,44 +95,34 @@ public final class Questioner implements AutoCloseable {
      * @throws NothingToAsk if the submission does not compile, is refused, or has nothing in it that its author wrote
      */
     public QuestionSheet ask(SubmittedSources submission, String student, String key, int count) throws NothingToAsk {
+        return ask(submission, student, key, count, Runtime.getRuntime().availableProcessors());
+    }
+
+    /** The same questions, found with so many children at a time. */
+    QuestionSheet ask(SubmittedSources submission, String student, String key, int count, int atOnce)
+            throws NothingToAsk {
         LabManifest manifest = lab.manifest();
         Draw draw = new Draw(String.join("\n", manifest.id(), manifest.version(), submission.digest(),
                 Integer.toString(count), key));
         ConsequenceReader reader = new ConsequenceReader(manifest, sentences);
-        try (ProgramRuns runs = new ProgramRuns(program, lab, compiler, examiner, reference)) {
+        try (ProgramRuns runs = new ProgramRuns(program, lab, compiler, examiner, reference, atOnce)) {
             List<Outcome> own = own(runs, submission);
-            List<LabManifest.Test> passed = quickestFirst(own);
-            List<List<Mutant>> changes = ChangeBatches.of(changes(submission), draw);
-            // The slowest few tests take most of the time, but a short program needs all that they can tell.
-            List<LabManifest.Test> quick = changes.stream().mapToInt(List::size).sum() <= FEW_CHANGES
-                    ? passed
-                    : passed.subList(0, Math.ceilDiv(passed.size() * QUICK_OF_TEN, 10));
-            List<String> ids = manifest.tests().stream().filter(quick::contains).map(LabManifest.Test::id).toList();
-            Findings findings = new Findings(Set.copyOf(ids), reader);
+            Findings findings = new Findings(ChangeSearch.ids(runs.passed()), reader);
             own.forEach(findings::exclude);
+            ChangeSearch search =
+                    new ChangeSearch(submission, runs, findings, ChangeBatches.of(changes(submission), draw), count);
+            search.begin();
             QuestionMaker maker = new QuestionMaker(submission, findings, draw);
-            Iterator<List<Mutant>> batches = changes.iterator();
-            while (batches.hasNext() && findings.changes().size() < count * LEAST_CHANGES_PER_QUESTION) {
-                runs.changed(submission, batches.next(), quick).forEach(findings::add);
-            }
             List<Candidate> others = new ArrayList<>(nextSteps(findings, submission, runs, draw));
             ownFailure(own, submission, runs, reader, findings, draw).ifPresent(others::add);
-            List<LabManifest.Test> slow = passed.subList(quick.size(), passed.size());
-            maker.unnoticed().filter(one -> runs.passes(one.change().in(submission), slow)).ifPresent(others::add);
-            Supplier<List<Candidate>> choice = () -> new QuestionChoice(manifest, findings, draw, count)
-                    .from(Stream.concat(others.stream(), maker.aboutFailures().stream()).toList());
-            List<Candidate> chosen = choice.get();
-            while (chosen.size() < count
-                    && batches.hasNext()
-                    && findings.changes().size() < count * MOST_CHANGES_PER_QUESTION + SPARE_CHANGES) {
-                runs.changed(submission, batches.next(), quick).forEach(findings::add);
-                chosen = choice.get();
-            }
+            maker.unnoticed().filter(one -> search.passesAll(one.change())).ifPresent(others::add);
+            List<Candidate> chosen = search.finish(() -> new QuestionChoice(manifest, findings, draw, count)
+                    .from(Stream.concat(others.stream(), maker.aboutFailures().stream()).toList()));
             if (chosen.isEmpty()) {
                 throw new NothingToAsk("nothing can be asked: no line of it can be changed so that a test notices");
             }
-            List<Question> questions = Parallel.map(
-                    chosen, Runtime.getRuntime().availableProcessors(), one -> recorded(one, submission, runs));
+            List<Question> questions = Parallel.map(chosen, atOnce, one -> recorded(one, submission, runs));
+            List<String> ids = own.stream().map(Outcome::testId).filter(search.quickTests()::contains).toList();
             return new QuestionSheet(manifest.id(), manifest.title(), student, submission.digest(), ids, questions);
         }
     }
@@ -155,15 +136,6 @@ public final class Questioner implements AutoCloseable {
             case SolutionResult.Unfit unfit -> throw new NothingToAsk("nothing can be asked: it " + unfit.why());
             case SolutionResult.Unknown unknown -> throw new IllegalStateException(unknown.why());
         };
-    }
-
-    /** The tests that the submission passes, by the fuel that it spends there. */
-    private List<LabManifest.Test> quickestFirst(List<Outcome> own) {
-        return own.stream()
-                .filter(Outcome::hasPassed)
-                .sorted(Comparator.comparingLong(Outcome::fuelSpent))
-                .map(outcome -> lab.manifest().test(outcome.testId()).orElseThrow())
-                .toList();
     }
 
     private List<Mutant> changes(SubmittedSources submission) {

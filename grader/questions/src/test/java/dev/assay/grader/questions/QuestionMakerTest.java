@@ -194,7 +194,48 @@ class QuestionMakerTest {
     }
 
     private static MutantResult failing(Mutant change, String test, String sentence) {
-        return new MutantResult(change, new SolutionResult.Examined(List.of(failure(test, sentence))));
+        return ending(change, failure(test, sentence));
+    }
+
+    /** A change that passes all tests but one. */
+    private static MutantResult ending(Mutant change, Outcome other) {
+        return new MutantResult(change, new SolutionResult.Examined(LAB.tests().stream()
+                .map(test -> test.id().equals(other.testId())
+                        ? other
+                        : new Outcome(test.id(), Outcome.Status.PASSED, "", "", "", 0, -1, 1, 1, ""))
+                .toList()));
+    }
+
+    @Test
+    void aTestThatWasNotRunRulesNothingOut() {
+        Findings findings = findings("T1", "T2", "T3", "T4", "T5");
+        Consequence oldTerm = findings.of(without("adopt();")).getFirst();
+        MutantResult untried = ending(without("trace();").mutant(), Outcome.skipped("T1", ""));
+        findings.add(untried);
+        assertFalse(findings.isRefuted(oldTerm, untried));
+        assertFalse(findings.isRefutedByItsTest(oldTerm, untried));
+        findings.add(without("trace();"));
+        assertTrue(findings.isRefuted(oldTerm, without("trace();")));
+    }
+
+    @Test
+    void aChangeThatFailsTheNamedTestIsAWrongAnswerOnlyByAnotherRule() {
+        Findings findings = findings("T1", "T2", "T3", "T4", "T5");
+        Consequence oldTerm = findings.of(without("adopt();")).getFirst();
+        assertFalse(findings.isRefutedByItsTest(oldTerm, without("reply();")));
+        MutantResult other = ending(without("reply();").mutant(),
+                new Outcome("T1", Outcome.Status.FAILED, "another rule", "It is silent.", "", 0, 0, 1, 1, ""));
+        findings.add(other);
+        assertTrue(findings.isRefutedByItsTest(oldTerm, other));
+        assertFalse(findings.isRefutedByItsTest(READER.title(failure("T1", "")), other));
+    }
+
+    @Test
+    void aChangeThatIsExaminedAgainCountsOnce() {
+        Findings findings = findings("T1", "T2", "T3", "T4", "T5");
+        findings.add(without("adopt();"));
+        assertEquals(LINES.size(), findings.changes().size());
+        assertEquals(1, findings.frequency(findings.of(without("adopt();")).getFirst()));
     }
 
     @Test

@@ -40,7 +40,8 @@ final class HtmlSheet {
             main.add(answered(sheet.questions().get(i), i + 1));
         }
         return page(sheet, "Answers", sheet.student(), "For those who ask. Every answer was found by changing the program "
-                + "and running these tests: " + String.join(", ", sheet.tests()) + ".", main);
+                + "and running tests. Wrong answers to what can go wrong were ruled out by these: "
+                + String.join(", ", sheet.tests()) + ".", main);
     }
 
     private static byte[] page(QuestionSheet sheet, String what, String whose, String about, Element main) {
