@@ -75,6 +75,30 @@ final class Locks {
                     system.await(20_000);
                 });
             }
+            takenDuringRelease(solution, schedule);
+        });
+    }
+
+    /** While a waits in vain for the answer to its release, b takes the lock; b still has it when a wants it again. */
+    private static void takenDuringRelease(KeyValueSolution solution, Schedule schedule) {
+        World.Setup near = KeyValueSystem.setup(solution, schedule).withLatency(Latency.millis(1, 2));
+        new Explorer(near).everyCallOf(call -> call.instance().equals("a"), List.of(new Fault.LostReply()), world -> {
+            KeyValueSystem system = system(world, schedule);
+            LockHolder holder = new LockHolder("door");
+            KeyValueSystem.Client other = system.client("b");
+            Lock othersLock = other.lock(solution, "door");
+            KeyValueSystem.Client one = system.client("a");
+            Lock lock = one.lock(solution, "door");
+            one.begin("takes the lock twice", client -> {
+                holder.take(lock, client);
+                other.begin("has the lock for a second", next -> {
+                    next.machine().time().sleep(10);
+                    holder.hold(othersLock, next, 1_000);
+                });
+                holder.release(lock, client);
+                holder.hold(lock, client, 0);
+            });
+            system.await(20_000);
         });
     }
 

@@ -312,7 +312,16 @@ final class OneServer {
                 throw new Violation("term", "S0 has taken over the term of a pre-vote, which changes nobody's term.");
             }
             campaignsWithoutLeader(new Bench(solution, 3, schedule, new HardState(3, NONE), 1, 3).boot());
+            candidateFollows(new Bench(solution, 3, schedule, new HardState(3, NONE), 1, 3).boot());
         });
+    }
+
+    private static void candidateFollows(Bench bench) {
+        bench.server().awaitCampaign("its boot", 1_200);
+        accepted(bench, 1, Bench.append(bench.status().term(), 2, 3, 0));
+        if (bench.status().role() != Role.FOLLOWER) {
+            throw new Violation("role", "S0 stays a candidate, although the leader of its term has spoken.");
+        }
     }
 
     /** Of so many timeouts one is too long, if one in ten is; the tenth more is for servers that poll a clock. */
