@@ -32,6 +32,12 @@
 set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x
 
+# Added for Assay: on a JDK 25 Maven compiles in its own process; on another it starts javac some ninety times.
+# Where there is none, the build says so.
+if jdk=$("$(dirname "$0")/assay" --print-jdk 2>/dev/null); then
+  export JAVA_HOME="$jdk"
+fi
+
 # OS specific support.
 native_path() { printf %s\\n "$1"; }
 case "$(uname)" in

@@ -60,6 +60,14 @@ class LauncherTest {
     }
 
     @Test
+    void tellsBuildScriptsItsJdkWithoutBuilding() throws Exception {
+        Files.delete(built);
+        Run run = start(checkout.resolve("assay"), Map.of("ASSAY_JAVA_HOME", jdk25.toString()), "--print-jdk");
+        assertEquals(0, run.exitCode(), run.output());
+        assertEquals(jdk25.toString(), run.output().strip());
+    }
+
+    @Test
     void startsWithTheFlagsThatTheCacheIsMadeFor() throws Exception {
         Run run = start(checkout.resolve("assay"), Map.of("ASSAY_JAVA_HOME", jdk25.toString()), "labs");
         List<String> words = run.output().lines().toList();
