@@ -97,7 +97,8 @@ public final class TestContext {
     /** A new instance of the reference solution. */
     <S> S reference(Class<S> type) {
         return construct(type, reference.orElseThrow(() -> new IllegalStateException(
-                "there is no reference solution here; only the grader has one, so this test cannot run in an IDE")));
+                "there is no reference solution here: an IDE has none, and the grader has none if the reference does "
+                        + "not compile or is refused")));
     }
 
     /** A new instance of another lab's solution, if its classes have come with the submission's. */

@@ -300,6 +300,6 @@ class OnClassPathTest {
         String message = assertThrows(
                         IllegalStateException.class, () -> Submission.reference(GoodSolution.class))
                 .getMessage();
-        assertTrue(message.contains("only the grader has one"), message);
+        assertTrue(message.contains("an IDE has none"), message);
     }
 }
