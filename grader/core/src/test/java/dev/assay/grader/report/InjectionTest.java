@@ -21,6 +21,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
  * words, keeps to its schema, and stays small.
  */
 class InjectionTest {
+    private static final int LONG_CHARS = 1_000;
     private static final String INNOCENT = "Innocent words.";
     private static final int MOST_BYTES = 1 << 20;
 
@@ -57,7 +59,13 @@ class InjectionTest {
 
     @Test
     void noneOfTheKnownTricksBreaksOutOfAnyFormat() {
-        tricks().forEach(InjectionTest::assertHarmless);
+        tricks().stream().filter(text -> text.length() < LONG_CHARS).forEach(InjectionTest::assertHarmless);
+    }
+
+    @Tag("slow")
+    @Test
+    void noneOfTheLongTricksBreaksOutOfAnyFormat() {
+        tricks().stream().filter(text -> text.length() >= LONG_CHARS).forEach(InjectionTest::assertHarmless);
     }
 
     @Property(tries = 100)
@@ -74,7 +82,7 @@ class InjectionTest {
                 .ofMinLength(1)
                 .ofMaxLength(60);
         Arbitrary<String> trick = Arbitraries.of(
-                tricks().stream().filter(text -> text.length() < 1_000).toList());
+                tricks().stream().filter(text -> text.length() < LONG_CHARS).toList());
         return Arbitraries.oneOf(any, syntax, trick)
                 .list().ofMinSize(1).ofMaxSize(6)
                 .map(pieces -> pieces.stream().collect(Collectors.joining()));

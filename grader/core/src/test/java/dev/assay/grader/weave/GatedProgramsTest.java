@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,8 +23,15 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Programs that use all that is admitted say the same when they come out of the gate, rewritten, as when they go in.
  */
 class GatedProgramsTest {
+    private static final Compiler COMPILER = new Compiler();
+
     @TempDir
     Path folder;
+
+    @AfterAll
+    static void end() {
+        COMPILER.close();
+    }
 
     @ParameterizedTest
     @CsvSource({"AllFeatures, 350", "AllLibrary, 2000", "AllConcurrency, 1200", "AllHabits, 1100"})
@@ -33,14 +41,11 @@ class GatedProgramsTest {
             source = new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
         Compiler.Contract contract = TinyLab.contract(folder.resolve("lab"));
-        Compiled.Classes compiled;
-        try (Compiler compiler = new Compiler()) {
-            compiled = switch (compiler.compile(
-                    TinyLab.submission(Map.of("tiny/" + program + ".java", source)), contract)) {
-                case Compiled.Diagnostics none -> throw new AssertionError(none.diagnostics().toString());
-                case Compiled.Classes classes -> classes;
-            };
-        }
+        Compiled.Classes compiled = switch (COMPILER.compile(
+                TinyLab.submission(Map.of("tiny/" + program + ".java", source)), contract)) {
+            case Compiled.Diagnostics none -> throw new AssertionError(none.diagnostics().toString());
+            case Compiled.Classes classes -> classes;
+        };
         AdmissionCheck gate = new AdmissionCheck(contract.classPath(), TinyLab.runtime(), contract.entry());
         Map<String, byte[]> woven = switch (gate.admit(compiled)) {
             case Admission.Refused none -> throw new AssertionError(none.refusals().toString());

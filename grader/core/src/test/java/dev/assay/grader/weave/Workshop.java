@@ -94,7 +94,7 @@ final class Workshop {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx512m",
                 "-XX:MaxJavaStackTraceDepth=32", "-XX:-OmitStackTraceInFastThrow",
                 "-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2"));
-        command.addAll(options.isEmpty() ? List.of("-XX:+UseSerialGC") : options);
+        command.addAll(options.isEmpty() ? List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1") : options);
         command.addAll(library.flags());
         List<Path> all = new ArrayList<>(classPath);
         all.addAll(List.of(runtime, library.jar(), Path.of(Examinee.class.getProtectionDomain().getCodeSource()

@@ -262,16 +262,19 @@ class ChildMainTest {
     @Test
     @DisplayName("answers one order after another as a fresh child would, whatever the submission before it has done")
     void manyOrders() throws Exception {
+        SortedMap<String, byte[]> endless = Pupil.solution("return add(number) + 1;");
         List<SortedMap<String, byte[]>> submissions = List.of(
                 Pupil.solution("System.out.print(calls++); return total += (number == 42 ? 41 : number);"),
-                Pupil.solution("return add(number) + 1;"),
+                endless,
                 Pupil.honest());
         List<List<Frame>> fresh = new ArrayList<>();
         List<List<Frame>> answers = new ArrayList<>();
         try (LastingChildren single = new LastingChildren(child)) {
             for (SortedMap<String, byte[]> submission : submissions) {
-                fresh.add(child.examine(submission, ALL).frames());
-                answers.add(single.answer(child.order(submission, ALL)).frames());
+                // Filling the stack takes a second each time.
+                String[] tests = submission == endless ? new String[] {"P1"} : ALL;
+                fresh.add(child.examine(submission, tests).frames());
+                answers.add(single.answer(child.order(submission, tests)).frames());
             }
         }
         assertEquals(fresh, answers);
