@@ -16,7 +16,7 @@ concurrency:
 jobs:
   other-seeds:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 300
     steps:
       - uses: actions/checkout@v7
         with:
