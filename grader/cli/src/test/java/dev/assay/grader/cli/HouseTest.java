@@ -163,7 +163,7 @@ class HouseTest {
     }
 
     @Test
-    @DisplayName("the system's walls know nothing of labs, submissions and scores")
+    @DisplayName("the sandbox knows nothing of labs, submissions and scores")
     void walls() {
         classes().that().resideInAPackage(room("isolate"))
                 .should().onlyDependOnClassesThat().resideInAnyPackage(room("isolate"), "java..")
@@ -179,7 +179,7 @@ class HouseTest {
     }
 
     @Test
-    @DisplayName("only who starts children knows the system's walls, and who reports on them")
+    @DisplayName("only who starts children knows the sandbox, and who reports on it")
     void wallsAreKnownToFew() {
         noClasses().that().resideOutsideOfPackages(room("isolate"), room("examine"), room("report"), room("cli"))
                 .and().doNotHaveFullyQualifiedName("dev.assay.grader.Grader")

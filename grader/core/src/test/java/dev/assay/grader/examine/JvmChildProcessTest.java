@@ -92,7 +92,7 @@ class JvmChildProcessTest {
     }
 
     @Test
-    @DisplayName("can do without walls where the system has none, and says so; only then can it see its folder")
+    @DisplayName("can do without a sandbox where the system has none, and says so; only then can it see its folder")
     void withoutWalls() throws Exception {
         long before = boxFolders();
         SandboxDetection none = SandboxDetection.around(() -> {
@@ -108,7 +108,7 @@ class JvmChildProcessTest {
     }
 
     @Test
-    @DisplayName("finds its classes in a folder whose name is not ASCII, behind walls too")
+    @DisplayName("finds its classes in a folder whose name is not ASCII, in the sandbox too")
     void notAscii(@TempDir Path folder) throws Exception {
         assumeTrue("UTF-8".equals(System.getProperty("sun.jnu.encoding")), "a locale that has such names");
         List<Path> classPath = new ArrayList<>();

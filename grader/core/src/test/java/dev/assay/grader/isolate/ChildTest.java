@@ -77,7 +77,7 @@ class ChildTest {
     }
 
     @Test
-    @DisplayName("is what its walls say, as the kernel sees it")
+    @DisplayName("is confined as asked, as the kernel sees it")
     void status() throws Exception {
         Set<SandboxLayer> on = isolation.sandboxStatus().layersOn();
         Process child = start("stay");

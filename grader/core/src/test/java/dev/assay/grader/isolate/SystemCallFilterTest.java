@@ -59,7 +59,7 @@ class SystemCallFilterTest {
 
     @ParameterizedTest
     @EnumSource
-    @DisplayName("at the gate asks before processes and programs, and lets threads pass")
+    @DisplayName("asks the listener before processes and programs, and lets threads pass")
     void gate(Processor processor) {
         SystemCallFilter gate = SystemCallFilter.gate(processor);
         int clone = Syscall.CLONE.numberOn(processor);

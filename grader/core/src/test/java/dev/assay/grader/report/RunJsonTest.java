@@ -46,7 +46,7 @@ class RunJsonTest {
     }
 
     @Test
-    @DisplayName("tells how well the system keeps student code in, wall by wall")
+    @DisplayName("tells how well the system keeps student code in, layer by layer")
     void walls() {
         String json = text(Optional.empty()).replaceAll("\\s+", " ");
         assertTrue(json.contains("\"isolation\": 1,"), json);
@@ -55,7 +55,7 @@ class RunJsonTest {
     }
 
     @Test
-    @DisplayName("tells which walls were seen to be broken, and which processes were started with a cache")
+    @DisplayName("tells which layers were seen to be broken, and which processes were started with a cache")
     void startsAndBreaches() {
         String json = text(Optional.empty()).replaceAll("\\s+", " ");
         assertTrue(json.contains("\"breaches\": [ \"a child reads a file of its parent's\" ]"), json);
