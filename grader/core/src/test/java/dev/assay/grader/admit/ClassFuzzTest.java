@@ -29,6 +29,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterProperty;
 import net.jqwik.api.lifecycle.BeforeContainer;
 import net.jqwik.api.statistics.Statistics;
@@ -59,12 +60,14 @@ class ClassFuzzTest {
     }
 
     @StatisticsReport(StatisticsReport.StatisticsReportMode.OFF)
+    @Tag("slow")
     @Property(tries = 1_000, seed = SEED, edgeCases = EdgeCasesMode.NONE)
     void editedBytes(@ForAll("classes") String name, @ForAll("edits") List<Edit> edits) {
         take(name, Edit.all(edits, honest.bytes().get(name)));
     }
 
     @StatisticsReport(StatisticsReport.StatisticsReportMode.OFF)
+    @Tag("slow")
     @Property(tries = 500, seed = SEED, edgeCases = EdgeCasesMode.NONE)
     void editedConstants(@ForAll("classes") String name, @ForAll("edits") List<Edit> edits) {
         byte[] bytes = honest.bytes().get(name);
@@ -78,6 +81,7 @@ class ClassFuzzTest {
     }
 
     @StatisticsReport(StatisticsReport.StatisticsReportMode.OFF)
+    @Tag("slow")
     @Property(tries = 400, seed = SEED, edgeCases = EdgeCasesMode.NONE)
     void editedCode(@ForAll("classes") String name, @ForAll("places") int method, @ForAll("places") int at,
             @ForAll("places") int other) {

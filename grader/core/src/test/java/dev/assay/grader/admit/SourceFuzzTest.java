@@ -23,6 +23,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.AfterProperty;
@@ -193,18 +194,21 @@ class SourceFuzzTest {
     }
 
     @StatisticsReport(StatisticsReport.StatisticsReportMode.OFF)
+    @Tag("slow")
     @Property(tries = 250, seed = SEED, edgeCases = EdgeCasesMode.NONE, shrinking = ShrinkingMode.OFF)
     void editedTokens(@ForAll("sources") String source, @ForAll("edits") List<Edit> edits) throws IOException {
         take(Edit.all(edits, source, VOCABULARY).getBytes(StandardCharsets.UTF_8));
     }
 
     @StatisticsReport(StatisticsReport.StatisticsReportMode.OFF)
+    @Tag("slow")
     @Property(tries = 100, seed = SEED, edgeCases = EdgeCasesMode.NONE, shrinking = ShrinkingMode.OFF)
     void editedBytes(@ForAll("sources") String source, @ForAll("edits") List<Edit> edits) throws IOException {
         take(Edit.all(edits, source.getBytes(StandardCharsets.UTF_8)));
     }
 
     @StatisticsReport(StatisticsReport.StatisticsReportMode.OFF)
+    @Tag("slow")
     @Property(tries = 60, seed = SEED, edgeCases = EdgeCasesMode.NONE, shrinking = ShrinkingMode.OFF)
     void oneWordAThousandTimes(
             @ForAll("sources") String source, @ForAll("words") String word, @ForAll("places") int place)

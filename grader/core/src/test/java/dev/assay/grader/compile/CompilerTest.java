@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -281,6 +282,7 @@ class CompilerTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
+    @Tag("slow")
     void a_machine_that_stands_still_is_no_fault_of_the_sources() throws Exception {
         Duration backstop = Duration.ofSeconds(3);
         Set<ProcessHandle> before = ProcessHandle.current().children().collect(Collectors.toSet());
@@ -306,6 +308,7 @@ class CompilerTest {
 
     @ParameterizedTest
     @MethodSource
+    @Tag("slow")
     void a_source_that_takes_for_ever_is_killed_and_the_next_submission_is_none_the_worse(String members) {
         try (Compiler impatient = new Compiler(Duration.ofSeconds(3))) {
             String message = only(diagnostics(impatient.compile(TinyLab.withMembers(members), contract)));

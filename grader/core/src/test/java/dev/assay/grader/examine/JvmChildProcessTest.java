@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -149,6 +150,7 @@ class JvmChildProcessTest {
 
     @Test
     @DisplayName("that falls silent is ended, and so is one that drips bytes")
+    @Tag("slow")
     void silent() {
         // At once: all that they do is let time pass.
         List.of("hangs", "drips").parallelStream().forEach(script -> {

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,6 +88,7 @@ class LibraryTest {
     }
 
     @Test
+    @Tag("slow")
     void makingItTwiceGivesTheSameClasses(@TempDir Path folder) throws Exception {
         Path runtime = TinyLab.runtime();
         Path one = Library.in(folder.resolve("one"), runtime, text -> {}).jar();

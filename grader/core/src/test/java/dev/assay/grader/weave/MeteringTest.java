@@ -80,6 +80,7 @@ class MeteringTest {
 
     @ParameterizedTest
     @CsvSource({"Attacks, 130", "BorderAttacks, 115", "LabAttacks, 18"})
+    @Tag("slow")
     void everyAttackIsStoppedByABudgetAndNamesItsPlace(String program, int least) throws Exception {
         assertStopped(program, least, LITTLE);
     }

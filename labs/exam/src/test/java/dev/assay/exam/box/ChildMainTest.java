@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -112,6 +113,7 @@ class ChildMainTest {
 
     @Test
     @DisplayName("gives the same answer to the same order, to the byte, and other schedules under another root seed")
+    @Tag("slow")
     void pure() throws Exception {
         SortedMap<String, byte[]> flawed = Pupil.solution("return total += (number == 42 ? 41 : number);");
         Answer first = examine(flawed, ALL);
@@ -261,6 +263,7 @@ class ChildMainTest {
 
     @Test
     @DisplayName("answers one order after another as a fresh child would, whatever the submission before it has done")
+    @Tag("slow")
     void manyOrders() throws Exception {
         SortedMap<String, byte[]> endless = Pupil.solution("return add(number) + 1;");
         List<SortedMap<String, byte[]>> submissions = List.of(

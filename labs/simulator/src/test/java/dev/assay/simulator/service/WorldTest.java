@@ -24,6 +24,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class WorldTest {
@@ -431,6 +432,7 @@ final class WorldTest {
     }
 
     @Test
+    @Tag("slow")
     void aServiceThatNeverRestsIsSeen() {
         World world = new World(QUIET);
         SimulatedCounters counters = new SimulatedCounters(world);
