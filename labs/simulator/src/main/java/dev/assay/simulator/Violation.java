@@ -1,5 +1,6 @@
 package dev.assay.simulator;
 
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -11,6 +12,7 @@ public final class Violation extends AssertionError {
 
     private final String rule;
     private final String sentence;
+    private final List<ClientOperation> history;
 
     /**
      * @param rule the rule's short name, for example {@code M2}
@@ -18,14 +20,24 @@ public final class Violation extends AssertionError {
      *     {@code "Two leaders in term 4: S0 and S2."}
      */
     public Violation(String rule, String sentence) {
+        this(rule, sentence, List.of());
+    }
+
+    /**
+     * A violation that shows in what clients were told.
+     *
+     * @param history the few operations that the report draws, in the order of their calls
+     */
+    public Violation(String rule, String sentence, List<ClientOperation> history) {
         super(rule + ": " + sentence);
         this.rule = Objects.requireNonNull(rule, "rule");
         this.sentence = Objects.requireNonNull(sentence, "sentence");
+        this.history = List.copyOf(history);
     }
 
     /** The same failure in other words: it stays known where it was found. */
     public Violation saying(String other) {
-        Violation same = new Violation(rule, other);
+        Violation same = new Violation(rule, other, history);
         same.setStackTrace(getStackTrace());
         return same;
     }
@@ -38,5 +50,10 @@ public final class Violation extends AssertionError {
     /** What happened, for the student. */
     public String sentence() {
         return sentence;
+    }
+
+    /** The operations of clients that show it; empty for most rules. */
+    public List<ClientOperation> history() {
+        return history;
     }
 }

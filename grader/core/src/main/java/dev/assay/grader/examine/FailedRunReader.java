@@ -32,7 +32,9 @@ final class FailedRunReader {
     private static FailedRun of(Traced traced, String rule, String message, int schedule, boolean hasPassed)
             throws MalformedTrace {
         FailedRun run = new FailedRun(
-                new FailedRun.Verdict(rule, message, schedule, optional(traced.failedAt())),
+                new FailedRun.Verdict(
+                        rule, message, schedule, optional(traced.failedAt()),
+                        traced.history().stream().map(FailedRunReader::operation).toList()),
                 traced.lanes().stream().map(FailedRunReader::lane).toList(),
                 traced.messages().stream().map(FailedRunReader::message).toList(),
                 traced.events().stream().map(FailedRunReader::event).toList(),
@@ -45,6 +47,12 @@ final class FailedRunReader {
             TraceRules.check(run);
         }
         return run;
+    }
+
+    private static FailedRun.Operation operation(Traced.Operation one) {
+        return new FailedRun.Operation(
+                name(one.client()), one.calledNanos(), one.answeredNanos(), line(one.request()), line(one.answer()),
+                one.isContradicting());
     }
 
     private static FailedRun.Lane lane(Traced.Lane lane) {

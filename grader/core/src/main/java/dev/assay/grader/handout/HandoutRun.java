@@ -68,6 +68,11 @@ public record HandoutRun(Scorecard card, SortedMap<String, TraceFile> traces) {
         return Optional.ofNullable(traces.get(test)).map(trace -> TraceFigure.svg(trace.run(), title));
     }
 
+    /** The drawing of a history that is not linearizable, as an SVG file; empty if the failure has none. */
+    Optional<String> history(String test, String title) {
+        return Optional.ofNullable(traces.get(test)).flatMap(trace -> TraceFigure.historySvg(trace.run(), title));
+    }
+
     /**
      * The same with recordings of which only some steps are kept; those that a recording does not have are no trouble.
      *

@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The text of a handout, with what is made by running things made anew. Two comments ask for it, each on a line of its
+ * The text of a handout, with what is made by running things made anew. Comments ask for it, each on a line of its
  * own:
  *
  * <ul>
@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
  *       block follows, with what is printed
  *   <li>{@code <!-- figure: flawed/NAME TEST -->}: an image follows, {@code ![what it shows](figures/LAB/name.svg)},
  *       whose file is the drawing of that failure
+ *   <li>{@code <!-- history: flawed/NAME TEST -->}: the same for the operations of clients that contradict each other
  * </ul>
  *
  * <p>With {@code , N to M} after the test only these steps are shown, by their numbers in report.html.
@@ -28,7 +29,8 @@ import java.util.regex.Pattern;
 final class HandoutText {
     private static final String COMMENT = "<!--";
     private static final Pattern INSTRUCTION = Pattern.compile(
-            "<!-- (run: check|run: steps|figure:) flawed/(\\w+)((?: [A-Z]\\d+)*)(?:, (\\d{1,3}) to (\\d{1,3}))? -->");
+            "<!-- (run: check|run: steps|figure:|history:) flawed/(\\w+)((?: [A-Z]\\d+)*)"
+                    + "(?:, (\\d{1,3}) to (\\d{1,3}))? -->");
     private static final Pattern IMAGE = Pattern.compile("!\\[([^]]+)]\\((figures/[^)]+)\\)");
     private static final String OPEN = "```console";
     private static final String CLOSE = "```";
@@ -88,7 +90,7 @@ final class HandoutText {
         Matcher instruction = INSTRUCTION.matcher(comment);
         if (!instruction.matches()) {
             throw malformed(at, "nobody understands this comment; write `run: check flawed/NAME [TEST...]`, "
-                    + "`run: steps flawed/NAME TEST` or `figure: flawed/NAME TEST[, N to M]`");
+                    + "`run: steps flawed/NAME TEST`, `figure: flawed/NAME TEST[, N to M]` or `history: flawed/NAME TEST`");
         }
         HandoutRun trial;
         try {
@@ -113,7 +115,7 @@ final class HandoutText {
         return switch (instruction.group(1)) {
             case "run: check" -> transcript(at, trial.checked(failing(at, trial, tests)));
             case "run: steps" -> transcript(at, recorded(at, trial, trial.steps(only(at, tests))));
-            default -> drawing(at, trial, only(at, tests));
+            default -> drawing(at, trial, only(at, tests), instruction.group(1).equals("history:"));
         };
     }
 
@@ -133,12 +135,14 @@ final class HandoutText {
         return end;
     }
 
-    private int drawing(int at, HandoutRun trial, String test) throws MalformedHandout {
+    private int drawing(int at, HandoutRun trial, String test, boolean isHistory) throws MalformedHandout {
         Matcher image = IMAGE.matcher(at < lines.size() ? lines.get(at) : "");
         if (!image.matches()) {
             throw malformed(at, "an image has to follow, ![what it shows](figures/%s/NAME.svg)".formatted(labId));
         }
-        drawings.put(image.group(2), recorded(at, trial, trial.figure(test, image.group(1))));
+        String figure = recorded(at, trial, trial.figure(test, image.group(1)));
+        drawings.put(image.group(2), !isHistory ? figure : trial.history(test, image.group(1))
+                .orElseThrow(() -> malformed(at, "the failure of %s is not about a history".formatted(test))));
         return at;
     }
 

@@ -44,8 +44,33 @@ public record FailedRun(
      * @param message a sentence or more about it
      * @param schedule the index of the schedule that failed first, counted from 0
      * @param event the event in which it went wrong; empty if a test found it between two events
+     * @param history operations of clients that show it; empty for most rules
      */
-    public record Verdict(String rule, String message, int schedule, OptionalInt event) {}
+    public record Verdict(String rule, String message, int schedule, OptionalInt event, List<Operation> history) {
+        /** Copies the list. */
+        public Verdict {
+            history = List.copyOf(history);
+        }
+
+        /** A verdict without a history. */
+        public Verdict(String rule, String message, int schedule, OptionalInt event) {
+            this(rule, message, schedule, event, List.of());
+        }
+    }
+
+    /**
+     * An answered operation of a client.
+     *
+     * @param client who has called
+     * @param calledNanos when, in nanoseconds of virtual time
+     * @param answeredNanos when the answer came, not before the call
+     * @param request what was asked, in words
+     * @param answer what was answered, in words
+     * @param isContradicting whether it is one of those whose answers cannot all be true; the others are context
+     */
+    public record Operation(
+            String client, long calledNanos, long answeredNanos, String request, String answer,
+            boolean isContradicting) {}
 
     /** What takes part in a run. */
     public enum LaneKind {

@@ -172,6 +172,10 @@ final class TraceFields {
         return texts;
     }
 
+    boolean has(String name) {
+        return object.has(name);
+    }
+
     boolean isNull(String name) {
         return object.get(name) instanceof JsonNull;
     }

@@ -83,6 +83,20 @@ public final class TraceJson {
         json.addProperty("message", verdict.message());
         json.addProperty("schedule", verdict.schedule());
         json.add("event", number(verdict.event()));
+        if (!verdict.history().isEmpty()) {
+            json.add("history", array(verdict.history(), TraceJson::operation));
+        }
+        return json;
+    }
+
+    private static JsonObject operation(FailedRun.Operation operation) {
+        JsonObject json = new JsonObject();
+        json.addProperty("client", operation.client());
+        json.addProperty("called", operation.calledNanos());
+        json.addProperty("answered", operation.answeredNanos());
+        json.addProperty("request", operation.request());
+        json.addProperty("answer", operation.answer());
+        json.addProperty("contradicting", operation.isContradicting());
         return json;
     }
 

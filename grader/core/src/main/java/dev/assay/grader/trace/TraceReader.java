@@ -56,9 +56,29 @@ final class TraceReader {
     }
 
     private static Verdict verdict(TraceFields verdict) throws MalformedTrace {
-        verdict.only("rule", "message", "schedule", "event");
+        boolean hasHistory = verdict.has("history");
+        if (hasHistory) {
+            verdict.only("rule", "message", "schedule", "event", "history");
+        } else {
+            verdict.only("rule", "message", "schedule", "event");
+        }
         return new Verdict(
-                text(verdict, "rule"), text(verdict, "message"), verdict.number("schedule"), verdict.optional("event"));
+                text(verdict, "rule"),
+                text(verdict, "message"),
+                verdict.number("schedule"),
+                verdict.optional("event"),
+                hasHistory ? verdict.objects("history", TraceReader::operation) : List.of());
+    }
+
+    private static FailedRun.Operation operation(TraceFields operation) throws MalformedTrace {
+        operation.only("client", "called", "answered", "request", "answer", "contradicting");
+        return new FailedRun.Operation(
+                text(operation, "client"),
+                operation.big("called"),
+                operation.big("answered"),
+                text(operation, "request"),
+                text(operation, "answer"),
+                operation.flag("contradicting"));
     }
 
     private static Lane lane(TraceFields lane) throws MalformedTrace {

@@ -34,6 +34,7 @@ public final class TraceRules {
     private static final int MOST_ACTS = 2_000;
     private static final int MOST_LINES = 200;
     private static final int MOST_FIELDS = 50;
+    private static final int MOST_OPERATIONS = 40;
 
     private TraceRules() {}
 
@@ -129,6 +130,16 @@ public final class TraceRules {
         text("verdict.message", verdict.message(), 0, MOST_MESSAGE_CHARS);
         number("verdict.schedule", verdict.schedule(), 0, Integer.MAX_VALUE);
         reference("verdict.event", verdict.event(), events, "event");
+        count("verdict.history", verdict.history(), 0, MOST_OPERATIONS);
+        for (int i = 0; i < verdict.history().size(); i++) {
+            FailedRun.Operation operation = verdict.history().get(i);
+            String place = "verdict.history[" + i + "]";
+            text(place + ".client", operation.client(), 1, MOST_NAME_CHARS);
+            number(place + ".called", operation.calledNanos(), 0, Long.MAX_VALUE);
+            number(place + ".answered", operation.answeredNanos(), operation.calledNanos(), Long.MAX_VALUE);
+            text(place + ".request", operation.request(), 0, MOST_LINE_CHARS);
+            text(place + ".answer", operation.answer(), 0, MOST_LINE_CHARS);
+        }
     }
 
     private static void replay(Replay replay, int lastEvent) throws MalformedTrace {

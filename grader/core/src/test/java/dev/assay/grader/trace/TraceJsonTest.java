@@ -55,6 +55,21 @@ class TraceJsonTest {
     }
 
     @Test
+    @DisplayName("can have a history of clients, none of whom is answered before the call")
+    void history() throws Exception {
+        String json = SAMPLE.replace("\"schedule\":", """
+                "history": [{"client": "a", "called": 5, "answered": 7, "request": "get x", "answer": "refused",
+                "contradicting": true}], "schedule":""");
+        byte[] written = TraceJson.bytes(TraceJson.read(json.getBytes(StandardCharsets.UTF_8)));
+        assertEquals(List.of(), problems(written));
+        assertEquals(
+                List.of(new FailedRun.Operation("a", 5, 7, "get x", "refused", true)),
+                TraceJson.read(written).run().verdict().history());
+        String refusal = refusal(json.replace("\"answered\": 7", "\"answered\": 4"));
+        assertTrue(refusal.startsWith("verdict.history[0].answered is 4; it must be from 5 to "), refusal);
+    }
+
+    @Test
     @DisplayName("can do without that by which the run could be repeated")
     void withoutReplay() throws Exception {
         for (String name : SampleTraces.NAMES) {

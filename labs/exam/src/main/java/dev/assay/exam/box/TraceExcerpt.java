@@ -2,6 +2,7 @@ package dev.assay.exam.box;
 
 import dev.assay.exam.protocol.ReplayOrder;
 import dev.assay.exam.protocol.Traced;
+import dev.assay.simulator.ClientOperation;
 import dev.assay.simulator.Recording;
 import dev.assay.simulator.Trace;
 import dev.assay.simulator.Violation;
@@ -42,7 +43,18 @@ record TraceExcerpt(Recording recording, Trace trace) {
                 trace.omitted(),
                 replay,
                 recording.events().size(),
-                RunFingerprints.of(recording));
+                RunFingerprints.of(recording),
+                violation.history().stream().limit(Traced.MOST_OPERATIONS).map(TraceExcerpt::operation).toList());
+    }
+
+    private static Traced.Operation operation(ClientOperation one) {
+        return new Traced.Operation(
+                cut(one.client(), MOST_NAME_CHARS),
+                one.calledNanos(),
+                one.answeredNanos(),
+                cut(one.request(), MOST_CHARS),
+                cut(one.answer(), MOST_CHARS),
+                one.isContradicting());
     }
 
     private Traced.Lane lane(int id) {

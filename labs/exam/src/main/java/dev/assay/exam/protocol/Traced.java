@@ -19,6 +19,7 @@ import java.util.List;
  * @param replay how to let it happen again
  * @param steps how many events the run has
  * @param course which way it took, to compare it with another run
+ * @param history operations of clients that show the broken rule; empty for most rules
  */
 public record Traced(
         String testId,
@@ -32,7 +33,8 @@ public record Traced(
         int omitted,
         ReplayOrder replay,
         int steps,
-        String course)
+        String course,
+        List<Operation> history)
         implements Frame {
 
     /** The longest frame of this kind, in bytes. */
@@ -41,12 +43,33 @@ public record Traced(
     /** So many take part at most. */
     public static final int MOST_LANES = 64;
 
+    /** So many operations has a history at most. */
+    public static final int MOST_OPERATIONS = 40;
+
     /** Copies the lists. */
     public Traced {
         lanes = List.copyOf(lanes);
         messages = List.copyOf(messages);
         events = List.copyOf(events);
+        history = List.copyOf(history);
     }
+
+    /** A run without a history. */
+    public Traced(
+            String testId, String rule, String message, int schedule, int failedAt, List<Lane> lanes,
+            List<Message> messages, List<Event> events, int omitted, ReplayOrder replay, int steps, String course) {
+        this(testId, rule, message, schedule, failedAt, lanes, messages, events, omitted, replay, steps, course,
+                List.of());
+    }
+
+    /**
+     * An answered operation of a client, with times in nanoseconds of virtual time.
+     *
+     * @param isContradicting whether it is one of those whose answers cannot all be true
+     */
+    public record Operation(
+            String client, long calledNanos, long answeredNanos, String request, String answer,
+            boolean isContradicting) {}
 
     /** What takes part in a run. */
     public enum LaneKind {

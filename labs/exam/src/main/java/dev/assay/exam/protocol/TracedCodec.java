@@ -28,7 +28,9 @@ final class TracedCodec {
                 .list(traced.events(), MOST_EVENTS, "events", TracedCodec::event)
                 .count(traced.omitted());
         write(sink, traced.replay());
-        sink.count(traced.steps()).text(traced.course(), MOST_COURSE_CHARS);
+        sink.count(traced.steps())
+                .text(traced.course(), MOST_COURSE_CHARS)
+                .list(traced.history(), Traced.MOST_OPERATIONS, "operations", TracedCodec::operation);
     }
 
     static void write(FrameWriter sink, ReplayOrder replay) {
@@ -64,6 +66,15 @@ final class TracedCodec {
                 .flag(event.isStruck());
     }
 
+    private static void operation(FrameWriter sink, Traced.Operation operation) {
+        sink.text(operation.client(), MOST_NAME_CHARS)
+                .number(operation.calledNanos())
+                .number(operation.answeredNanos())
+                .text(operation.request(), MOST_LINE_CHARS)
+                .text(operation.answer(), MOST_LINE_CHARS)
+                .flag(operation.isContradicting());
+    }
+
     private static void value(FrameWriter sink, Traced.Value value) {
         sink.text(value.name(), MOST_NAME_CHARS).text(value.text(), MOST_LINE_CHARS);
     }
@@ -83,7 +94,8 @@ final class TracedCodec {
                 source.count(),
                 replay(source),
                 source.count(),
-                source.text(MOST_COURSE_CHARS));
+                source.text(MOST_COURSE_CHARS),
+                source.list(Traced.MOST_OPERATIONS, () -> operation(source)));
     }
 
     static ReplayOrder replay(FrameReader source) throws MalformedFrame {
@@ -118,6 +130,16 @@ final class TracedCodec {
                 source.texts(MOST_LINES, MOST_LINE_CHARS),
                 source.texts(MOST_LINES, MOST_LINE_CHARS),
                 source.list(MOST_VALUES, () -> value(source)),
+                source.flag());
+    }
+
+    private static Traced.Operation operation(FrameReader source) throws MalformedFrame {
+        return new Traced.Operation(
+                source.text(MOST_NAME_CHARS),
+                source.number(),
+                source.number(),
+                source.text(MOST_LINE_CHARS),
+                source.text(MOST_LINE_CHARS),
                 source.flag());
     }
 

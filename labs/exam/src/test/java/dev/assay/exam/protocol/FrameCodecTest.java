@@ -74,7 +74,8 @@ class FrameCodecTest {
             11,
             new ReplayOrder(-2, List.of(Long.MIN_VALUE, 7L)),
             13,
-            "AbCd:0123456789abcdef");
+            "AbCd:0123456789abcdef",
+            List.of(new Traced.Operation("a", 3, 1L << 40, "get x", "refused", true)));
 
     private static final List<Frame> ALL_BUT_ORDER = List.of(
             TRACED,

@@ -2,6 +2,7 @@ package dev.assay.simulator.history;
 
 import dev.assay.kit.port.PutResult;
 import dev.assay.kit.port.Versioned;
+import dev.assay.simulator.ClientOperation;
 import dev.assay.simulator.Violation;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,7 @@ public final class KeyValueHistory {
     /**
      * Adds a read that was answered.
      *
-     * @param calledAt in any unit of virtual time, the same for all
+     * @param calledAt in nanoseconds of virtual time, as all times here
      */
     public void get(String client, String key, long calledAt, long answeredAt, Versioned<String> answer) {
         add(key, Operation.answered(client, calledAt, answeredAt, new Get(), new Found(answer)));
@@ -64,14 +65,34 @@ public final class KeyValueHistory {
      * Requires that all answers fit one order of the operations on each key.
      *
      * @param rule the rule that is broken otherwise
-     * @throws Violation if they do not; its sentence has the two or three answers that contradict each other
+     * @throws Violation if they do not; its sentence has the two or three answers that contradict each other, and its
+     *     history these operations among their neighbours
      */
     public void requireLinearizable(String rule) {
         byKey.forEach((key, history) -> {
             if (!Linearizability.holds(VALUE, history)) {
-                throw new Violation(rule, sentence(key, Linearizability.contradiction(VALUE, history)));
+                List<Operation<Request, Answer>> contradiction = Linearizability.contradiction(VALUE, history);
+                throw new Violation(
+                        rule,
+                        sentence(key, contradiction),
+                        HistoryExcerpt.around(contradiction, history).stream()
+                                .map(operation -> shown(key, operation, contradiction.contains(operation)))
+                                .toList());
             }
         });
+    }
+
+    private static ClientOperation shown(String key, Operation<Request, Answer> operation, boolean isContradicting) {
+        String request = operation.input() instanceof Put(String value, long version)
+                ? "put " + key + " over " + version + ": \"" + value + "\""
+                : "get " + key;
+        String answer = switch (operation.output().orElseThrow()) {
+            case Found(Versioned<String> value) -> "version " + value.version() + ": \"" + value.value() + "\"";
+            case Written _ -> "wrote version " + versionSeen(operation);
+            case Refused _ -> "refused";
+        };
+        return new ClientOperation(
+                operation.client(), operation.calledAt(), operation.answeredAt(), request, answer, isContradicting);
     }
 
     private static final SequentialModel<Versioned<String>, Request, Answer> VALUE = new SequentialModel<>() {

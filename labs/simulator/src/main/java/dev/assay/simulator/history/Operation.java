@@ -6,7 +6,7 @@ import java.util.Optional;
  * What one client has seen of one operation on a shared object.
  *
  * @param client who has called
- * @param calledAt when it was called, in milliseconds of virtual time
+ * @param calledAt when it was called, in any unit of virtual time, the same in a whole history
  * @param answeredAt when the answer came, not before the call; {@link #NEVER} if none did
  * @param input what was asked for
  * @param output the answer; empty if none came, so the operation may take effect at any time from the call on, or never

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.assay.kit.port.PutResult;
 import dev.assay.kit.port.Versioned;
+import dev.assay.simulator.ClientOperation;
 import dev.assay.simulator.Violation;
+import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +48,27 @@ class KeyValueHistoryTest {
         history.put("a", "x", "one", 0, 0, 10, PutResult.DONE);
         history.get("b", "x", 11, 12, new Versioned<>(0, ""));
         assertEquals("b read version 0 of x, though a had written version 1 before b asked.", violation());
+    }
+
+    @Test
+    @DisplayName("shows the contradiction among answered operations of that time, of two more clients at most")
+    void excerpt() {
+        history.get("early", "x", 0, 1, new Versioned<>(0, ""));
+        history.put("a", "x", "one", 0, 5, 10, PutResult.DONE);
+        history.unansweredPut("silent", "x", "two", 7, 11);
+        history.get("far", "x", 11, 12, new Versioned<>(1, "one"));
+        history.get("b", "x", 11, 20, new Versioned<>(0, ""));
+        history.put("c", "x", "three", 9, 12, 18, PutResult.REFUSED);
+        history.get("d", "x", 13, 19, new Versioned<>(1, "one"));
+        history.get("d", "y", 19, 20, new Versioned<>(0, ""));
+        Violation violation = assertThrows(Violation.class, () -> history.requireLinearizable("L"));
+        assertEquals(
+                List.of(
+                        new ClientOperation("a", 5, 10, "put x over 0: \"one\"", "wrote version 1", true),
+                        new ClientOperation("b", 11, 20, "get x", "version 0: \"\"", true),
+                        new ClientOperation("c", 12, 18, "put x over 9: \"three\"", "refused", false),
+                        new ClientOperation("d", 13, 19, "get x", "version 1: \"one\"", false)),
+                violation.saying("in other words").history());
     }
 
     @Test

@@ -184,12 +184,12 @@ final class Diagram {
         }
     }
 
-    private static Element line(String style, Line line) {
+    static Element line(String style, Line line) {
         return Element.of("line", style)
                 .with("x1", line.x1()).with("y1", line.y1()).with("x2", line.x2()).with("y2", line.y2());
     }
 
-    private static Element text(String style, int x, int y, String anchor, String content) {
+    static Element text(String style, int x, int y, String anchor, String content) {
         Element text = Element.of("text", style).with("x", x).with("y", y);
         return (anchor.equals("start") ? text : text.with("text-anchor", anchor)).text(content);
     }

@@ -49,11 +49,23 @@ final class FailureSection {
             details.with("open", "");
         }
         details.add(Element.of("summary").text("How it happened, in %d steps".formatted(run.events().size())));
+        if (!run.verdict().history().isEmpty()) {
+            details.add(history(id + "_history"));
+        }
         // A link to what is inside of a closed part opens it.
         details.add(Element.of("div", arrangement(diagram)).with("id", id).add(box, told));
         return file.isEmpty()
                 ? details
                 : details.add(again(file));
+    }
+
+    private Element history(String id) {
+        return Element.of("div", "both wide")
+                .text("p", "quiet", "What clients were told: each bar goes from a call to its answer, and the filled"
+                        + " ones cannot all be true. What begins below a dashed line has to know of the answer above it.")
+                .add(Element.of("div", "drawing")
+                        .with("tabindex", "0").with("role", "region").with("aria-label", "History of " + testId)
+                        .add(new HistoryDiagram(run.verdict().history()).drawn(id, "What clients were told in " + testId)));
     }
 
     /** How to see it elsewhere. Who must not run it again can have its steps printed. */

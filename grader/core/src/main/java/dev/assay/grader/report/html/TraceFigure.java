@@ -1,6 +1,7 @@
 package dev.assay.grader.report.html;
 
 import dev.assay.grader.trace.FailedRun;
+import java.util.Optional;
 
 /** The space-time diagram of a failed run: as an image of its own, light or dark as its reader's screen is, or on a page. */
 public final class TraceFigure {
@@ -39,12 +40,24 @@ public final class TraceFigure {
      */
     public static String svg(FailedRun run, String title) {
         Diagram diagram = new Diagram(run, new EventWords(run));
-        Element moved = Element.of("g").with("transform", "translate(%1$d %1$d)".formatted(MARGIN))
-                .add(diagram.drawn("run", title));
+        return image(diagram.drawn("run", title), diagram.width(), diagram.height());
+    }
+
+    /**
+     * The same for the operations of clients that contradict each other.
+     *
+     * @return empty if the broken rule is not about a history
+     */
+    public static Optional<String> historySvg(FailedRun run, String title) {
+        return Optional.of(run.verdict().history())
+                .filter(history -> !history.isEmpty())
+                .map(HistoryDiagram::new)
+                .map(diagram -> image(diagram.drawn("history", title), diagram.width(), diagram.height()));
+    }
+
+    private static String image(Element drawing, int width, int height) {
+        Element moved = Element.of("g").with("transform", "translate(%1$d %1$d)".formatted(MARGIN)).add(drawing);
         return IMAGE.formatted(
-                diagram.width() + 2 * MARGIN,
-                diagram.height() + 2 * MARGIN,
-                StyleSheet.of(StyleSheet.COLOURS, StyleSheet.DIAGRAM),
-                moved);
+                width + 2 * MARGIN, height + 2 * MARGIN, StyleSheet.of(StyleSheet.COLOURS, StyleSheet.DIAGRAM), moved);
     }
 }
