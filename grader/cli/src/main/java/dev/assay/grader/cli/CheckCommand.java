@@ -8,6 +8,7 @@ import dev.assay.grader.isolate.SandboxStatus;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.report.TerminalCard;
+import dev.assay.grader.report.html.HtmlReport;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestStatus;
 import java.io.IOException;
@@ -51,6 +52,7 @@ import picocli.CommandLine.Spec;
         })
 final class CheckCommand implements Callable<Integer> {
     private static final String CLEAR_SCREEN = "\033[H\033[2J\033[3J";
+    private static final String PAGE = "check.html";
 
     private final Terminal terminal;
     private final Supplier<Installation> installation;
@@ -81,7 +83,8 @@ final class CheckCommand implements Callable<Integer> {
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "assay-out",
-            description = "Where recordings of failures go, in traces/ (default: ${DEFAULT-VALUE}).")
+            description = "Where recordings of failures go: traces/, and drawn in " + PAGE
+                    + " (default: ${DEFAULT-VALUE}).")
     private Path out;
 
     @Option(names = "--watch", description = "Check again whenever a source is saved, until Ctrl-C.")
@@ -152,10 +155,26 @@ final class CheckCommand implements Callable<Integer> {
             case Graded.Verdict verdict -> {
                 List<String> ids = verdict.card().tests().stream().map(Scorecard.TestScore::id).toList();
                 tell(verdict.card(), subject);
-                warn(TraceFiles.renew(folder, ids, verdict.traces()));
+                SortedMap<String, IOException> stuck = TraceFiles.renew(folder, ids, verdict.traces());
+                try {
+                    draw(verdict, folder);
+                } catch (IOException e) {
+                    stuck.put(PAGE, e);
+                }
+                warn(stuck);
                 yield exitCode(verdict.card());
             }
         };
+    }
+
+    /** Writes the page with the drawings of failures, or takes an earlier one away. */
+    private void draw(Graded.Verdict verdict, OutputFolder folder) throws IOException {
+        if (verdict.traces().isEmpty()) {
+            folder.forget(PAGE);
+        } else {
+            folder.write(PAGE, HtmlReport.ofCheck(verdict.card(), verdict.sources(), verdict.traces()));
+            terminal.say("%s shows how it happened".formatted(out.resolve(PAGE)));
+        }
     }
 
     /** When all is said: who has checked once, will check again. */

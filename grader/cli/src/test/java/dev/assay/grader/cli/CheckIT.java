@@ -63,6 +63,9 @@ class CheckIT {
         assertTrue(result.err().contains("traces/P8.json in assay-out cannot be replaced"), result.err());
         assertTrue(result.out().contains("again assay replay assay-out/traces/P4.json "), result.out());
         assertFalse(Files.exists(folder.resolve("scratch/assay-out/traces/P1.json")), "it has passed");
+        String page = Files.readString(folder.resolve("scratch/assay-out/check.html"));
+        assertTrue(page.contains("What happened in P4") && !page.contains("Score by part"), page);
+        assertTrue(result.err().contains("check.html shows how it happened"), result.err());
         Program.Result replay = assay.run("replay", "assay-out/traces/P4.json", path());
         assertEquals(1, replay.exitCode(), replay.out() + replay.err());
         assertTrue(replay.out().contains("REPRODUCED"), replay.out());
@@ -74,8 +77,10 @@ class CheckIT {
         assertEquals(0, assay.run("grade", "raft-election", path(), "--audience", "instructor").exitCode());
         Path traces = folder.resolve("scratch/assay-out/traces");
         assertTrue(Files.exists(traces.resolve("P4.json")) && Files.exists(traces.resolve("C2.json")));
+        Path page = Files.writeString(traces.resolveSibling("check.html"), "of an earlier check");
         project.edited(ALL, MAJORITY);
         assertEquals(0, assay.run("check", path()).exitCode());
+        assertFalse(Files.exists(page));
         assertFalse(Files.exists(traces.resolve("P4.json")));
         assertTrue(Files.exists(traces.resolve("C2.json")));
     }

@@ -39,6 +39,20 @@ public final class HtmlReport {
                 page(card, sources, traces, remarks));
     }
 
+    /**
+     * The bytes of a check.html: the failures of public tests with their drawings, and nothing about points.
+     *
+     * @param card of a submission whose tests have run
+     */
+    public static byte[] ofCheck(Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces) {
+        Tests tests = new Tests(card, new Excerpt(sources), new FailureSections(traces)::of);
+        Element main = Element.of("main");
+        tests.toMend().ifPresent(main::add);
+        tests.notRun().ifPresent(main::add);
+        return PAGE.bytes(
+                "Check: " + card.lab().title(), Element.of("div", "page").add(new ReportHeader(card).ofCheck(), main));
+    }
+
     private static Element page(
             Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces, List<String> remarks) {
         Excerpt excerpt = new Excerpt(sources);

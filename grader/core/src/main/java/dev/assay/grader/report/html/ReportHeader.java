@@ -35,6 +35,14 @@ final class ReportHeader {
         return Element.of("header", "masthead").add(words).add(score);
     }
 
+    /** The same for a check, which has no points. */
+    Element ofCheck() {
+        return Element.of("header", "masthead").add(Element.of("div")
+                .text("p", "kicker", "Assay check")
+                .add(Element.of("h1").text(card.lab().title()))
+                .text("p", "summary", summary()));
+    }
+
     /** The score alone. */
     static String scoreInWords(Scorecard card) {
         return card.status() == Scorecard.Status.UNGRADABLE
