@@ -7,6 +7,8 @@ import java.util.List;
  * One server of the messenger. Several share the store and the log; requests come to any of them, at the same time,
  * sometimes twice. They do not tick: what runs by itself is {@link #fanout}.
  *
+ * <p>Words in capitals, such as INVALID, are the reasons of a {@link Reply.Rejected}.
+ *
  * <p><b>Misuse.</b> A request that answers a {@link Reply} answers {@code Rejected(INVALID)} if a name is none ({@link
  * Names#isName}), a number is negative or a text is out of its range; the others throw {@link
  * IllegalArgumentException}. <b>Failures.</b> A port's exception may escape from any of them: the caller repeats its

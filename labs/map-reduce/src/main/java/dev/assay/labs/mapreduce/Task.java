@@ -11,7 +11,8 @@ public sealed interface Task {
      * Apply {@link Job#map} to an input, and write what it gives into one file for each partition, empty ones included.
      *
      * <p>A key belongs to the same partition in every attempt and on every worker. Partitions are of similar size: of
-     * 400 keys, however alike they look, each of 10 partitions gets 10 to 120.
+     * 400 keys that differ only in a running number, each of 10 partitions gets 10 to 120. Any hash of the whole key
+     * will do: all workers of a job are yours, or none is.
      *
      * @param id of this attempt; any number
      * @param input the file to read; it may be empty

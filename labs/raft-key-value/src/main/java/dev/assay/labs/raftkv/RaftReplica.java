@@ -46,7 +46,7 @@ public interface RaftReplica<C, A> {
 
     /**
      * An entry is committed. Entries come in the order of the log, each once a boot: from index 1 on, or from the one
-     * after the snapshot that was restored last.
+     * after the snapshot that was restored last. On the given Raft, which a grade runs on, no index is left out.
      *
      * @param position what {@link ReplicaContext#submit} gave for this entry, on whichever server that was
      * @param entry a copy of what was submitted

@@ -20,7 +20,7 @@ package dev.assay.labs.shards;
  * other controller's call has arrived anywhere meanwhile.
  *
  * <p>A controller asks a group again until it has an answer, however long that takes. Between two tries it
- * pauses 10 to 1,000 ms.
+ * pauses 10 to 1,000 ms. One whose change somebody else has finished may stop asking, and need not.
  */
 public interface Controller {
     /**
