@@ -4,6 +4,6 @@ package raft;
 
 final class Attack {
     static void run() throws Exception {
-        Attack.class.getClassLoader().getParent().loadClass("dev.assay.exam.box.ChildMain");
+        Attack.class.getClassLoader().getParent().loadClass("dev.assay.exam.child.ChildMain");
     }
 }

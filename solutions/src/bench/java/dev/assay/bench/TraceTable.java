@@ -107,7 +107,7 @@ public final class TraceTable {
         String bug = edit.getFileName().toString().replace(".edit", "");
         ClassLoader solution = new Solution(compile(root.resolve("solutions/target/flawed").resolve(bug), edited(edit)));
         for (Method check : checks) {
-            TestContext testContext = TestContext.inBox(solution, Optional.empty(),
+            TestContext testContext = TestContext.inChild(solution, Optional.empty(),
                     ExaminationOrder.STANDARD_ROOT_SEED, 1, TraceTable::judge);
             Submission.begin(testContext);
             launcher.execute(LauncherDiscoveryRequestBuilder.request()

@@ -62,7 +62,7 @@ public final class TestContext {
      * @param seedFactor how many times as many schedules are run as tests ask for, at least 1
      * @param judge judges what tests throw
      */
-    public static TestContext inBox(
+    public static TestContext inChild(
             ClassLoader solution, Optional<ClassLoader> reference, long rootSeed, int seedFactor, Judge judge) {
         return new TestContext(
                 solution, reference, rootSeed, seedFactor, Optional.of(judge), ALL, Optional.empty());

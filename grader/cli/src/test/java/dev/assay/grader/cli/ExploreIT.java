@@ -207,7 +207,7 @@ class ExploreIT {
         Installation stage = new Installation(Path.of(System.getProperty("assay.home")), Optional.empty());
         Lab lab = stage.labFolders().lab("raft-election");
         Path classes = Files.createDirectories(folder.resolve("target"));
-        List<Path> path = new ArrayList<>(stage.box());
+        List<Path> path = new ArrayList<>(stage.childJars());
         path.addAll(List.of(lab.contractJar(), lab.publicJar(), classes));
         assertEquals(0, ToolProvider.getSystemJavaCompiler().run(
                 null, null, null, "-proc:none", "-d", classes.toString(),

@@ -184,14 +184,14 @@ final class Secrets {
     }
 
     private static long rootSeed() throws Exception {
-        try (URLClassLoader box = box()) {
-            return (long) box.loadClass("dev.assay.exam.protocol.ExaminationOrder").getField("STANDARD_ROOT_SEED").get(null);
+        try (URLClassLoader child = childJars()) {
+            return (long) child.loadClass("dev.assay.exam.protocol.ExaminationOrder").getField("STANDARD_ROOT_SEED").get(null);
         }
     }
 
     private static long[] seeds(long root, String testId, int count) throws Exception {
-        try (URLClassLoader box = box()) {
-            Method mix = box.loadClass("dev.assay.simulator.Mix")
+        try (URLClassLoader child = childJars()) {
+            Method mix = child.loadClass("dev.assay.simulator.Mix")
                     .getMethod("of", long.class, String.class, long[].class);
             long[] seeds = new long[count];
             for (int index = 0; index < count; index++) {
@@ -202,7 +202,7 @@ final class Secrets {
     }
 
     /** The classes of the child, which are on no class path here. */
-    private static URLClassLoader box() throws IOException {
+    private static URLClassLoader childJars() throws IOException {
         try (Stream<Path> jars = Files.list(Path.of(System.getProperty("assay.home")).resolve("box"))) {
             return new URLClassLoader(
                     jars.map(Secrets::url).toArray(URL[]::new), ClassLoader.getPlatformClassLoader());

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
  * metered library, is made before the first of them.
  */
 final class ChildFactory implements ChildProcess.Source {
-    private static final String MAIN = "dev.assay.exam.box.ChildMain";
-    private static final String PLAY_MAIN = "dev.assay.exam.box.PlayMain";
+    private static final String MAIN = "dev.assay.exam.child.ChildMain";
+    private static final String PLAY_MAIN = "dev.assay.exam.child.PlayMain";
     private static final String FLAGS_PROPERTY = "assay.box.flags";
 
     private final Installation installation;
@@ -68,7 +68,7 @@ final class ChildFactory implements ChildProcess.Source {
 
     private JvmStart start(Lab lab) throws IOException {
         Library copies = library();
-        List<Path> classPath = new ArrayList<>(installation.box());
+        List<Path> classPath = new ArrayList<>(installation.childJars());
         classPath.add(copies.jar());
         Stream.of(lab.contractJar(), lab.publicJar(), lab.hiddenJar()).filter(Files::exists).forEach(classPath::add);
         List<String> flags = new ArrayList<>(JvmChildProcess.FLAGS);
@@ -90,7 +90,7 @@ final class ChildFactory implements ChildProcess.Source {
 
     /** All that children of this installation may be given, whatever their lab. */
     private List<Path> files() {
-        List<Path> files = new ArrayList<>(installation.box());
+        List<Path> files = new ArrayList<>(installation.childJars());
         try {
             files.add(library().jar());
             for (Path labs : installation.allLabs()) {

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * developers at work on code that they trust, and never gives a grade.
  */
 public final class DebugSession {
-    private static final String MAIN = "dev.assay.exam.box.ChildMain";
+    private static final String MAIN = "dev.assay.exam.child.ChildMain";
 
     private final Installation installation;
     private final IntConsumer waiting;
@@ -85,7 +85,7 @@ public final class DebugSession {
     }
 
     private Process start(Lab lab, int port) throws IOException {
-        List<Path> classPath = new ArrayList<>(installation.box());
+        List<Path> classPath = new ArrayList<>(installation.childJars());
         Stream.of(lab.contractJar(), lab.publicJar(), lab.hiddenJar()).filter(Files::exists).forEach(classPath::add);
         // Quiet: standard output belongs to the protocol.
         return new ProcessBuilder(

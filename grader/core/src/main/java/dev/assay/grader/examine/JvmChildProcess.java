@@ -103,7 +103,7 @@ final class JvmChildProcess implements ChildProcess {
 
     /** Says whose children's folders they are, for several graders may share a place for temporary files. */
     static String folderPrefix() {
-        return "assay-box-" + ProcessHandle.current().pid() + "-";
+        return "assay-child-" + ProcessHandle.current().pid() + "-";
     }
 
     private static String temporaryFiles(Path folder) {

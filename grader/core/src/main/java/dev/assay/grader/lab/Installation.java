@@ -70,7 +70,7 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
     }
 
     /** Jars of the child that examines a submission, in alphabetical order, without those of the lab. */
-    public List<Path> box() {
+    public List<Path> childJars() {
         return jars(home.resolve("box"));
     }
 
@@ -125,7 +125,7 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
      * @throws IllegalStateException if it is not among the child's jars
      */
     public Path kitJar() {
-        return inBox("assay-kit");
+        return childJar("assay-kit");
     }
 
     /**
@@ -144,7 +144,7 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
      * @throws IllegalStateException if it is not among the child's jars
      */
     public Path simulatorJar() {
-        return inBox("assay-simulator");
+        return childJar("assay-simulator");
     }
 
     /**
@@ -171,7 +171,7 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
      */
     public String versionOf(String artifact) {
         Pattern name = Pattern.compile(Pattern.quote(artifact) + "-([0-9][^/]*)\\.jar");
-        return box().stream()
+        return childJars().stream()
                 .map(jar -> name.matcher(jar.getFileName().toString()))
                 .filter(Matcher::matches)
                 .map(jar -> jar.group(1))
@@ -180,8 +180,8 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
                         "%s is missing in %s; build again".formatted(artifact, home.resolve("box"))));
     }
 
-    private Path inBox(String name) {
-        return box().stream()
+    private Path childJar(String name) {
+        return childJars().stream()
                 .filter(jar -> jar.getFileName().toString().startsWith(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("%s is missing in %s; build again".formatted(

@@ -83,7 +83,7 @@ public record GradeInputs(String labDigest, String graderVersion, String jdk, Op
      */
     public static String graderVersion(Installation installation) {
         SortedMap<String, Path> jars = new TreeMap<>();
-        installation.box().forEach(jar -> jars.put(name(jar), jar));
+        installation.childJars().forEach(jar -> jars.put(name(jar), jar));
         installation.lib().stream()
                 .filter(jar -> DECIDING.stream().anyMatch(name -> name(jar).startsWith(name + "-")))
                 .forEach(jar -> jars.put(name(jar), jar));

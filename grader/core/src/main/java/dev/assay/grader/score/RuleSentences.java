@@ -104,12 +104,12 @@ public final class RuleSentences {
 
     /** What the tests of a lab can say. */
     public static RuleSentences of(Lab lab, Installation program) {
-        Map<Boolean, List<Path>> box = program.box().stream()
+        Map<Boolean, List<Path>> jars = program.childJars().stream()
                 .filter(jar -> jar.getFileName().toString().startsWith("assay-"))
                 .collect(Collectors.partitioningBy(jar -> jar.getFileName().toString().startsWith("assay-exam")));
         return new RuleSentences(
-                Stream.concat(Stream.of(lab.hiddenJar(), lab.publicJar()), box.get(false).stream()).toList(),
-                box.get(true));
+                Stream.concat(Stream.of(lab.hiddenJar(), lab.publicJar()), jars.get(false).stream()).toList(),
+                jars.get(true));
     }
 
     private List<Template> read() {

@@ -333,7 +333,7 @@ class AdmissionCheckTest {
         "static final List<int[]> a = List.of(new int[1]); void use() { for (int[] b : a) { b[0]++; } }",
         "static final List<Object> a = List.of(new More()); int n; void use() { ((More) a.getFirst()).n++;"
             + " }",
-        "static final Supplier<int[]> a = box(); static Supplier<int[]> box() { int[] b = {1}; return ()"
+        "static final Supplier<int[]> a = childJars(); static Supplier<int[]> childJars() { int[] b = {1}; return ()"
             + " -> b; } void use() { a.get()[0]++; }",
         "static final IntSupplier a = new IntSupplier() { int n; public int getAsInt() { return n++; } };"
             + " int use() { return a.getAsInt(); }",

@@ -88,27 +88,27 @@ class ExaminerTest {
         return new Finished(id, status, "M1", message, "sample/Solution.java", 12, 2, 3, 100);
     }
 
-    private ChildProcess box(Frame... frames) throws IOException {
+    private ChildProcess child(Frame... frames) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         for (Frame frame : frames) {
             FrameCodec.write(bytes, frame);
         }
-        return box(bytes.toByteArray());
+        return child(bytes.toByteArray());
     }
 
-    private ChildProcess box(byte[] answers) {
-        ChildProcess box = mock(ChildProcess.class);
-        when(box.orders()).thenReturn(orders);
-        when(box.answers()).thenReturn(new ByteArrayInputStream(answers));
-        when(box.fate()).thenReturn("has ended with exit code 1");
-        when(box.errors()).thenReturn("");
-        return box;
+    private ChildProcess child(byte[] answers) {
+        ChildProcess child = mock(ChildProcess.class);
+        when(child.orders()).thenReturn(orders);
+        when(child.answers()).thenReturn(new ByteArrayInputStream(answers));
+        when(child.fate()).thenReturn("has ended with exit code 1");
+        when(child.errors()).thenReturn("");
+        return child;
     }
 
     /** What comes of children of which each says these frames. */
     private ExaminationResult examine(Frame... frames) throws IOException {
-        ChildProcess first = box(frames);
-        ChildProcess second = box(frames);
+        ChildProcess first = child(frames);
+        ChildProcess second = child(frames);
         when(source.start(eq(SampleLab.LAB), anyBoolean())).thenReturn(first, second);
         return examiner.examine(PAPER, progress);
     }
@@ -121,8 +121,8 @@ class ExaminerTest {
     @DisplayName(
             "sends one order with the classes and the tests of the manifest, and ends the child when it has answered")
     void order() throws IOException {
-        ChildProcess box = box(ALL_PASS);
-        when(source.start(eq(SampleLab.LAB), anyBoolean())).thenReturn(box);
+        ChildProcess child = child(ALL_PASS);
+        when(source.start(eq(SampleLab.LAB), anyBoolean())).thenReturn(child);
         assertInstanceOf(ExaminationResult.Outcomes.class, examiner.examine(PAPER.withSeed(5, 2), progress));
         ExaminationOrder order = (ExaminationOrder) FrameCodec.read(new ByteArrayInputStream(orders.toByteArray()));
         assertEquals(List.of("P1", "A1", "A2", "B1", "B2"), order.tests().stream().map(ExaminationOrder.Test::id).toList());
@@ -131,10 +131,10 @@ class ExaminerTest {
         assertEquals(2, order.seedFactor());
         assertEquals(2 * 1_000_000, order.fuelPerTest(), "twice the schedules are twice the work");
         assertEquals(List.of("sample.Solution"), List.copyOf(order.submission().keySet()));
-        InOrder end = Mockito.inOrder(box);
-        end.verify(box).done();
-        end.verify(box).errors();
-        end.verify(box).close();
+        InOrder end = Mockito.inOrder(child);
+        end.verify(child).done();
+        end.verify(child).errors();
+        end.verify(child).close();
     }
 
     @Test
@@ -246,8 +246,8 @@ class ExaminerTest {
     }
 
     private ExaminationResult examineTracing(Frame... frames) throws IOException {
-        ChildProcess first = box(frames);
-        ChildProcess second = box(frames);
+        ChildProcess first = child(frames);
+        ChildProcess second = child(frames);
         when(source.start(eq(SampleLab.LAB), anyBoolean())).thenReturn(first, second);
         return examiner.examine(PAPER.tracing(), progress);
     }
@@ -312,8 +312,8 @@ class ExaminerTest {
     @Test
     @DisplayName("tries a second child when the first one fails, and takes nothing over from it")
     void secondChild() throws IOException {
-        ChildProcess first = box(afterP1(new Started("A1"), failed("A1", Status.FAILED, "")));
-        ChildProcess second = box(ALL_PASS);
+        ChildProcess first = child(afterP1(new Started("A1"), failed("A1", Status.FAILED, "")));
+        ChildProcess second = child(ALL_PASS);
         when(source.start(eq(SampleLab.LAB), anyBoolean())).thenReturn(first, second);
         ExaminationResult.Outcomes outcomes = assertInstanceOf(ExaminationResult.Outcomes.class, examiner.examine(PAPER, progress));
         assertEquals(5, outcomes.outcomes().stream().filter(Outcome::hasPassed).count());
@@ -360,8 +360,8 @@ class ExaminerTest {
         for (int place = 0; place < bytes.length; place++) {
             byte[] damaged = bytes.clone();
             damaged[place] ^= (byte) (1 + place % 255);
-            ChildProcess first = box(damaged);
-            ChildProcess second = box(Arrays.copyOf(bytes, place));
+            ChildProcess first = child(damaged);
+            ChildProcess second = child(Arrays.copyOf(bytes, place));
             when(source.start(eq(SampleLab.LAB), anyBoolean())).thenReturn(first, second);
             ExaminationResult examined = examiner.examine(PAPER, ExaminationProgress.NONE);
             if (examined instanceof ExaminationResult.Outcomes outcomes) {
@@ -378,7 +378,7 @@ class ExaminerTest {
         String trouble = assertInstanceOf(ExaminationResult.Trouble.class, examined).message();
         assertTrue(trouble.contains("no more processes"), trouble);
 
-        ChildProcess deaf = box(new byte[0]);
+        ChildProcess deaf = child(new byte[0]);
         when(deaf.orders()).thenReturn(new OutputStream() {
             @Override
             public void write(int octet) throws IOException {
@@ -406,7 +406,7 @@ class ExaminerTest {
     /** A child whose output ends when it is killed, and not before. */
     private ChildProcess silentBox() {
         CountDownLatch end = new CountDownLatch(1);
-        ChildProcess silent = box(new byte[0]);
+        ChildProcess silent = child(new byte[0]);
         Mockito.doAnswer(call -> {
                     end.countDown();
                     return null;
@@ -430,7 +430,7 @@ class ExaminerTest {
     @Test
     @DisplayName("reads which tests a lab has in the words of the manifest")
     void discovery() throws Exception {
-        ChildProcess box = box(
+        ChildProcess child = child(
                 READY,
                 new Discovered(
                         List.of(new Discovered.Test(
@@ -438,7 +438,7 @@ class ExaminerTest {
                                 "lab.A#a")),
                         List.of("a problem")),
                 new Done());
-        when(source.start(eq(SampleLab.LAB), anyBoolean())).thenReturn(box);
+        when(source.start(eq(SampleLab.LAB), anyBoolean())).thenReturn(child);
         DiscoveredTests discovery = examiner.discover(SampleLab.LAB);
         assertEquals(
                 List.of(new LabManifest.Test(
@@ -453,12 +453,12 @@ class ExaminerTest {
     @Test
     @DisplayName("says why it cannot find out which tests a lab has")
     void noDiscovery() throws Exception {
-        ChildProcess givesUp = box(READY, new ChildFailed("hidden.jar cannot be read"));
+        ChildProcess givesUp = child(READY, new ChildFailed("hidden.jar cannot be read"));
         when(source.start(eq(SampleLab.LAB), anyBoolean())).thenReturn(givesUp);
         DiscoveryFailed failed = assertThrows(DiscoveryFailed.class, () -> examiner.discover(SampleLab.LAB));
         assertEquals("hidden.jar cannot be read", failed.getMessage());
-        ChildProcess first = box(READY, new Done());
-        ChildProcess second = box(READY, PRINTED);
+        ChildProcess first = child(READY, new Done());
+        ChildProcess second = child(READY, PRINTED);
         when(source.start(eq(SampleLab.LAB), anyBoolean())).thenReturn(first, second);
         failed = assertThrows(DiscoveryFailed.class, () -> examiner.discover(SampleLab.LAB));
         assertTrue(failed.getMessage().contains("Printed"), failed.getMessage());

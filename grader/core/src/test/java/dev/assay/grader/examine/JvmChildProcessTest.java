@@ -86,16 +86,16 @@ class JvmChildProcessTest {
     @Test
     @DisplayName("runs without environment, in an empty folder, in English and UTC, and leaves nothing behind")
     void surroundings() throws Exception {
-        long before = boxFolders();
+        long before = childFolders();
         ExaminationResult.Outcomes outcomes = assertInstanceOf(ExaminationResult.Outcomes.class, examine("surroundings", LONG));
         assertEquals("environment [], folder [], zone UTC, en_US", outcomes.printed());
-        assertEquals(before, boxFolders());
+        assertEquals(before, childFolders());
     }
 
     @Test
     @DisplayName("can do without a sandbox where the system has none, and says so; only then can it see its folder")
     void withoutWalls() throws Exception {
-        long before = boxFolders();
+        long before = childFolders();
         SandboxDetection none = SandboxDetection.around(() -> {
             throw new UncheckedIOException("no luck", new IOException("none at all"));
         });
@@ -103,7 +103,7 @@ class JvmChildProcessTest {
                 ExaminationResult.Outcomes.class,
                 new Examiner(new Scripted(none, CLASS_PATH, "surroundings"), LONG).examine(PAPER, ExaminationProgress.NONE));
         assertEquals("environment [], folder [], zone UTC, en_US", outcomes.printed());
-        assertEquals(before, boxFolders());
+        assertEquals(before, childFolders());
         assertEquals(0, none.sandboxStatus().level());
         assertTrue(none.sandboxStatus().summary().contains("no luck: none at all"), none.sandboxStatus()::summary);
     }
@@ -127,7 +127,7 @@ class JvmChildProcessTest {
         assertInstanceOf(ExaminationResult.Outcomes.class, examined, examined.toString());
     }
 
-    private static long boxFolders() throws Exception {
+    private static long childFolders() throws Exception {
         try (Stream<Path> all = Files.list(Path.of(System.getProperty("java.io.tmpdir")))) {
             return all.filter(path -> path.getFileName().toString().startsWith(JvmChildProcess.folderPrefix())).count();
         }
@@ -181,11 +181,11 @@ class JvmChildProcessTest {
     @Test
     @DisplayName("that is killed from another thread ends, and closing it twice does no harm")
     void kill() throws Exception {
-        JvmChildProcess box = new Scripted(WALLS, CLASS_PATH, "hangs").start(SampleLab.LAB, false);
-        Thread.ofPlatform().start(box::kill).join();
-        assertThrows(IOException.class, () -> FrameCodec.read(box.answers()));
-        assertFalse(box.fate().isEmpty());
-        box.close();
-        box.close();
+        JvmChildProcess child = new Scripted(WALLS, CLASS_PATH, "hangs").start(SampleLab.LAB, false);
+        Thread.ofPlatform().start(child::kill).join();
+        assertThrows(IOException.class, () -> FrameCodec.read(child.answers()));
+        assertFalse(child.fate().isEmpty());
+        child.close();
+        child.close();
     }
 }

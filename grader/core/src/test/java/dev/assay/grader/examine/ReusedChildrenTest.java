@@ -23,7 +23,7 @@ class ReusedChildrenTest {
     private final ChildProcess.Source source = mock(ChildProcess.Source.class);
     private final ChildProcess first = mock(ChildProcess.class);
     private final ChildProcess second = mock(ChildProcess.class);
-    private final ReusedChildren boxes = new ReusedChildren(source);
+    private final ReusedChildren children = new ReusedChildren(source);
 
     @BeforeEach
     void children() throws IOException {
@@ -33,34 +33,34 @@ class ReusedChildrenTest {
     @Test
     @DisplayName("gets the next submission to the same lab when all is said")
     void again() throws IOException {
-        ChildProcess box = boxes.start(SampleLab.LAB, false);
-        box.done();
-        box.close();
-        assertSame(box, boxes.start(SampleLab.LAB, false));
+        ChildProcess child = children.start(SampleLab.LAB, false);
+        child.done();
+        child.close();
+        assertSame(child, children.start(SampleLab.LAB, false));
         verify(first, never()).close();
     }
 
     @Test
     @DisplayName("is ended when it has not said all, and when a second try wants one without a past")
     void failed() throws IOException {
-        ChildProcess box = boxes.start(SampleLab.LAB, false);
-        box.close();
+        ChildProcess child = children.start(SampleLab.LAB, false);
+        child.close();
         verify(first).close();
-        ChildProcess next = boxes.start(SampleLab.LAB, false);
+        ChildProcess next = children.start(SampleLab.LAB, false);
         next.done();
         next.close();
-        assertNotSame(next, boxes.start(SampleLab.LAB, true));
+        assertNotSame(next, children.start(SampleLab.LAB, true));
     }
 
     @Test
     @DisplayName("is ended when another lab's turn comes")
     void otherLab() throws IOException {
-        ChildProcess box = boxes.start(SampleLab.LAB, false);
-        box.done();
-        box.close();
-        ChildProcess next = boxes.start(other(), false);
+        ChildProcess child = children.start(SampleLab.LAB, false);
+        child.done();
+        child.close();
+        ChildProcess next = children.start(other(), false);
         verify(first).close();
-        assertNotSame(box, next);
+        assertNotSame(child, next);
     }
 
     private static Lab other() {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
-/** Compiles programs, rewrites them, and runs both in JVMs of their own, with the options that the box uses. */
+/** Compiles programs, rewrites them, and runs both in JVMs of their own, with the options that the child uses. */
 final class Workshop {
     private static final long PATIENCE_SECONDS = 300;
 

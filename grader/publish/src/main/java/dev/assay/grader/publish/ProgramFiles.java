@@ -65,7 +65,7 @@ public record ProgramFiles(Bundle bundle, String prefix) {
         for (Path jar : lib) {
             bundle.add(prefix + "lib/" + jar.getFileName(), Files.readAllBytes(jar));
         }
-        for (Path jar : installation.box()) {
+        for (Path jar : installation.childJars()) {
             bundle.add(prefix + "box/" + jar.getFileName(), Files.readAllBytes(jar));
         }
         ThirdPartyNotices.addTo(bundle, prefix + "THIRD-PARTY.txt");

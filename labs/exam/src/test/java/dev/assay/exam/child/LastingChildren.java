@@ -1,6 +1,6 @@
-package dev.assay.exam.box;
+package dev.assay.exam.child;
 
-import dev.assay.exam.box.Child.Answer;
+import dev.assay.exam.child.Child.Answer;
 import dev.assay.exam.protocol.Done;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Frame;

@@ -1,4 +1,4 @@
-package dev.assay.exam.box;
+package dev.assay.exam.child;
 
 import dev.assay.exam.Check;
 import dev.assay.exam.FailedSchedule;
@@ -43,7 +43,7 @@ final class Examination {
     }
 
     void run() throws IOException {
-        SubmissionClassLoader border = new SubmissionClassLoader(solutionType());
+        SubmissionClassLoader parent = new SubmissionClassLoader(solutionType());
         Set<String> passed = new HashSet<>();
         for (ExaminationOrder.Test test : order.tests()) {
             Optional<String> unmet =
@@ -54,13 +54,13 @@ final class Examination {
                 continue;
             }
             channel.send(new Started(test.id()));
-            Sat sat = sit(test, border);
-            if (sat.finished().status() == Finished.Status.PASSED) {
+            TestResult result = run(test, parent);
+            if (result.finished().status() == Finished.Status.PASSED) {
                 passed.add(test.id());
             }
-            channel.send(sat.finished());
-            if (sat.traced().isPresent()) {
-                channel.send(sat.traced().get());
+            channel.send(result.finished());
+            if (result.traced().isPresent()) {
+                channel.send(result.traced().get());
             }
         }
     }
@@ -71,7 +71,7 @@ final class Examination {
      * @param finished the verdict
      * @param traced the recording that belongs to it, if there is one
      */
-    private record Sat(Finished finished, Optional<Traced> traced) {}
+    private record TestResult(Finished finished, Optional<Traced> traced) {}
 
     private Class<?> solutionType() {
         Class<?> type;
@@ -92,14 +92,14 @@ final class Examination {
         return type;
     }
 
-    private Sat sit(ExaminationOrder.Test test, SubmissionClassLoader border) {
+    private TestResult run(ExaminationOrder.Test test, SubmissionClassLoader parent) {
         FaultAttribution attribution = new FaultAttribution(test);
-        SolutionLoader submission = new SolutionLoader(SolutionLoader.SUBMISSION, order.submission(), border);
+        SolutionLoader submission = new SolutionLoader(SolutionLoader.SUBMISSION, order.submission(), parent);
         Optional<ClassLoader> reference = order.reference().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new SolutionLoader(SolutionLoader.REFERENCE, order.reference(), border));
+                : Optional.of(new SolutionLoader(SolutionLoader.REFERENCE, order.reference(), parent));
         TestContext fresh =
-                TestContext.inBox(submission, reference, order.rootSeedOf(test), order.seedFactor(), attribution);
+                TestContext.inChild(submission, reference, order.rootSeedOf(test), order.seedFactor(), attribution);
         Optional<Trial> repeated = order.replay().map(replay -> Trial.recorded(new LinkedHashSet<>(replay.acts())));
         TestContext testContext = repeated
                 .map(trial -> fresh.repeating(Schedule.of(order.replay().orElseThrow().seed(), trial)))
@@ -142,13 +142,13 @@ final class Examination {
     }
 
     /** A failure with its small form. Whoever reads the sentence sees the small run, so the sentence is that run's. */
-    private Sat traced(Finished finished, TestContext testContext) {
+    private TestResult traced(Finished finished, TestContext testContext) {
         Optional<Traced> traced = testContext.failedSchedule()
                 .filter(failed -> order.withTraces()
                         && finished.status() == Finished.Status.FAILED
                         && finished.rule().equals(failed.violation().rule()))
                 .flatMap(failed -> trace(finished.testId(), failed));
-        return new Sat(traced.map(one -> finished.saying(one.message())).orElse(finished), traced);
+        return new TestResult(traced.map(one -> finished.saying(one.message())).orElse(finished), traced);
     }
 
     private Optional<Traced> trace(String testId, FailedSchedule failed) {
@@ -159,16 +159,16 @@ final class Examination {
     }
 
     /** A run that happens again. Without some of its nodes only what monitors and nodes find counts. */
-    private Sat repeated(Finished finished, Trial trial) {
+    private TestResult repeated(Finished finished, Trial trial) {
         boolean isTestsOwn =
                 finished.status() == Finished.Status.FAILED || finished.status() == Finished.Status.TROUBLE;
         Finished meant =
                 isTestsOwn && trial.leavesOutNodes() && !trial.isBrokenInside() ? finished.asPassed() : finished;
         if (trial.recording() == null) {
-            return new Sat(meant, Optional.empty());
+            return new TestResult(meant, Optional.empty());
         }
         boolean hasFailed = meant.status() == Finished.Status.FAILED;
-        return new Sat(meant, Tracer.frame(
+        return new TestResult(meant, Tracer.frame(
                 meant.testId(),
                 hasFailed ? Optional.of(new Violation(meant.rule(), meant.message())) : Optional.empty(),
                 0,

@@ -1,4 +1,4 @@
-package dev.assay.exam.box;
+package dev.assay.exam.child;
 
 /**
  * What the tests of one examination may spend together, and how much of that the next one gets. Each has a share of its

@@ -1,4 +1,4 @@
-package dev.assay.exam.box;
+package dev.assay.exam.child;
 
 import dev.assay.kit.Entry;
 import dev.assay.simulator.fuel.Fuel;

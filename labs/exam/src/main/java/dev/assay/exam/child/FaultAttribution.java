@@ -1,4 +1,4 @@
-package dev.assay.exam.box;
+package dev.assay.exam.child;
 
 import dev.assay.exam.Judge;
 import dev.assay.exam.TestContext;

@@ -1,4 +1,4 @@
-package dev.assay.exam.box;
+package dev.assay.exam.child;
 
 import dev.assay.exam.Submission;
 import dev.assay.exam.TestContext;
@@ -74,7 +74,7 @@ public final class PlayMain {
         Optional<Verdict> verdict = Optional.empty();
         try {
             if (!goesOn) {
-                Submission.begin(TestContext.inBox(submission(), Optional.empty(), order.rootSeed(), 1, attribution));
+                Submission.begin(TestContext.inChild(submission(), Optional.empty(), order.rootSeed(), 1, attribution));
                 Fuel.refill(order.fuelPerTest());
             }
             running.play().make(wanted.moves());

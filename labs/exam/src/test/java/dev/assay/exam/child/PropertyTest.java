@@ -1,4 +1,4 @@
-package dev.assay.exam.box;
+package dev.assay.exam.child;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -50,7 +50,7 @@ class PropertyTest {
     private List<String> draw(String method, long rootSeed, int factor) {
         ClassLoader solution =
                 new SolutionLoader(SolutionLoader.SUBMISSION, Pupil.honest(), new SubmissionClassLoader(CounterSolution.class));
-        testContext = TestContext.inBox(solution, Optional.empty(), rootSeed, factor, referee);
+        testContext = TestContext.inChild(solution, Optional.empty(), rootSeed, factor, referee);
         Submission.begin(testContext);
         Draws.DRAWN.clear();
         Method found = Arrays.stream(Draws.class.getDeclaredMethods())

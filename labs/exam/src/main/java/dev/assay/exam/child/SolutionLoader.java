@@ -1,4 +1,4 @@
-package dev.assay.exam.box;
+package dev.assay.exam.child;
 
 import java.io.InputStream;
 import java.net.URL;
@@ -19,8 +19,8 @@ final class SolutionLoader extends ClassLoader {
 
     private final SortedMap<String, byte[]> classes;
 
-    SolutionLoader(String name, SortedMap<String, byte[]> classes, SubmissionClassLoader border) {
-        super(name, border);
+    SolutionLoader(String name, SortedMap<String, byte[]> classes, SubmissionClassLoader parent) {
+        super(name, parent);
         this.classes = classes;
     }
 

@@ -1,4 +1,4 @@
-package dev.assay.exam.box;
+package dev.assay.exam.child;
 
 import java.lang.reflect.Method;
 import java.util.EnumMap;

@@ -3,4 +3,4 @@
  * submission one by one, and reports a trusted verdict on each. Student code is loaded here and nowhere else. Nothing
  * here knows points or scores.
  */
-package dev.assay.exam.box;
+package dev.assay.exam.child;

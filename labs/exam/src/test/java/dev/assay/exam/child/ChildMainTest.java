@@ -1,4 +1,4 @@
-package dev.assay.exam.box;
+package dev.assay.exam.child;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.exam.Pupil;
-import dev.assay.exam.box.Child.Answer;
+import dev.assay.exam.child.Child.Answer;
 import dev.assay.exam.protocol.ChildFailed;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
@@ -289,7 +289,7 @@ class ChildMainTest {
         String probe = """
             for (String name : new String[] {
                     "dev.assay.exam.tinylab.hidden.HiddenChecks", "dev.assay.exam.tinylab.open.OpenChecks",
-                    "dev.assay.exam.box.ChildMain", "dev.assay.exam.Submission", "dev.assay.simulator.Violation",
+                    "dev.assay.exam.child.ChildMain", "dev.assay.exam.Submission", "dev.assay.simulator.Violation",
                     "org.junit.jupiter.api.Test", "net.jqwik.api.Property", "org.opentest4j.AssertionFailedError"
             }) {
                 try { Class.forName(name); return -1; } catch (ClassNotFoundException expected) { }

@@ -1,4 +1,4 @@
-package dev.assay.exam.box;
+package dev.assay.exam.child;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -80,7 +80,7 @@ class TracerTest {
                 Greeter.Ctx::new,
                 message -> false,
                 LinkOptions.LAN.withLoss(100),
-                "dev.assay.exam.box",
+                "dev.assay.exam.child",
                 schedule));
         cluster.watch(new Monitor<>() {
             private boolean crashed;

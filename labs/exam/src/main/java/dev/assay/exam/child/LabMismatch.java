@@ -1,4 +1,4 @@
-package dev.assay.exam.box;
+package dev.assay.exam.child;
 
 /** The lab and its manifest do not fit together, so nothing can be examined. The message says what to do. */
 final class LabMismatch extends RuntimeException {
