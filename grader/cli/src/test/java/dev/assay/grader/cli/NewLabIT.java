@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A lab outside of this repository, from its first word to a grade. */
 class NewLabIT {
     /** Keeps the child from making a cache for a lab that is gone in a moment. */
-    private static final List<String> NO_CACHE = List.of("-Dassay.box.flags=-Dassay.passing=yes");
+    private static final List<String> NO_CACHE = List.of("-Dassay.child.flags=-Dassay.passing=yes");
 
     @TempDir
     Path folder;

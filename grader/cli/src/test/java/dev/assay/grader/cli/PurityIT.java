@@ -76,7 +76,7 @@ class PurityIT {
         // ZGC reads /proc/self/mountinfo before it starts, and behind walls there is no /proc.
         List<String> options = new ArrayList<>();
         if (!flags.equals(NONE)) {
-            options.add("-Dassay.box.flags=" + flags);
+            options.add("-Dassay.child.flags=" + flags);
         }
         if (flags.contains("ZGC")) {
             options.add("-Dassay.isolation=off");

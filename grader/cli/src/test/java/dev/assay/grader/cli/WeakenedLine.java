@@ -70,11 +70,11 @@ final class WeakenedLine implements AutoCloseable {
             System.setProperty("assay.isolation", "off");
             this.open = Examiner.on(stage, text -> {});
             open.sandboxStatus();
-            System.setProperty("assay.box.patience", Integer.toString(patienceSeconds));
+            System.setProperty("assay.child.silence", Integer.toString(patienceSeconds));
             this.impatient = Examiner.on(stage, text -> {});
             impatient.sandboxStatus();
         } finally {
-            System.clearProperty("assay.box.patience");
+            System.clearProperty("assay.child.silence");
             System.clearProperty("assay.isolation");
         }
     }

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 final class ChildFactory implements ChildProcess.Source {
     private static final String MAIN = "dev.assay.exam.child.ChildMain";
     private static final String PLAY_MAIN = "dev.assay.exam.child.PlayMain";
-    private static final String FLAGS_PROPERTY = "assay.box.flags";
+    private static final String FLAGS_PROPERTY = "assay.child.flags";
+    private static final String FLAGS_ALIAS = "assay.box.flags";
 
     private final Installation installation;
     private final AotCaches caches;
@@ -79,7 +80,7 @@ final class ChildFactory implements ChildProcess.Source {
     }
 
     private static List<String> moreFlags() {
-        String more = System.getProperty(FLAGS_PROPERTY, "").strip();
+        String more = System.getProperty(FLAGS_PROPERTY, System.getProperty(FLAGS_ALIAS, "")).strip();
         return more.isEmpty() ? List.of() : List.of(more.split("\\s+"));
     }
 

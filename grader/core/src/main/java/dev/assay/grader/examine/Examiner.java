@@ -32,8 +32,6 @@ import java.util.function.Consumer;
  * second time is our trouble. Safe for use by several threads, each with a child of its own.
  */
 public final class Examiner {
-    private static final String PATIENCE_PROPERTY = "assay.box.patience";
-    private static final int STANDARD_PATIENCE_SECONDS = 120;
     /** An examination may take so many times as long as its child may be silent. Fuel ends it long before. */
     private static final int SILENCES = 10;
     private static final int ATTEMPTS = 2;
@@ -48,8 +46,8 @@ public final class Examiner {
     }
 
     /**
-     * An examiner with the children of an installation. The system property {@code assay.box.patience} says for how
-     * many seconds a child may be silent, {@code assay.box.flags} gives more flags to its JVM, {@code
+     * An examiner with the children of an installation. The system property {@code assay.child.silence} says for how
+     * many seconds a child may be silent, {@code assay.child.flags} gives more flags to its JVM, {@code
      * assay.isolation=off} does without the system's sandbox around it.
      *
      * @param caches where what makes starts cheap is found, or made
@@ -57,7 +55,7 @@ public final class Examiner {
      *     {@code making the metered library from this JDK, once}
      */
     public static Examiner on(Installation installation, AotCaches caches, Consumer<String> announce) {
-        return new Examiner(new ChildFactory(installation, caches, List.of(), announce), statedPatience());
+        return new Examiner(new ChildFactory(installation, caches, List.of(), announce), SilenceTimeout.stated());
     }
 
     /**
@@ -66,12 +64,8 @@ public final class Examiner {
      */
     public static Examiner forLongRuns(Installation installation, Consumer<String> announce) {
         return new Examiner(new ChildFactory(installation, AotCaches.none(), JvmStart.LONG_RUN, announce),
-                statedPatience())
+                SilenceTimeout.stated())
                 .keepingChildren();
-    }
-
-    private static Duration statedPatience() {
-        return Duration.ofSeconds(Math.max(1, Integer.getInteger(PATIENCE_PROPERTY, STANDARD_PATIENCE_SECONDS)));
     }
 
     /** The same with the caches of the installation. */
@@ -288,7 +282,7 @@ public final class Examiner {
         return """
                 the child process %s, twice. This is no verdict on the submission. `assay doctor` looks at the machine; on \
                 a slow or busy one give the child more than its %d s of silence: JDK_JAVA_OPTIONS=-D%s=600"""
-                .formatted(why, patience.toSeconds(), PATIENCE_PROPERTY);
+                .formatted(why, patience.toSeconds(), SilenceTimeout.PROPERTY);
     }
 
     private static ExaminationResult.Facts facts(int attempts, long start, String errors) {

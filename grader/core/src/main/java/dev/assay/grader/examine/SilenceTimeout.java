@@ -9,6 +9,12 @@ import java.util.concurrent.atomic.AtomicLong;
  * protects the machine and never decides a verdict: a child that it ends is our trouble.
  */
 final class SilenceTimeout implements AutoCloseable {
+    /** For how many seconds a child may be silent. */
+    static final String PROPERTY = "assay.child.silence";
+
+    private static final String ALIAS = "assay.box.patience";
+    private static final int STANDARD_SECONDS = 120;
+
     private final long nanos;
     private final long latest;
     private final AtomicLong lastSign = new AtomicLong(System.nanoTime());
@@ -24,6 +30,11 @@ final class SilenceTimeout implements AutoCloseable {
         this.nanos = silence.toNanos();
         latest = System.nanoTime() + whole.toNanos();
         this.watch = Thread.ofPlatform().daemon().name("time-out of a child").start(() -> watch(end));
+    }
+
+    /** How long a child may be silent, by the system properties. */
+    static Duration stated() {
+        return Duration.ofSeconds(Math.max(1, Integer.getInteger(PROPERTY, Integer.getInteger(ALIAS, STANDARD_SECONDS))));
     }
 
     private void watch(Runnable end) {

@@ -157,7 +157,7 @@ class JvmChildProcessTest {
             long start = System.nanoTime();
             ExaminationResult.Trouble trouble = assertInstanceOf(ExaminationResult.Trouble.class, examine(script, SHORT));
             assertTrue(trouble.message().contains("fell silent"), trouble.message());
-            assertTrue(trouble.message().contains("assay.box.patience"), trouble.message());
+            assertTrue(trouble.message().contains("assay.child.silence"), trouble.message());
             assertTrue(System.nanoTime() - start < Duration.ofSeconds(20).toNanos());
         });
     }
