@@ -276,6 +276,7 @@ public final class Cluster<M, N extends Node<M, C>, C extends Context<M>> {
         }
     }
 
+    /** Fields are copied first: the event is given back before its handler runs, whose first send may reuse it. */
     void happen(Event<M> event) {
         switch (event.kind) {
             case DELIVERY -> {

@@ -87,12 +87,8 @@ final class ClassGradeCommand implements Callable<Integer> {
     @Mixin
     private StoreOption store;
 
-    @Option(
-            names = "--jobs",
-            paramLabel = "N",
-            defaultValue = "0",
-            description = "How many submissions at once (default: one for each processor).")
-    private int jobs;
+    @Mixin
+    private final JobsOption jobs = new JobsOption();
 
     @Option(
             names = "--workers",
@@ -123,9 +119,7 @@ final class ClassGradeCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--again compares grades that are made here; leave out --workers");
         }
-        if (jobs < 0) {
-            throw new ParameterException(spec.commandLine(), "--jobs is %d; it must be at least 1".formatted(jobs));
-        }
+        int atOnce = jobs.count(spec);
         Installation program = packs.on(installation.get());
         Lab lab = course.on(program.labFolders().lab(labId));
         ProgressLine line = new ProgressLine(terminal, verbose);
@@ -145,11 +139,7 @@ final class ClassGradeCommand implements Callable<Integer> {
             }
             List<Result> results = isForWorkers
                     ? grading.gradeByWorkers(handins.all(), new GradingQueue(grades, List.of(grading.kind())), watcher)
-                    : grading.grade(
-                            handins.all(),
-                            jobs == 0 ? Runtime.getRuntime().availableProcessors() : jobs,
-                            isAnew,
-                            watcher);
+                    : grading.grade(handins.all(), atOnce, isAnew, watcher);
             line.clear();
             return summary(results);
         } catch (UnusableDataException unfit) {

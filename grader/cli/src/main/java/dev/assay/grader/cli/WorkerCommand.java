@@ -55,12 +55,8 @@ final class WorkerCommand implements Callable<Integer> {
     @Mixin
     private StoreOption store;
 
-    @Option(
-            names = "--jobs",
-            paramLabel = "N",
-            defaultValue = "0",
-            description = "How many submissions at once (default: one for each processor).")
-    private int jobs;
+    @Mixin
+    private final JobsOption jobs = new JobsOption();
 
     @Option(
             names = "--lab",
@@ -94,16 +90,16 @@ final class WorkerCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (jobs < 0 || requiredLevel < 0 || requiredLevel > SandboxStatus.HIGHEST) {
+        int atOnce = jobs.count(spec);
+        if (requiredLevel < 0 || requiredLevel > SandboxStatus.HIGHEST) {
             throw new ParameterException(
-                    spec.commandLine(), "--jobs must be at least 1, and --require-level from 0 to " + SandboxStatus.HIGHEST);
+                    spec.commandLine(), "--require-level must be from 0 to " + SandboxStatus.HIGHEST);
         }
         if (course.hasOverrides() && labIds.size() != 1) {
             throw new ParameterException(
                     spec.commandLine(), "--overrides are those of one lab; name it, and no other, with --lab");
         }
         Installation program = packs.on(installation.get());
-        int atOnce = jobs == 0 ? Runtime.getRuntime().availableProcessors() : jobs;
         try (ClassStore grades = store.open();
                 Grader grader = new Grader(program, terminal::say)) {
             Optional<String> tooLow =

@@ -52,7 +52,7 @@ public final class Examiner {
      *
      * @param caches where what makes starts cheap is found, or made
      * @param announce is told when something has to be made first that takes seconds and is kept for later, such as
-     *     {@code making the metered library from this JDK, once}
+     *     {@code preparing the JDK's classes for the sandbox, once}
      */
     public static Examiner on(Installation installation, AotCaches caches, Consumer<String> announce) {
         return new Examiner(new ChildFactory(installation, caches, List.of(), announce), SilenceTimeout.stated());

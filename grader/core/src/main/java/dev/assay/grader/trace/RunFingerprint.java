@@ -1,5 +1,6 @@
 package dev.assay.grader.trace;
 
+import dev.assay.exam.protocol.Traced;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,7 +13,7 @@ import java.util.regex.Pattern;
  */
 public final class RunFingerprint {
     /** So many steps are told apart; beyond them only that a run ends in another way. */
-    public static final int MARKED_STEPS = 8_000;
+    public static final int MARKED_STEPS = Traced.MARKED_STEPS;
 
     private static final int CHARS_PER_STEP = 2;
     private static final int MOST_CHARS = CHARS_PER_STEP * MARKED_STEPS + 17;

@@ -44,7 +44,7 @@ public record Library(Path jar, List<String> exports) {
         Files.createDirectories(cache);
         Path jar = cache.resolve("library-" + key(classes) + ".jar");
         if (!Files.exists(jar)) {
-            announce.accept("making the metered library from this JDK, once");
+            announce.accept("preparing the JDK's classes for the sandbox, once");
             write(jar, new LibraryRelocator(classes).relocate());
         }
         return open(jar);

@@ -1,5 +1,6 @@
 package dev.assay.exam.child;
 
+import dev.assay.exam.protocol.Traced;
 import dev.assay.simulator.Mix;
 import dev.assay.simulator.Recording;
 import java.util.HexFormat;
@@ -13,7 +14,7 @@ import java.util.List;
  */
 final class RunFingerprints {
     /** So many steps are told apart; beyond them only that a run ends in another way. */
-    static final int MARKED_STEPS = 8_000;
+    static final int MARKED_STEPS = Traced.MARKED_STEPS;
 
     private static final String ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 

@@ -43,6 +43,9 @@ public record Traced(
     /** So many take part at most. */
     public static final int MOST_LANES = 64;
 
+    /** So many steps have a mark of their own in {@link #course}. */
+    public static final int MARKED_STEPS = 8_000;
+
     /** So many operations has a history at most. */
     public static final int MOST_OPERATIONS = 40;
 

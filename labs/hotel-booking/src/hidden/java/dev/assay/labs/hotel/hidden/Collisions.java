@@ -194,7 +194,8 @@ final class Collisions {
                         + " rooms are reserved, and reservations have " + reservations + ".");
         int above = answer.orElseThrow(
                 () -> new Violation("adjust", "A change of a night that is on sale is answered with nothing."));
-        long sure = Math.max(0, 2 - hotel.witness().capacity(night));
+        int heldBeforeTheChange = 2;
+        long sure = Math.max(0, heldBeforeTheChange - hotel.witness().capacity(night));
         long most = Math.max(0, night.reserved() - hotel.witness().capacity(night));
         Expect.that("adjust", above >= sure && above <= most, "After a change to " + newTotal + " rooms, " + above
                 + " rooms are said to be sold above the "
