@@ -14,7 +14,7 @@ concurrency:
 jobs:
   release:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
     permissions:
       contents: write
     env:
@@ -31,6 +31,8 @@ jobs:
       - name: What is released
         run: .github/release-notes "$TAG" > "$RUNNER_TEMP/notes.md"
       - run: mvn -q verify
+      - name: The long tests, which search what is published for hidden tests and solutions
+        run: mvn -q verify -Plong
       - run: ./assay publish students --out handed-out
       - run: ./assay publish program --out handed-out
       - name: Checksums
