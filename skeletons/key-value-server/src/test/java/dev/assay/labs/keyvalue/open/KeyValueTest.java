@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Five examples to work with. The hidden tests ask the same questions of every call that can be lost. */
+/** Examples to work with. The hidden tests ask the same questions of every call that can be lost. */
 @Part(id = "P", title = "Public tests")
 final class KeyValueTest {
     private static KeyValueSystem system(KeyValueSolution solution, Schedule schedule, Faults faults) {
