@@ -37,9 +37,10 @@ public final class Linearizability {
         List<Operation<I, O>> needed = shortestImpossibleBeginning(model, history);
         for (int width = Math.max(1, needed.size() / 2); width > 0; width /= 2) {
             for (int from = 0; from < needed.size(); from += width) {
-                List<Operation<I, O>> fewer = withoutAnswers(needed, from, Math.min(needed.size(), from + width));
-                if (!fewer.equals(needed) && isKnownToBeImpossible(model, fewer)) {
-                    needed = fewer;
+                int to = Math.min(needed.size(), from + width);
+                if (needed.subList(from, to).stream().anyMatch(operation -> operation.output().isPresent())) {
+                    List<Operation<I, O>> fewer = withoutAnswers(needed, from, to);
+                    needed = isKnownToBeImpossible(model, fewer) ? fewer : needed;
                 }
             }
         }
