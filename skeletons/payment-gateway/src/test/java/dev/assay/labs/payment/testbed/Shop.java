@@ -163,14 +163,16 @@ public final class Shop {
         log = new SimulatedLog(world, "log");
         outside = world.instance("outside");
         RandomStream random = schedule.stream("shop");
-        client = new Client(world, plan.tries, 500 + random.nextInt(4_000));
+        int retryMillis = 500 + random.nextInt(4_000);
+        client = new Client(world, plan.tries, retryMillis);
         SimulatedIds ids = new SimulatedIds(schedule.part("ids"));
         for (int i = 0; i < plan.instances; i++) {
             long skew = i % 2 == 0 ? plan.skewMillis : -plan.skewMillis;
             servers.add(new Server<PaymentService>(world, String.valueOf((char) ('a' + i)), skew, instance ->
                     made(plan, instance, ids))
                     .tickEvery(plan.tickMillis)
-                    .restartAfter(() -> 2_000 + random.nextInt(5_000))
+                    // A client that asks ten times has two tries left when the instance is back.
+                    .restartAfter(() -> Math.min(2_000 + random.nextInt(5_000), 7 * retryMillis))
                     .boot());
         }
         webhooks = psp.tell(schedule, plan.manner, this::deliver);
