@@ -160,7 +160,7 @@ final class VerifyCommand implements Callable<Integer> {
         List<String> chosen = LabNames.writtenHere(spec, program, labIds);
         ProgressLine line = new ProgressLine(terminal, verbose);
         AotCaches caches = AotCaches.in(program.cache(), line::announce);
-        boolean isLong = !writeManifest && (only.isEmpty() || mutants || seedFactor > 1);
+        boolean isLong = !writeManifest && (only.isEmpty() || mutants || seedFactor > 1 || rootSeeds.size() > 1);
         Examiner examiner = isLong
                 ? Examiner.forLongRuns(program, line::announce)
                 : Examiner.on(program, writeManifest ? AotCaches.none() : caches, line::announce).keepingChildren();

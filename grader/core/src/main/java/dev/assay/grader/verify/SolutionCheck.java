@@ -53,9 +53,13 @@ final class SolutionCheck {
 
     /** How each solution has done: under the first seed under which it did not hold, if there is one. */
     List<VerifyReport.Result> run(VerifyProgress progress) {
-        for (long seed : options.rootSeeds()) {
-            List<SolutionResult> examined = examine(seed, progress);
-            String where = options.rootSeeds().size() == 1 ? "" : "root seed %d: ".formatted(seed);
+        List<Long> seeds = options.rootSeeds();
+        // Fewer solutions than processors: several seeds at a time.
+        int seedsAtOnce = Math.max(1, options.atOnce() / Math.max(1, solutions.chosen().size()));
+        List<List<SolutionResult>> bySeed = Parallel.map(seeds, seedsAtOnce, seed -> examine(seed, progress));
+        for (int s = 0; s < seeds.size(); s++) {
+            List<SolutionResult> examined = bySeed.get(s);
+            String where = seeds.size() == 1 ? "" : "root seed %d: ".formatted(seeds.get(s));
             for (int i = 0; i < examined.size(); i++) {
                 check(solutions.chosen().get(i), examined.get(i), where);
             }
