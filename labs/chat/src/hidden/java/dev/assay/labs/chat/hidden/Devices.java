@@ -602,8 +602,14 @@ final class Devices {
             isLost[0] = true;
             seed(messenger, g, before + lost + 1, before + lost + 4);
             List<Message> transcript = messenger.audit().transcript(g, "u0");
+            boolean hasLast = false;
             for (int i = 0; i < 5; i++) {
-                phone.receive(new Frame.Deliver(transcript.get(transcript.size() - 1 - random.nextInt(3))));
+                int back = random.nextInt(3);
+                hasLast |= back == 0;
+                phone.receive(new Frame.Deliver(transcript.get(transcript.size() - 1 - back)));
+            }
+            if (!hasLast) { // its push may be lost too, and then nothing tells a phone that it exists
+                phone.receive(new Frame.Deliver(transcript.getLast()));
             }
             isLost[0] = false;
             messenger.world().runFor(2_100);
