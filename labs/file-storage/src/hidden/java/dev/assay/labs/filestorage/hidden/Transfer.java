@@ -98,6 +98,7 @@ final class Transfer {
                 plan.size() <= limits.maxParts(),
                 "The plan has " + plan.size() + " parts, " + limits.maxParts() + " are allowed.");
         long total = length(before);
+        long wanted = length(after);
         Cursor source = new Cursor(before);
         Cursor target = new Cursor(after);
         long at = 0;
@@ -116,7 +117,7 @@ final class Transfer {
                             + limits.minPart() + ".");
             Expect.that(
                     "plan",
-                    at + part.length() <= length(after),
+                    at + part.length() <= wanted,
                     "Part " + number + " goes beyond the end of the new file.");
             if (part instanceof UploadPart upload) {
                 Expect.that(
@@ -144,8 +145,8 @@ final class Transfer {
         }
         Expect.that(
                 "plan",
-                at == length(after),
-                "The parts make " + at + " bytes; the new file has " + length(after) + ".");
+                at == wanted,
+                "The parts make " + at + " bytes; the new file has " + wanted + ".");
         return sent;
     }
 
