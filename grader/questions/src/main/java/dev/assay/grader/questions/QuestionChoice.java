@@ -102,8 +102,9 @@ final class QuestionChoice {
         int samePart = parts.getOrDefault(part(one), 0) * 10;
         int sameKind = 30 * kinds.getOrDefault(one.question().kind(), 0) / most(one.question().kind());
         int isVague = one.truth().isTitle() ? 50 : 0;
+        int isSubtle = one.isSubtle() ? 80 : 0;
         int seenBefore = 5 * (int) one.places().stream().filter(shown::contains).count();
-        return share + sameTruth + samePart + sameKind + isVague + seenBefore;
+        return share + sameTruth + samePart + sameKind + isVague + isSubtle + seenBefore;
     }
 
     private String part(Candidate one) {

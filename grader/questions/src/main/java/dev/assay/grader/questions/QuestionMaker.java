@@ -131,11 +131,14 @@ final class QuestionMaker {
         if (isLong(truth.mutant()) || givesAway(consequence, truth.mutant())) {
             return Optional.empty();
         }
+        // Which check of a test fails first is hard to tell from the code, so changes that pass the test come first.
         // A change that is known to break something else is more clearly wrong than one that no quick test notices.
+        Predicate<MutantResult> failsToo = other -> other.tests(Outcome.Status.FAILED).contains(consequence.testId());
         List<MutantResult> shown = among(
                 truth,
                 other -> findings.isRefutedByItsTest(consequence, other),
-                Comparator.comparing(findings::isUnnoticed)
+                Comparator.comparing(failsToo::test)
+                        .thenComparing(findings::isUnnoticed)
                         .thenComparing(other -> findings.breaks(other, consequence.rule())));
         if (shown.size() < ANSWERS) {
             return Optional.empty();
@@ -158,7 +161,7 @@ final class QuestionMaker {
                         Optional.empty()));
         return Optional.of(new Candidate(
                 question, truth.mutant(), consequence, places(shown.stream().map(MutantResult::mutant).toList()),
-                difficulty(truth, consequence) + 1));
+                difficulty(truth, consequence) + 1, shown.stream().filter(failsToo).count() > 1));
     }
 
     /**

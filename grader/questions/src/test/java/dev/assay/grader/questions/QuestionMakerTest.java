@@ -118,6 +118,23 @@ class QuestionMakerTest {
     }
 
     @Test
+    void aChangeThatFailsTheNamedTestInAnotherWayIsTheLastChoiceForAWrongAnswer() {
+        Outcome otherRule = new Outcome("T1", Outcome.Status.FAILED, "other", "It is silent.", "", 0, 0, 1, 1, "");
+        for (int passing : List.of(2, 3)) {
+            Findings findings = new Findings(Set.of("T1", "T2", "T3", "T4", "T5"), READER);
+            findings.add(without("adopt();"));
+            findings.add(ending(without("reply();").mutant(), otherRule));
+            Stream.of("trace();", "arm();", "count();").limit(passing).forEach(line -> findings.add(without(line)));
+            Candidate asked = new QuestionMaker(PROGRAM, findings, new Draw("1")).aboutFailures().stream()
+                    .filter(one -> one.question().text().contains("It stays in an old term."))
+                    .findFirst()
+                    .orElseThrow();
+            assertEquals(passing == 2, asked.question().answers().toString().contains("reply();"));
+            assertEquals(passing == 2, asked.isSubtle());
+        }
+    }
+
+    @Test
     void oneChangeMakesNoDifference() {
         List<Question> unnoticed = asked(findings("T1", "T2", "T3", "T4", "T5"), "1").stream()
                 .filter(question -> question.kind() == Kind.UNNOTICED)
