@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Asks what a program does next, given the beginning of a run of its own. The same run is made with changed programs;
@@ -77,7 +78,15 @@ final class NextSteps {
         return !event.isStruck()
                 && isStudents(event)
                 && before(event).size() <= MOST_STEPS_BEFORE
-                && words.effects(event).size() <= MOST_EFFECTS;
+                && words.effects(event).size() <= MOST_EFFECTS
+                && (event.message().isEmpty() || !beginsWithState(event));
+    }
+
+    /** Whether the test has put something on the disk, which no step shows and the answer to a message may depend on. */
+    private boolean beginsWithState(Event event) {
+        return before(event).stream().limit(1)
+                .flatMap(boot -> boot.changes().stream())
+                .anyMatch(field -> field.value().chars().anyMatch(c -> c >= '1' && c <= '9'));
     }
 
     private boolean isStudents(Event event) {
@@ -94,6 +103,12 @@ final class NextSteps {
     /** What came, and what was done then. */
     static String told(StepWords words, Event event) {
         return "%s. %s".formatted(words.came(event), did(words, event));
+    }
+
+    private static String state(Event event) {
+        return event.changes().isEmpty() ? "" : event.changes().stream()
+                .map(field -> field.name() + "=" + field.value())
+                .collect(Collectors.joining(", ", " Now ", "."));
     }
 
     private static String did(StepWords words, Event event) {
@@ -135,7 +150,7 @@ final class NextSteps {
         why.add(right, "");
         List<String> steps = new ArrayList<>();
         for (Event one : before(event)) {
-            steps.add(told(words, one));
+            steps.add(told(words, one) + state(one));
         }
         steps.add(words.came(event) + ".");
         Question question = new Question(
