@@ -79,6 +79,11 @@ final class Cancellations {
                     return true;
                 })));
             });
+            // All is paid, and the guest cancels once more at every moment of the refund.
+            canceledBy(1, schedule, trigger -> opened(solution, schedule, trigger, LOST_CAPTURE), stage -> {
+                stage.hotel().answer(stage.hotel().pay(0, "r1", "visa"));
+                canceled(stage.hotel(), stage.play(hotel -> hotel.cancel(0, "r1")));
+            });
         });
     }
 
