@@ -10,7 +10,8 @@ import java.util.Set;
  * than yours makes you a follower in that term; only pre-votes change nobody's term. One vote a term, and none for a
  * candidate whose log is older than yours. The term and the vote that a message tells of are on the disk before it
  * leaves. Election timeouts lie within 150 to 1,000 ms, and one is running whenever you do not lead. Who has heard its
- * leader within the shortest one may ignore vote requests.
+ * leader within the shortest one may ignore vote requests. After a boot a server is a follower, also in a term that it
+ * has led, and only a leader sends entries or snapshots.
  *
  * <p><b>Following.</b> The log is what the disk has. A request of an older term is refused, and changes nothing. An
  * {@link AppendEntries} is refused too if its {@code prevLogIndex} and {@code prevLogTerm} are not those of an entry of

@@ -110,6 +110,8 @@ final class Snapshots {
                 if (piece.offset() != 0 || piece.data() == null || !kept.state().startsWith(piece.data())) {
                     throw new Violation("send", "The first piece of S0's snapshot is not its beginning, at offset 0.");
                 }
+                // The answer finds a follower of the same term; the monitors judge what that sends.
+                bench.restart().deliver(1, new InstallSnapshotReply(term, kept.index(), kept.state().length()));
                 return;
             }
         }
