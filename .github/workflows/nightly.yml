@@ -1,5 +1,5 @@
-# Does any schedule fail a correct solution? Other seeds every night, ten times as many as a grading runs; and the whole
-# kill matrix.
+# Does any schedule fail a correct solution? Other seeds every night, ten times as many as a grading runs; sixty root
+# seeds for each reference; all mutants; and the whole kill matrix.
 name: nightly
 
 on:
@@ -27,5 +27,7 @@ jobs:
           java-version: 25
           cache: maven
       - run: ./assay verify --seed-factor 10 --root-seed "$GITHUB_RUN_ID"
+      - run: ./assay verify --only reference --root-seed "$(seq -s, "${GITHUB_RUN_ID}01" "${GITHUB_RUN_ID}60")"
+      - run: ./assay verify --mutants --only reference
       - run: ./assay verify --matrix
       - run: git diff --exit-code solutions
