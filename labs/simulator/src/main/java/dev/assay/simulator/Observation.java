@@ -1,6 +1,7 @@
 package dev.assay.simulator;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -11,11 +12,14 @@ import java.util.List;
  */
 final class Observation<M> {
     private final List<Monitor<M>> monitors = new ArrayList<>();
-    /** Those of them that look at what happens all the time: most look at one kind of event only. */
-    private List<Monitor<M>> ofSending = List.of();
+    /**
+     * Those of them that look at what happens all the time: most look at one kind of event only. Arrays, because each
+     * element of a list is cast to an interface, which is slow under the child's compiler.
+     */
+    private Monitor<M>[] ofSending = none();
 
-    private List<Monitor<M>> ofDelivery = List.of();
-    private List<Monitor<M>> ofHandling = List.of();
+    private Monitor<M>[] ofDelivery = none();
+    private Monitor<M>[] ofHandling = none();
     private final Timeline<M> timeline;
     /** Null unless somebody wants to know what happened. */
     private final Recording recording;
@@ -29,13 +33,24 @@ final class Observation<M> {
 
     void watch(Monitor<M> monitor) {
         monitors.add(monitor);
-        ofSending = only(Hooks.SENT);
-        ofDelivery = only(Hooks.DELIVERED);
-        ofHandling = only(Hooks.HANDLED);
+        ofSending = with(ofSending, monitor, Hooks.SENT);
+        ofDelivery = with(ofDelivery, monitor, Hooks.DELIVERED);
+        ofHandling = with(ofHandling, monitor, Hooks.HANDLED);
     }
 
-    private List<Monitor<M>> only(int hook) {
-        return monitors.stream().filter(monitor -> (Hooks.OF.get(monitor.getClass()) & hook) != 0).toList();
+    @SuppressWarnings("unchecked")
+    private static <M> Monitor<M>[] none() {
+        return (Monitor<M>[]) new Monitor<?>[0];
+    }
+
+    /** These monitors, and one more if it overrides a method. */
+    private static <M> Monitor<M>[] with(Monitor<M>[] others, Monitor<M> monitor, int hook) {
+        if ((Hooks.OF.get(monitor.getClass()) & hook) == 0) {
+            return others;
+        }
+        Monitor<M>[] all = Arrays.copyOf(others, others.length + 1);
+        all[others.length] = monitor;
+        return all;
     }
 
     /** Which methods of {@link Monitor} a class of monitors overrides, as bits. */
@@ -72,8 +87,8 @@ final class Observation<M> {
     int sent(int from, int to, M message, boolean handling) {
         // First of all, so that a message that breaks a rule is the last thing that is seen.
         int recorded = recording == null ? 0 : recording.sent(timeline.nowNanos(), from, to, message);
-        for (int i = 0; i < ofSending.size(); i++) {
-            sent(ofSending.get(i), from, to, message);
+        for (int i = 0; i < ofSending.length; i++) {
+            sent(ofSending[i], from, to, message);
             if (violation != null && handling) {
                 throw HandlerAborted.SIGNAL;
             }
@@ -105,8 +120,8 @@ final class Observation<M> {
         if (recording != null) {
             recording.received(timeline.nowNanos(), to, recorded);
         }
-        for (int i = 0; i < ofDelivery.size(); i++) {
-            ofDelivery.get(i).delivered(from, to, message);
+        for (int i = 0; i < ofDelivery.length; i++) {
+            ofDelivery[i].delivered(from, to, message);
         }
     }
 
@@ -138,8 +153,8 @@ final class Observation<M> {
     }
 
     void handled(int id) {
-        for (int i = 0; i < ofHandling.size(); i++) {
-            ofHandling.get(i).handled(id);
+        for (int i = 0; i < ofHandling.length; i++) {
+            ofHandling[i].handled(id);
         }
         throwIfBroken();
         if (recording != null) {

@@ -86,6 +86,9 @@ public final class PlainValues {
             throw new NoValue(
                     value.getClass().getName(), "its place is declared as " + declared.type.getSimpleName());
         }
+        if (value instanceof Record row) { // most values are, and the switch tries its cases one by one
+            return copyOf(row, declared, depth);
+        }
         return switch (value) {
             case null -> null;
             case String text -> text;
@@ -101,7 +104,6 @@ public final class PlainValues {
             case Enum<?> constant -> constant;
             case byte[] bytes -> bytes.clone();
             case Optional<?> some -> some.map(inner -> copy(inner, declared.argument(0), depth + 1));
-            case Record row -> copyOf(row, declared, depth);
             case List<?> list -> {
                 Declared elements = declared.argument(0);
                 List<Object> copy = new ArrayList<>();

@@ -3,7 +3,6 @@ package dev.assay.labs.raft.testbed;
 import dev.assay.labs.raft.AppendEntries;
 import dev.assay.labs.raft.AppendEntriesReply;
 import dev.assay.labs.raft.HardState;
-import dev.assay.labs.raft.PreVote;
 import dev.assay.labs.raft.PreVoteReply;
 import dev.assay.labs.raft.RaftContext;
 import dev.assay.labs.raft.RaftMessage;
@@ -236,14 +235,17 @@ public final class RaftCluster {
     private final class View implements ElectionView<RaftMessage> {
         @Override
         public Kind kind(RaftMessage message) {
-            return switch (message) {
-                case RequestVote request -> Kind.REQUEST;
-                case RequestVoteReply reply -> reply.granted() ? Kind.GRANT : Kind.DENIAL;
-                case AppendEntries heartbeat -> Kind.LEADER;
-                case AppendEntriesReply reply -> Kind.ANSWER;
-                case PreVote ask -> Kind.ASIDE;
-                case PreVoteReply reply -> Kind.ASIDE;
-            };
+            // Every monitor asks this of every message, and a switch over types is several times as slow.
+            if (message instanceof AppendEntries) {
+                return Kind.LEADER;
+            }
+            if (message instanceof AppendEntriesReply) {
+                return Kind.ANSWER;
+            }
+            if (message instanceof RequestVoteReply reply) {
+                return reply.granted() ? Kind.GRANT : Kind.DENIAL;
+            }
+            return message instanceof RequestVote ? Kind.REQUEST : Kind.ASIDE;
         }
 
         @Override
