@@ -3,6 +3,7 @@ package dev.assay.grader.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,9 +17,14 @@ import org.junit.jupiter.api.io.TempDir;
 class FigureProgramsTest {
     @Test
     void they_compile_against_the_grader(@TempDir Path classes) throws IOException {
+        String classPath = String.join(
+                File.pathSeparator,
+                System.getProperty("java.class.path"),
+                Checkout.root().resolve("labs/kit/target/classes").toString(),
+                Checkout.root().resolve("labs/simulator/target/classes").toString());
         try (Stream<Path> files = Files.list(Checkout.root().resolve("docs/figures"))) {
             String[] arguments = Stream.concat(
-                            Stream.of("-proc:none", "-d", classes.toString()),
+                            Stream.of("-proc:none", "-cp", classPath, "-d", classes.toString()),
                             files.map(Path::toString).filter(name -> name.endsWith(".java")))
                     .toArray(String[]::new);
             ByteArrayOutputStream errors = new ByteArrayOutputStream();
