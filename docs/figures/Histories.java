@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 
 /**
- * Measures how long it takes to judge a history of 1,000 operations of ten clients on one key, and to explain one with a
- * stale read. From the root of a built checkout, with the child's compiler:
+ * Measures how long it takes to judge a history of 1,000 operations of ten clients on one key, and to explain one
+ * with a stale read. From the root of a built checkout, with the child's compiler:
  * {@code java -XX:TieredStopAtLevel=1 -cp 'grader/cli/target/assay/box/*' docs/figures/Histories.java}.
  */
 final class Histories {
@@ -69,8 +69,8 @@ final class Histories {
             } else if (version > 0 && random.nextInt(4) == 0) {
                 history.put(call.client(), "k", "late", version - 1, call.called(), call.answered(), PutResult.REFUSED);
             } else {
-                history.put(
-                        call.client(), "k", value(version + 1), version++, call.called(), call.answered(), PutResult.DONE);
+                String next = value(version + 1);
+                history.put(call.client(), "k", next, version++, call.called(), call.answered(), PutResult.DONE);
             }
         }
         return history;

@@ -34,7 +34,8 @@ final class SilenceTimeout implements AutoCloseable {
 
     /** How long a child may be silent, by the system properties. */
     static Duration stated() {
-        return Duration.ofSeconds(Math.max(1, Integer.getInteger(PROPERTY, Integer.getInteger(ALIAS, STANDARD_SECONDS))));
+        int seconds = Integer.getInteger(PROPERTY, Integer.getInteger(ALIAS, STANDARD_SECONDS));
+        return Duration.ofSeconds(Math.max(1, seconds));
     }
 
     private void watch(Runnable end) {

@@ -90,7 +90,8 @@ final class HandoutText {
         Matcher instruction = INSTRUCTION.matcher(comment);
         if (!instruction.matches()) {
             throw malformed(at, "nobody understands this comment; write `run: check flawed/NAME [TEST...]`, "
-                    + "`run: steps flawed/NAME TEST`, `figure: flawed/NAME TEST[, N to M]` or `history: flawed/NAME TEST`");
+                    + "`run: steps flawed/NAME TEST`, `figure: flawed/NAME TEST[, N to M]` "
+                    + "or `history: flawed/NAME TEST`");
         }
         HandoutRun trial;
         try {

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Chooses what the drawing of a contradiction shows: its operations, and a few that were answered in the same stretch of
- * time. With all clients, or with operations that have no answer, the contradiction is hard to find in a drawing.
+ * Chooses what the drawing of a contradiction shows: its operations, and a few that were answered at the same time.
+ * With all clients, or with operations that have no answer, the contradiction is hard to find in a drawing.
  */
 final class HistoryExcerpt {
     private static final int MOST_OPERATIONS = 10;

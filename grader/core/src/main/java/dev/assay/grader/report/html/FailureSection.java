@@ -62,10 +62,12 @@ final class FailureSection {
     private Element history(String id) {
         return Element.of("div", "both wide")
                 .text("p", "quiet", "What clients were told: each bar goes from a call to its answer, and the filled"
-                        + " ones cannot all be true. What begins below a dashed line has to know of the answer above it.")
+                        + " ones cannot all be true. What begins below a dashed line has to know of the answer"
+                        + " above it.")
                 .add(Element.of("div", "drawing")
                         .with("tabindex", "0").with("role", "region").with("aria-label", "History of " + testId)
-                        .add(new HistoryDiagram(run.verdict().history()).drawn(id, "What clients were told in " + testId)));
+                        .add(new HistoryDiagram(run.verdict().history())
+                                .drawn(id, "What clients were told in " + testId)));
     }
 
     /** How to see it elsewhere. Who must not run it again can have its steps printed. */
