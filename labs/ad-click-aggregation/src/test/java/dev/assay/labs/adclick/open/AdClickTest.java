@@ -249,7 +249,7 @@ final class AdClickTest {
     @Test
     @Check(
             id = "P8",
-            title = "The same with a crash in the middle",
+            title = "A worker crashes in the middle, and goes on",
             hint = "Go on from the checkpoint, and keep to yourself what was committed already.")
     void workerCrash(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> works(solution, schedule, true));

@@ -167,7 +167,7 @@ final class Devices {
     @Test
     @Check(
             id = "D3",
-            title = "The same while devices die and answers are lost",
+            title = "Devices edit the same files while they die and answers are lost",
             points = 5,
             schedules = 16,
             hint = "What you are about to do stands on the disk before you do it; what you have done, after.")

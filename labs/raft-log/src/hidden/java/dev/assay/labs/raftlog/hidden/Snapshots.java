@@ -241,7 +241,7 @@ final class Snapshots {
     @Test
     @Check(
             id = "H3",
-            title = "The same on a network that loses and doubles messages",
+            title = "A snapshot reaches a follower though messages get lost or come twice",
             points = 2,
             schedules = 4,
             feedback = Feedback.TRACE,
