@@ -66,6 +66,7 @@ class CoverageTest {
     private static Compiler compiler;
     private static SolutionExaminer whole;
     private static SolutionExaminer selective;
+    private static Coverage coverage;
 
     @BeforeAll
     static void measure() throws IOException {
@@ -77,7 +78,8 @@ class CoverageTest {
                         List.of(test("A1"), test("A2"), test("A3", "A2"), test("A4", "A3"), test("A5"))),
                 home.resolve("labs/tiny"));
         whole = new SolutionExaminer(new Installation(home, Optional.empty()), lab, compiler, CoverageTest::examine);
-        selective = whole.using(whole.coverage(program(SOURCE), all -> all, 2));
+        coverage = whole.coverage(program(SOURCE), all -> all, 2);
+        selective = whole.using(coverage);
     }
 
     @AfterAll
@@ -120,6 +122,21 @@ class CoverageTest {
     @Test
     void a_new_static_initialiser_runs_in_all_tests() {
         assertEquals(5, testsRunFor(SOURCE + "enum Unused { ONE }").size());
+    }
+
+    @Test
+    void it_tells_the_lines_that_a_test_runs() {
+        assertEquals(List.of(3, 6, 9, 11), coverage.lines("A3", "Solution.java").orElseThrow().stream()
+                .filter(line -> line > 0).boxed().toList());
+        assertTrue(coverage.lines("A3", "Other.java").orElseThrow().isEmpty());
+    }
+
+    @Test
+    void of_a_test_that_fails_it_tells_the_outcome_and_no_lines() {
+        Coverage flawed = whole.coverage(program(SOURCE.replace("return 6", "return 9")), all -> all, 1);
+        assertEquals("It is 9", flawed.failure("A3").orElseThrow().message());
+        assertEquals(Optional.empty(), flawed.lines("A3", "Solution.java"));
+        assertEquals(Optional.empty(), flawed.failure("A2"));
     }
 
     @Test
