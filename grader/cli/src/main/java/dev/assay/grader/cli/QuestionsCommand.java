@@ -71,6 +71,12 @@ final class QuestionsCommand implements Callable<Integer> {
                     + "code gets.")
     private String student;
 
+    @Option(
+            names = "--all-tests",
+            description = "Looks for the program's own first failure in all tests, which takes as long as a grade. Else "
+                    + "a large program meets only the beginning of long hidden tests.")
+    private boolean withAllTests;
+
     @Mixin
     private final CourseChoices course = new CourseChoices();
 
@@ -101,7 +107,10 @@ final class QuestionsCommand implements Callable<Integer> {
         try (Questioner questioner = new Questioner(program, lab, line::announce)) {
             SubmittedSources submission = new Intake().read(path);
             line.show("changing the program, and looking what breaks");
-            sheet = questioner.ask(submission, student, QuestionsOption.secret(lab) + '\n' + student, count);
+            String key = QuestionsOption.secret(lab) + '\n' + student;
+            sheet = withAllTests
+                    ? questioner.askAfterAllTests(submission, student, key, count)
+                    : questioner.ask(submission, student, key, count);
         } catch (Rejected rejected) {
             if (rejected.kind() == Rejected.Kind.USAGE) {
                 throw new ParameterException(spec.commandLine(), rejected.getMessage());

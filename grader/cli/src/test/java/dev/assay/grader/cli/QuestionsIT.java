@@ -5,33 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.assay.grader.SolutionExaminer;
-import dev.assay.grader.SolutionResult;
-import dev.assay.grader.compile.Compiler;
-import dev.assay.grader.examine.ExaminationProgress;
-import dev.assay.grader.examine.Examiner;
-import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
-import dev.assay.grader.lab.LabManifest;
-import dev.assay.grader.questions.CodeExcerpt;
-import dev.assay.grader.questions.CodeExcerpt.Line;
-import dev.assay.grader.questions.CodeExcerpt.Mark;
-import dev.assay.grader.questions.Question;
-import dev.assay.grader.questions.QuestionSheet;
 import dev.assay.grader.questions.Questioner;
 import dev.assay.grader.questions.format.QuestionFormat;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,13 +24,11 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Questions about the reference of raft-election, whose answers are tried out as an instructor could do it by hand. */
+/** Sheets of questions, made as an instructor makes them. {@link QuestionKeysIT} tries their answers out. */
 @DisplayName("Questions about a student's own code")
 class QuestionsIT {
-    private static final Pattern PLACE = Pattern.compile("Lines? (\\d+).*");
+    private static final Pattern EDIT = Pattern.compile("(?ms)^<<<<\\n(.*?)\\n====\\n(.*?)\\n?>>>>$");
 
-    private static Installation program;
-    private static Lab lab;
     private static SubmittedSources submission;
     private static Questioner questioner;
 
@@ -54,8 +37,8 @@ class QuestionsIT {
 
     @BeforeAll
     static void lab() throws Exception {
-        program = Installation.fromSystemProperties();
-        lab = program.labFolders().lab("raft-election");
+        Installation program = Installation.fromSystemProperties();
+        Lab lab = program.labFolders().lab("raft-election");
         submission = new Intake().read(Checkout.root().resolve("solutions/raft-election/reference").toString());
         questioner = new Questioner(program, lab, said -> {});
     }
@@ -66,119 +49,33 @@ class QuestionsIT {
     }
 
     @Test
-    @DisplayName("have the answers that the changed program gives, and those alone")
-    void keys() throws Exception {
-        QuestionSheet sheet = questioner.ask(submission, "", "", 12);
-        assertEquals(12, sheet.questions().size());
-        try (Compiler compiler = new Compiler()) {
-            Examiner examiner = Examiner.on(program, said -> {}).keepingChildren();
-            SolutionExaminer solutions = new SolutionExaminer(
-                    program, lab, compiler, paper -> examiner.examine(paper, ExaminationProgress.NONE));
-            for (Question question : sheet.questions()) {
-                switch (question.kind()) {
-                    case WHAT_BREAKS -> {
-                        Set<String> said = failures(solutions, changed(question.code().orElseThrow()), sheet.tests());
-                        for (int i = 0; i < question.answers().size(); i++) {
-                            assertEquals(i == question.right(), isSaid(question.answers().get(i).words(), said),
-                                    "%s\n%s\n%s".formatted(question.text(), question.answers().get(i), said));
-                        }
-                    }
-                    case WHICH_LINE -> {
-                        String sentence = question.text().replaceFirst("(?s).*\u201c(.*)\u201d.*", "$1");
-                        List<String> named = lab.manifest().tests().stream()
-                                .filter(test -> question.text().contains("\u201c" + test.title() + "\u201d"))
-                                .map(LabManifest.Test::id)
-                                .toList();
-                        for (int i = 0; i < question.answers().size(); i++) {
-                            Set<String> said = failures(solutions, changed(question.answers().get(i)), named);
-                            assertEquals(i == question.right(), isSaid(sentence, said),
-                                    "%s\n%s\n%s".formatted(question.text(), question.answers().get(i), said));
-                        }
-                    }
-                    case UNNOTICED -> {
-                        List<String> all = lab.manifest().tests().stream()
-                                .filter(test -> test.points() > 0 || sheet.tests().contains(test.id()))
-                                .map(LabManifest.Test::id)
-                                .toList();
-                        for (int i = 0; i < question.answers().size(); i++) {
-                            Set<String> said = failures(solutions, changed(question.answers().get(i)), all);
-                            assertEquals(i == question.right(), said.isEmpty(), question.answers().get(i).line());
-                        }
-                    }
-                    default -> {}
-                }
-            }
-            examiner.endIdleChildren();
+    @DisplayName("ask about a failure late in a long test, where a grade or all tests have shown it")
+    void lateFailure() throws Exception {
+        Path code = folder.resolve("in/ada");
+        for (SourceFile file : flawed("payment-gateway", "OutboxAfterCommit").files()) {
+            Files.createDirectories(code.resolve(file.path()).getParent());
+            Files.writeString(code.resolve(file.path()), file.text());
         }
+        Program assay = new Program(folder);
+        assertEquals(0, assay.run("class", "grade", "--lab", "payment-gateway", "--submissions", "in").exitCode());
+        assertEquals(0, assay.run("class", "questions", "--lab", "payment-gateway", "--count", "2").exitCode());
+        assertEquals(0, assay.run("questions", "payment-gateway", "in/ada", "--count", "2", "--student", "ada",
+                "--all-tests", "--out", "alone").exitCode());
+        assertTrue(Files.readString(folder.resolve("alone/questions.html")).contains("with your program as it is"));
+        assertEquals(-1, Files.mismatch(folder.resolve("questions/keys/ada.html"), folder.resolve("alone/key.html")));
     }
 
-    /** The program as the question shows it. */
-    private static SubmittedSources changed(CodeExcerpt shown) {
-        return edited(shown.path(), lines -> {
-            List<Line> marked = shown.lines().stream()
-                    .filter(line -> line.mark() == Mark.REMOVED || line.mark() == Mark.ADDED)
+    /** A lab's reference with the edits of a flawed solution. */
+    private static SubmittedSources flawed(String labId, String name) throws Exception {
+        Path solutions = Checkout.root().resolve("solutions").resolve(labId);
+        List<SourceFile> files = new Intake().read(solutions.resolve("reference").toString()).files();
+        for (MatchResult edit : EDIT.matcher(Files.readString(solutions.resolve("flawed/" + name + ".edit"))).results()
+                .toList()) {
+            files = files.stream()
+                    .map(file -> SourceFile.of(file.path(), file.text().replace(edit.group(1), edit.group(2))))
                     .toList();
-            int first = marked.getFirst().number() - 1;
-            marked.stream().filter(line -> line.mark() == Mark.REMOVED).forEach(line -> lines.remove(first));
-            lines.addAll(first, marked.stream().filter(line -> line.mark() == Mark.ADDED).map(Line::text).toList());
-        });
-    }
-
-    /** The program as an answer shows it. */
-    private static SubmittedSources changed(Question.Answer answer) {
-        Matcher place = PLACE.matcher(answer.words());
-        assertTrue(place.matches(), answer.words());
-        return edited("raft/RaftServer.java", lines -> {
-            int at = Integer.parseInt(place.group(1)) - 1;
-            for (String line : answer.code().lines().toList()) {
-                if (line.startsWith("-")) {
-                    assertEquals(line.substring(1).strip(), lines.remove(at).strip());
-                } else {
-                    lines.add(at++, line.substring(1));
-                }
-            }
-        });
-    }
-
-    private static SubmittedSources edited(String path, java.util.function.Consumer<List<String>> edit) {
-        return SubmittedSources.of(
-                submission.files().stream()
-                        .map(file -> {
-                            if (!file.path().equals(path)) {
-                                return file;
-                            }
-                            List<String> lines = new ArrayList<>(file.text().lines().toList());
-                            edit.accept(lines);
-                            return SourceFile.of(path, String.join("\n", lines) + "\n");
-                        })
-                        .toList(),
-                List.of());
-    }
-
-    private static Set<String> failures(SolutionExaminer solutions, SubmittedSources code, List<String> tests) {
-        SolutionResult result = solutions.examine(
-                code, paper -> paper.withTests(paper.tests().stream()
-                        .filter(test -> tests.contains(test.id()))
-                        .map(LabManifest.Test::withoutNeeds)
-                        .toList()));
-        Set<String> said = new HashSet<>();
-        for (Outcome outcome : ((SolutionResult.Examined) result).outcomes()) {
-            if (!outcome.hasPassed()) {
-                said.add(outcome.message());
-                said.add(lab.manifest().test(outcome.testId()).orElseThrow().title());
-            }
         }
-        return said;
-    }
-
-    /** Whether one of the sentences is this one, whatever the values in it are. */
-    private static boolean isSaid(String answer, Set<String> said) {
-        StringBuilder form = new StringBuilder();
-        for (String part : answer.split("(?<=[…\\d])|(?=[…\\d])")) {
-            form.append(part.matches("[…\\d]") ? ".*" : Pattern.quote(part));
-        }
-        Pattern pattern = Pattern.compile(form.toString(), Pattern.DOTALL);
-        return said.stream().anyMatch(sentence -> pattern.matcher(sentence).lookingAt());
+        return SubmittedSources.of(files, List.of());
     }
 
     @Test

@@ -1,121 +1,127 @@
 package dev.assay.grader.questions;
 
+import dev.assay.grader.Parallel;
 import dev.assay.grader.examine.Outcome;
-import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.mutate.Mutant;
-import dev.assay.grader.mutate.MutantResult;
-import java.util.HashSet;
-import java.util.Iterator;
+import dev.assay.grader.questions.Candidate.Plausibility;
+import dev.assay.grader.questions.ChangeBatches.Batch;
+import dev.assay.grader.questions.ShortTests.ShortTest;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.SortedMap;
 import java.util.stream.Collectors;
 
-/**
- * Examines changes of a submission until there are enough questions. Every change meets a few quick tests, and only
- * those that are asked about meet the further ones that their key needs.
- */
+/** Examines changes of a submission, a batch at a time, with the short tests that reach them. */
 final class ChangeSearch {
-    /** For each question that is wanted at least so many changes are examined, and more as long as questions lack. */
-    private static final int LEAST_CHANGES_PER_QUESTION = 2;
-    private static final int MOST_CHANGES_PER_QUESTION = 8;
+    /** So many changes are tried for each question that is wanted: always, for better ones, and where some lack. */
+    private static final int LEAST_CHANGES = 2;
+    private static final int CHANGES_FOR_BETTER = 3;
+    private static final int MOST_CHANGES = 6;
     /** A sheet of few questions needs wrong answers all the same. */
     private static final int SPARE_CHANGES = 24;
-    /** The slowest few tests take most of the time. */
-    private static final int QUICK_OF_TEN = 6;
+    /** One in so many questions may have a wrong answer that its topic gives away. */
+    private static final int EVERY_FOURTH = 4;
 
-    private final SubmittedSources submission;
     private final ProgramRuns runs;
+    private final ShortTests tests;
     private final Findings findings;
-    private final Iterator<List<Mutant>> batches;
+    private final List<Batch> batches;
     private final int count;
-    private final Set<Mutant> confirmed = new HashSet<>();
-    private boolean isExhausted;
+    private final int atOnce;
+    /** Whether a change meets every test, however many it fails. */
+    private boolean isThorough;
+    private int tried;
 
     /**
      * @param findings gets what the changes break
      * @param batches the changes, the most promising ones first
      * @param count how many questions are wanted
+     * @param atOnce how many changes are examined at the same time, at least 1
      */
     ChangeSearch(
-            SubmittedSources submission, ProgramRuns runs, Findings findings, List<List<Mutant>> batches, int count) {
-        this.submission = submission;
+            ProgramRuns runs, ShortTests tests, Findings findings, List<Batch> batches, int count, int atOnce) {
         this.runs = runs;
+        this.tests = tests;
         this.findings = findings;
-        this.batches = batches.iterator();
+        this.batches = new ArrayList<>(batches);
         this.count = count;
+        this.atOnce = atOnce;
     }
 
     /** Examines as many changes as every sheet needs. */
     void begin() {
-        while (batches.hasNext() && findings.changes().size() < count * LEAST_CHANGES_PER_QUESTION) {
-            examine(batches.next(), TestEffort.firstLook());
+        List<Mutant> first = new ArrayList<>();
+        while (!batches.isEmpty() && first.size() < count * LEAST_CHANGES) {
+            first.addAll(batches.removeFirst().changes());
         }
+        examine(first);
     }
 
     /**
-     * The questions of the sheet.
+     * Examines more changes, if a sheet needs them. When there are no more, or too many, it lets them meet the tests
+     * that they have not met, and then longer ones.
      *
-     * @param choice chooses questions by the findings so far
+     * @param chosen the best sheet that the findings so far give
+     * @return false if that is good, or nothing is left to try
      */
-    List<Candidate> finish(Supplier<List<Candidate>> choice) {
-        List<Candidate> chosen = choice.get();
-        while ((chosen.size() < count && widen()) || confirm(chosen)) {
-            chosen = choice.get();
+    boolean widen(List<Candidate> chosen) {
+        boolean lacksQuestions = chosen.size() - countOf(chosen, Plausibility.TOO_HIGH) < count;
+        boolean isEasy = countOf(chosen, Plausibility.LOW) > count / EVERY_FOURTH;
+        int most = lacksQuestions ? count * MOST_CHANGES + SPARE_CHANGES : isEasy ? count * CHANGES_FOR_BETTER : 0;
+        // Another file has other tests to tell of; the next batch by weight gives wrong answers from nearby.
+        Optional<Batch> next = batches.stream()
+                .filter(batch -> lacksQuestions && batch.opensFile())
+                .findFirst()
+                .or(() -> batches.stream().findFirst())
+                .filter(batch -> tried + batch.changes().size() <= most);
+        if (next.isPresent()) {
+            batches.remove(next.get());
+            examine(next.get().changes());
+            return true;
         }
-        return chosen;
-    }
-
-    /** Examines more changes; when a short program has no more, its changes meet all tests. False if nothing is left. */
-    private boolean widen() {
-        if (isExhausted || findings.changes().size() >= count * MOST_CHANGES_PER_QUESTION + SPARE_CHANGES) {
+        if (!lacksQuestions || findings.changes().isEmpty() || (isThorough && !tests.widen())) {
             return false;
         }
-        isExhausted = !batches.hasNext();
-        if (isExhausted) {
-            examine(
-                    findings.changes().stream()
-                            .filter(change -> change.tests(Outcome.Status.SPENT).isEmpty())
-                            .map(MutantResult::mutant)
-                            .toList(),
-                    TestEffort.all(ids(runs.passed())));
-        } else {
-            examine(batches.next(), TestEffort.firstLook());
-        }
+        isThorough = true;
+        Parallel.map(findings.changes(), atOnce, known -> examined(known.mutant(), known.outcomes()))
+                .forEach(findings::add);
         return true;
     }
 
-    /** "What can go wrong" names no test, so its change meets all quick ones. False if all such changes have. */
-    private boolean confirm(List<Candidate> chosen) {
-        List<Mutant> open = chosen.stream()
-                .filter(one -> one.question().kind() == Question.Kind.WHAT_BREAKS)
-                .map(Candidate::change)
-                .filter(change -> !confirmed.contains(change))
-                .toList();
-        examine(open, TestEffort.all(quickTests()));
-        return confirmed.addAll(open);
+    private static long countOf(List<Candidate> chosen, Plausibility plausibility) {
+        return chosen.stream().filter(one -> one.plausibility() == plausibility).count();
     }
 
-    /** Whether a change passes every test that the submission passes. */
-    boolean passesAll(Mutant change) {
-        return examine(List.of(change), TestEffort.untilFailure()).stream()
-                .anyMatch(result -> result.tests(Outcome.Status.PASSED).size() == runs.passed().size());
+    private void examine(List<Mutant> batch) {
+        tried += batch.size();
+        Parallel.map(batch, atOnce, this::examined).stream().flatMap(Optional::stream).forEach(findings::add);
     }
 
-    /** Ids of the quicker ones among the tests that the submission passes. */
-    Set<String> quickTests() {
-        List<Outcome> passed = runs.passed();
-        return ids(passed.subList(0, Math.ceilDiv(passed.size() * QUICK_OF_TEN, 10)));
+    /** Empty if the change does not compile, or is refused. */
+    private Optional<ExaminedChange> examined(Mutant change) {
+        return runs.classes(change).isEmpty() ? Optional.empty() : Optional.of(examined(change, List.of()));
     }
 
-    private List<MutantResult> examine(List<Mutant> changes, TestEffort effort) {
-        List<MutantResult> results = runs.changed(submission, changes, effort);
-        results.forEach(findings::add);
-        return results;
+    private ExaminedChange examined(Mutant change, List<Outcome> known) {
+        SortedMap<String, byte[]> classes = runs.classes(change);
+        Set<String> reaching = tests.reaching(classes);
+        List<Outcome> outcomes = new ArrayList<>(known);
+        for (ShortTest one : tests.all()) {
+            if (reaching.contains(one.id())
+                    && !isEnough(outcomes)
+                    && known.stream().noneMatch(outcome -> outcome.testId().equals(one.id()))) {
+                runs.outcome(classes, one.test(), one.fuel()).ifPresent(outcomes::add);
+            }
+        }
+        Set<String> unreached = tests.ids().stream().filter(id -> !reaching.contains(id)).collect(Collectors.toSet());
+        return new ExaminedChange(change, outcomes, unreached, outcomes.size() == reaching.size());
     }
 
-    /** The ids of the tests of some outcomes. */
-    static Set<String> ids(List<Outcome> outcomes) {
-        return outcomes.stream().map(Outcome::testId).collect(Collectors.toSet());
+    /** Nothing more is learnt after an endless loop, and little when a change fails test after test. */
+    private boolean isEnough(List<Outcome> outcomes) {
+        return outcomes.stream().anyMatch(one -> one.status() == Outcome.Status.SPENT)
+                || (!isThorough && outcomes.stream().filter(one -> !one.hasPassed()).count() > ExaminedChange.FEW_TESTS);
     }
 }

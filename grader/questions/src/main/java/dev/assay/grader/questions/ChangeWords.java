@@ -1,15 +1,70 @@
 package dev.assay.grader.questions;
 
+import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.mutate.Mutant;
 import dev.assay.grader.questions.CodeExcerpt.Line;
 import dev.assay.grader.questions.CodeExcerpt.Mark;
 import dev.assay.grader.questions.Question.Answer;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Says in words what a change does to a program. */
+/** Says in words what a change does to a submission. */
 final class ChangeWords {
-    private ChangeWords() {}
+    private static final int LEAST_NAME_CHARS = 5;
+    private static final Pattern GUARD =
+            Pattern.compile("\\s*(?:if\\b[^;]*\\bthrow\\b|throw\\b|(?:\\w+\\.)?(?:require|check)\\w*\\()");
+    private static final Pattern NULL_CHECK = Pattern.compile("\\w+ [!=]= null");
+    /** Such a line says nothing without the one before it. */
+    private static final Pattern BARE_JUMP = Pattern.compile("\\s*(?:break|continue|return(?: \\w+)?);");
+
+    private final Map<String, String> sources;
+    private final Map<String, List<String>> lines = new HashMap<>();
+    /** Kept, because every change is weighed as an answer to many questions. */
+    private final Map<Mutant, CodeExcerpt> excerpts = new HashMap<>();
+    private final Map<Mutant, String> texts = new HashMap<>();
+    private final Map<Mutant, Optional<String>> methods = new HashMap<>();
+
+    ChangeWords(SubmittedSources submission) {
+        this.sources = submission.files().stream().collect(Collectors.toMap(SourceFile::path, SourceFile::text));
+    }
+
+    /** Tells a change from all others. */
+    static String label(Mutant change) {
+        return change.file() + ":" + change.start() + ":" + change.before() + ":" + change.after();
+    }
+
+    /** The change, with the lines around it. */
+    CodeExcerpt excerpt(Mutant change) {
+        return excerpts.computeIfAbsent(change, _ -> CodeExcerpt.of(change, sources.get(change.file())));
+    }
+
+    /** Whether a sentence names something that stands in the changed code, or the method that it is in. */
+    boolean givesAway(Consequence consequence, Mutant change) {
+        List<String> said = List.of(consequence.words().split("\\W+"));
+        // A word in small letters is one of the sentence's own language.
+        return Stream.of(String.join(" ", change.before(), change.after(), method(change).orElse("")).split("\\W+"))
+                .filter(name -> name.length() >= LEAST_NAME_CHARS && !name.equals(name.toLowerCase(Locale.ROOT)))
+                .anyMatch(said::contains);
+    }
+
+    /** Whether a change is to a check of input: what breaks then is plain to all, or breaks every test alike. */
+    boolean isToGuard(Mutant change) {
+        List<String> source = lines.computeIfAbsent(change.file(), file -> sources.get(file).lines().toList());
+        String around = String.join(" ", source.subList(change.line() - 1, Math.min(source.size(), change.line() + 1)));
+        return GUARD.matcher(around).lookingAt() || NULL_CHECK.matcher(change.before()).matches();
+    }
+
+    private Optional<String> method(Mutant change) {
+        return methods.computeIfAbsent(change, _ -> CodeExcerpt.method(change, sources.get(change.file())));
+    }
 
     /** The lines that a change touches: {@code Line 74} or {@code Lines 74 to 76}. */
     static String place(Mutant change) {
@@ -33,19 +88,28 @@ final class ChangeWords {
     /**
      * The change as an answer among others: where it is, and the whole lines that go ({@code -}) and come ({@code +}).
      *
-     * @param source the text of its file
+     * @param withFile whether its file is named
      */
-    static Answer answer(Mutant change, String source) {
-        List<Line> lines = CodeExcerpt.of(change, source).lines().stream()
-                .filter(line -> line.mark() == Mark.REMOVED || line.mark() == Mark.ADDED)
-                .toList();
-        String method = CodeExcerpt.method(change, source).map(", in %s()"::formatted).orElse("");
-        boolean isLeftOut = lines.getLast().mark() == Mark.REMOVED;
+    Answer answer(Mutant change, boolean withFile) {
+        List<Line> all = excerpt(change).lines();
+        List<Line> shown = new ArrayList<>(
+                all.stream().filter(line -> line.mark() == Mark.REMOVED || line.mark() == Mark.ADDED).toList());
+        int first = all.indexOf(shown.getFirst());
+        if (first > 0 && all.get(first - 1).mark() == Mark.KEPT && BARE_JUMP.matcher(shown.getFirst().text()).matches()) {
+            shown.addFirst(all.get(first - 1));
+        }
+        String method = method(change).map(", in %s()"::formatted).orElse("");
+        boolean isLeftOut = shown.getLast().mark() == Mark.REMOVED;
         return new Answer(
-                place(change) + method + (isLeftOut ? ", left out:" : ":"),
-                lines.stream()
+                place(change) + (withFile ? " of " + fileName(change) : "") + method + (isLeftOut ? ", left out:" : ":"),
+                shown.stream()
                         .map(line -> line.mark().sign() + " " + line.text().strip())
                         .collect(Collectors.joining("\n")));
+    }
+
+    /** All that an answer can show of a change, in one line. */
+    String text(Mutant change) {
+        return texts.computeIfAbsent(change, _ -> answer(change, true).line());
     }
 
     /** The name of the changed file, without its folders. */
@@ -68,16 +132,22 @@ final class ChangeWords {
         return form.formatted(change.line());
     }
 
-    /** A question to ask aloud when the answer is known. */
-    static String followUp(Mutant change) {
-        return switch (change.kind()) {
-            case STATEMENT_LEFT_OUT -> "Tell the shortest run in which it goes wrong: who does what, in which order?";
-            case NEIGHBOURS_SWAPPED -> "What could happen between the two statements that makes their order matter?";
-            case HALF_OF_CONDITION -> "Give a case in which the half that is missing alone decides.";
-            case CONDITION_NEGATED, CONDITION_ALWAYS_TRUE -> "In which case is this condition false, and what is it there for?";
-            case BOUND -> "What is it when both sides are equal, and how often does that happen?";
-            case NUMBER -> "Where does this number come from, and which others would do?";
-            case RETURN_VALUE -> "Who asks for this value, and what do they do with it?";
+    /**
+     * A question to ask aloud when the answer is known.
+     *
+     * @param test the title of a test that the change makes fail
+     */
+    String followUp(Mutant change, String test) {
+        String form = switch (change.kind()) {
+            case STATEMENT_LEFT_OUT -> "What is %s there for?";
+            case NEIGHBOURS_SWAPPED -> "Why does %s have to come before the next statement?";
+            case HALF_OF_CONDITION -> "In which case does the missing half of the condition in %s decide?";
+            case CONDITION_NEGATED, CONDITION_ALWAYS_TRUE -> "In which case is the condition in %s false?";
+            case BOUND -> "When are both sides of the comparison in %s equal, and what has to happen then?";
+            case NUMBER -> "Where does the number in %s come from, and which others would do?";
+            case RETURN_VALUE -> "Who uses what %s returns, and for what?";
         };
+        return form.formatted("line " + change.line() + method(change).map(" of %s()"::formatted).orElse(""))
+                + " Tell step by step how the test \u201c%s\u201d comes to fail.".formatted(test);
     }
 }

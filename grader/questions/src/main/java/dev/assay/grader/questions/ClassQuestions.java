@@ -3,6 +3,7 @@ package dev.assay.grader.questions;
 import dev.assay.grader.Parallel;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.ClassStore.Filed;
+import dev.assay.grader.course.StoredScore;
 import dev.assay.grader.course.Student;
 import dev.assay.grader.course.feedback.FolderNames;
 import dev.assay.grader.course.gradebook.Mark;
@@ -16,8 +17,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ObjIntConsumer;
+import java.util.stream.Collectors;
 
 /**
  * The questions to a whole class: for each student a sheet about the submission that counts, and apart from that a key;
@@ -60,20 +63,33 @@ public record ClassQuestions(Bundle files, int students, Map<Student, String> si
         AtomicInteger begun = new AtomicInteger();
         List<Asked> all = Parallel.map(marks, processors, mark -> {
             Student student = mark.student();
+            Optional<Filed> grade;
             Optional<SubmittedSources> submission;
             synchronized (begun) {
                 progress.accept(student, begun.getAndIncrement());
-                submission = mark.filed(store).map(Filed::key).flatMap(filed -> store.submission(filed.submission()));
+                grade = mark.filed(store);
+                submission = grade.flatMap(filed -> store.submission(filed.key().submission()));
             }
             try {
                 SubmittedSources code = submission.orElseThrow(() -> new NothingToAsk("nothing handed in"));
-                return new Asked.Sheet(
-                        student, questioner.ask(code, student.name(), key + '\n' + student.id(), count, childrenEach));
+                return new Asked.Sheet(student, questioner.ask(
+                        code, student.name(), key + '\n' + student.id(), count, grade.flatMap(ClassQuestions::failed),
+                        childrenEach));
             } catch (NothingToAsk nothing) {
                 return new Asked.Nothing(student, nothing.getMessage());
             }
         });
         return written(all, formats);
+    }
+
+    /** Ids of the tests that have failed by a grade; empty if none has been run for it. */
+    private static Optional<Set<String>> failed(Filed grade) {
+        return Optional.of(StoredScore.read(grade.scoreJson()))
+                .filter(StoredScore::isGraded)
+                .map(score -> score.tests().stream()
+                        .filter(StoredScore.Test::hasFailed)
+                        .map(StoredScore.Test::id)
+                        .collect(Collectors.toSet()));
     }
 
     private static ClassQuestions written(List<Asked> all, Collection<QuestionFormat> formats) {

@@ -58,20 +58,18 @@ public record CodeExcerpt(String path, List<Line> lines) {
     }
 
     /**
-     * What a change does to a source, with the lines around it and the head of the method that it is in.
+     * What a change does to a source, with the lines around it and the head of the method that it is in; without
+     * comments.
      *
      * @param source the text of the source before the change
      */
     static CodeExcerpt of(Mutant change, String source) {
-        List<String> before = source.lines().toList();
-        List<String> after = change.in(source).lines().toList();
+        List<String> before = Comments.removedFrom(source).lines().toList();
+        List<String> after = Comments.removedFrom(change.in(source)).lines().toList();
         int first = change.line() - 1;
         int end = lastLine(change);
         int endAfter = end + after.size() - before.size();
-        // Of a statement that is left out, its comment may remain.
-        List<String> added = after.subList(first, endAfter).stream()
-                .filter(line -> !line.isBlank() && !line.strip().startsWith("//"))
-                .toList();
+        List<String> added = after.subList(first, endAfter).stream().filter(line -> !line.isBlank()).toList();
         List<Line> lines = new ArrayList<>();
         int from = Math.max(0, first - LINES_BEFORE);
         int head = head(before, first);
@@ -92,7 +90,7 @@ public record CodeExcerpt(String path, List<Line> lines) {
 
     /** The name of the method that a change is in, if the indentation tells. */
     static Optional<String> method(Mutant change, String source) {
-        List<String> lines = source.lines().toList();
+        List<String> lines = Comments.removedFrom(source).lines().toList();
         int head = head(lines, change.line() - 1);
         Matcher declaration = METHOD.matcher(head < 0 ? "" : lines.get(head));
         return declaration.lookingAt() ? Optional.of(declaration.group(1)) : Optional.empty();
@@ -105,7 +103,9 @@ public record CodeExcerpt(String path, List<Line> lines) {
 
     private static void add(List<Line> to, List<String> source, int from, int end, Mark mark) {
         for (int i = from; i < end; i++) {
-            to.add(new Line(i + 1, mark, cut(source.get(i))));
+            if (mark != Mark.KEPT || !source.get(i).isBlank()) {
+                to.add(new Line(i + 1, mark, cut(source.get(i))));
+            }
         }
     }
 

@@ -7,17 +7,44 @@ package dev.assay.grader.questions;
  * @param rule the rule's short name
  * @param words a sentence about it
  * @param testId the test that says so
+ * @param form what kind of sentence that is
  */
-record Consequence(String id, String rule, String words, String testId) {
-    private static final String TITLE = "title of ";
-
-    /** That a test fails, where no more can be told. */
-    static Consequence ofTitle(String testId, String title, String rule) {
-        return new Consequence(TITLE + testId, rule, "The test \u201c%s\u201d fails.".formatted(title), testId);
+record Consequence(String id, String rule, String words, String testId, Form form) {
+    /** What kind of sentence can be told of a failure, the best first. */
+    enum Form {
+        /** The test's own, and short enough to be one of four answers. */
+        BRIEF,
+        /** The test's own; it can be quoted in a question only. */
+        LONG,
+        /** That the test with this title fails, and perhaps how. */
+        TITLE
     }
 
-    /** Whether it is known by the title of its test alone. */
+    /**
+     * That a test fails, where little more can be told.
+     *
+     * @param how what ends the sentence, {@code  with an exception} for example; may be empty
+     */
+    static Consequence ofTitle(String testId, String title, String rule, String how) {
+        return new Consequence(
+                titleId(testId), rule, "The test \u201c%s\u201d fails%s.".formatted(title, how), testId, Form.TITLE);
+    }
+
+    /** The id of all that are known by the title of this test alone. */
+    static String titleId(String testId) {
+        return "title of " + testId;
+    }
+
+    /** In place of one, for a question that is not about a failure. */
+    static Consequence none(String id) {
+        return new Consequence(id, "", "", "", Form.BRIEF);
+    }
+
+    boolean isBrief() {
+        return form == Form.BRIEF;
+    }
+
     boolean isTitle() {
-        return id.startsWith(TITLE);
+        return form == Form.TITLE;
     }
 }

@@ -4,10 +4,12 @@ import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.LabManifest.Feedback;
+import dev.assay.grader.questions.Consequence.Form;
 import dev.assay.grader.score.RuleSentences;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -17,25 +19,33 @@ import java.util.stream.Collectors;
 /**
  * Turns failures into sentences for a sheet of questions. Public tests are quoted. Of hidden ones only the words of the
  * lab's author are told, without the values, which student code could have chosen to give hidden input away; servers are
- * numbered anew. Of a comparison of values there remains what they are values of. Where little is left of a sentence,
- * the test's title stands for it.
+ * numbered anew. Where little is left of a sentence, the test's title stands for it.
  */
 final class ConsequenceReader {
     private static final int MOST_CHARS = 180;
+    private static final int MOST_CHARS_QUOTED = 280;
     private static final int MOST_CHARS_OF_NAMES = 30;
     private static final int LEAST_LETTERS = 14;
     private static final int MOST_VALUES = 2;
     private static final String VALUE = "…";
-    private static final Pattern EXCEPTION = Pattern.compile(" threw |\\.java:|cannot go on with");
+    private static final Pattern EXCEPTION = Pattern.compile(" threw |\\.java:");
+    private static final Pattern EXCEPTION_OF_JAVA = Pattern.compile(" threw (?:java\\.\\w+\\.)?(\\w{1,40}Exception)\\b");
     /** A dump of a value: nobody reads it. */
-    private static final Pattern DUMP = Pattern.compile("\\S{40}|expected .*got");
+    private static final Pattern DUMP = Pattern.compile("\\S{40}|expected .*got|cannot go on with");
     /** A comparison of two values; what they are values of says something without them. */
     private static final Pattern COMPARISON =
             Pattern.compile("(.+?),? must (?:be .*, but is|(?:not )?hold) .*", Pattern.DOTALL);
+    /** What follows a comparison of lists or texts, to help whoever has both before them. */
+    private static final Pattern WHERE_THEY_DIFFER =
+            Pattern.compile("(?:\\. They begin to differ at |; the sizes must be and are ).*");
+    /** How a test says that bad input was taken; the kinds of exceptions are no more than noise in a question. */
+    private static final Pattern REFUSAL = Pattern.compile(" must be refused with \\S+, but .*");
+    /** Perhaps sentences that set the scene, and then the name of a thing: {@code The reply to a stranger}. */
+    private static final Pattern NOUN_PHRASE = Pattern.compile("(?:.*[.] )?(The|An?|What|Whether|How)( [^.…]+)");
     /** A clause whose point is the value that was taken out: {@code the guest is told ….} */
     private static final Pattern POINTLESS = Pattern.compile(
-            "(?:\\b(?:told|returned|returns|is|are|was|be|gave|gives|says|said|answers|answered|with|got|has|because)"
-                    + "|:|… and) …(?:[.,;]|$)");
+            "(?:\\b(?:told|returned|returns|is|are|was|be|gave|gives|says|said|answers|answered|with|got|has|because"
+                    + "|of|for|still|hold|to)|:|… and) …(?:[.,;]|$)|(?:\\banswer|, and) … ");
     private static final Pattern FAULT = Pattern.compile("(?<=\\.) \\([^()]+\\)$");
     private static final Pattern SENTENCE_END = Pattern.compile("(?<=[.!?])\\s+(?=\\p{Lu})");
     private static final Pattern SERVER = Pattern.compile("([A-Za-z]{1,2})(\\d{1,2})");
@@ -58,29 +68,42 @@ final class ConsequenceReader {
         if (failure.status() != Outcome.Status.FAILED || test.isEmpty()) {
             return Optional.empty();
         }
+        boolean isHidden = test.get().isHidden();
+        if (isHidden && test.get().feedback().compareTo(Feedback.RULE) < 0) {
+            return Optional.of(title(failure));
+        }
         if (EXCEPTION.matcher(failure.message()).find()) {
-            return Optional.empty(); // it tells of the code, not of what the code is for
+            // Its sentence names the line.
+            Matcher type = EXCEPTION_OF_JAVA.matcher(failure.message());
+            return Optional.of(title(failure, " with an exception" + (!isHidden && type.find()
+                    ? " (%s)".formatted(type.group(1))
+                    : "")));
         }
         Optional<String> form = general.computeIfAbsent(failure.message(), sentences::general);
-        Optional<String> words = test.get().isHidden()
-                ? form.filter(text -> test.get().feedback().compareTo(Feedback.RULE) >= 0)
-                        .map(text -> named(text, failure.message()))
-                : Optional.of(failure.message());
         String shape = told(form.filter(text -> !text.startsWith(VALUE)).orElse(failure.message()));
         // The fault that a test has tried does not make it another consequence.
         String id = FAULT.matcher(subject(shape).orElse(shape)).replaceFirst("").replaceAll("\\d+", VALUE);
-        return words.map(ConsequenceReader::told)
-                .flatMap(text -> isTelling(text)
-                        ? Optional.of(text)
-                        : subject(text).filter(ConsequenceReader::isTelling).map(what -> what + " came out wrong."))
-                .map(text -> PrintableText.line(text, text.length()))
-                .map(text -> new Consequence(id, failure.rule(), text, failure.testId()))
-                .or(() -> Optional.of(title(failure)));
+        Optional<String> words = (isHidden ? form.map(text -> named(text, failure.message())) : Optional.of(failure.message()))
+                .map(text -> told(FAULT.matcher(text).replaceFirst("")))
+                .map(text -> WHERE_THEY_DIFFER.matcher(text).replaceFirst("."))
+                .map(text -> isHidden ? REFUSAL.matcher(text).replaceFirst(" is not refused as it should be.") : text)
+                .map(text -> PrintableText.line(text, text.length()));
+        if (words.filter(ConsequenceReader::isTelling).isPresent()) {
+            return Optional.of(new Consequence(id, failure.rule(), words.get(), failure.testId(), Form.BRIEF));
+        }
+        if (words.filter(text -> !isHidden && text.length() <= MOST_CHARS_QUOTED).isPresent()) {
+            return Optional.of(new Consequence(id, failure.rule(), words.get(), failure.testId(), Form.LONG));
+        }
+        return Optional.of(title(failure, words.flatMap(ConsequenceReader::wrongResult).orElse("")));
     }
 
     /** That the test of an outcome fails. Everybody may read what a test is called. */
     Consequence title(Outcome outcome) {
-        return Consequence.ofTitle(outcome.testId(), testTitle(outcome.testId()), outcome.rule());
+        return title(outcome, "");
+    }
+
+    private Consequence title(Outcome outcome, String how) {
+        return Consequence.ofTitle(outcome.testId(), testTitle(outcome.testId()), outcome.rule(), how);
     }
 
     String testTitle(String testId) {
@@ -91,6 +114,15 @@ final class ConsequenceReader {
     private static Optional<String> subject(String sentence) {
         Matcher comparison = COMPARISON.matcher(sentence);
         return comparison.matches() ? Optional.of(comparison.group(1)) : Optional.empty();
+    }
+
+    /** How a test fails, by a comparison without its values; empty unless what they are values of can stand alone. */
+    private static Optional<String> wrongResult(String sentence) {
+        return subject(sentence)
+                .filter(ConsequenceReader::isTelling)
+                .map(NOUN_PHRASE::matcher)
+                .filter(Matcher::matches)
+                .map(subject -> " with a wrong result: " + subject.group(1).toLowerCase(Locale.ROOT) + subject.group(2));
     }
 
     /** Whether words can be read at a glance, and say something without the values that they lack. */

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -166,7 +165,6 @@ final class NextSteps {
                         why,
                         "Which lines of your program decide that?",
                         Optional.empty()));
-        return new Candidate(
-                question, change, new Consequence("next " + event.id(), "", "", ""), Set.of(), steps.size() / 2);
+        return new Candidate(question, change, Consequence.none("next " + event.id()), steps.size() / 2);
     }
 }

@@ -23,11 +23,12 @@ final class OwnFailure {
      * The question.
      *
      * @param failure what goes wrong
+     * @param title of the test that says so
      * @param run the run in which it does, if students may read it
      * @param absent what does not go wrong with the submission, told in the same way as the failure
      */
     static Optional<Candidate> about(
-            Consequence failure, Optional<FailedRun> run, List<Consequence> absent, Draw draw) {
+            Consequence failure, String title, Optional<FailedRun> run, List<Consequence> absent, Draw draw) {
         Set<String> words = new HashSet<>(Set.of(failure.words()));
         List<Consequence> wrong = draw.shuffled(absent, one -> "own failure " + one.id()).stream()
                 .filter(one -> words.add(one.words()))
@@ -43,12 +44,13 @@ final class OwnFailure {
         int right = draw.below(WRONG_ANSWERS + 1, "own failure");
         answers.add(right, Answer.of(failure.words()));
         others.add(right, "");
-        Optional<FailedRun> told = run.filter(one -> one.events().size() <= MOST_STEPS);
+        Optional<FailedRun> told = run.filter(one -> one.events().size() <= MOST_STEPS && !failure.isTitle());
+        String asked = failure.isTitle()
+                ? "One of these things happens with your program as it is. Which one?"
+                : "The test \u201c%s\u201d fails with your program as it is. What does it say?".formatted(title);
         Question question = new Question(
                 Kind.OWN_FAILURE,
-                told.isPresent()
-                        ? "Your program breaks a rule in this run. What goes wrong?"
-                        : "One of these things can go wrong with your program as it is. Which one?",
+                told.isPresent() ? "Your program breaks a rule in this run. What goes wrong?" : asked,
                 Optional.empty(),
                 told.map(OwnFailure::steps).orElse(List.of()),
                 answers,
@@ -56,7 +58,7 @@ final class OwnFailure {
                 new Key("%s fails with rule %s.".formatted(failure.testId(), failure.rule()), others,
                         "Which line would you change, and why?", run));
         Mutant nothing = new Mutant("", 0, Mutant.Kind.NUMBER, 0, "", "");
-        return Optional.of(new Candidate(question, nothing, failure, Set.of(), 2));
+        return Optional.of(new Candidate(question, nothing, failure, 2));
     }
 
     private static List<String> steps(FailedRun run) {

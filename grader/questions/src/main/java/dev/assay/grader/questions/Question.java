@@ -17,10 +17,15 @@ import java.util.Optional;
  */
 public record Question(
         Kind kind, String text, Optional<CodeExcerpt> code, List<String> steps, List<Answer> answers, int right, Key key) {
+    /** How many answers a question about a change has. */
+    static final int ANSWERS = 4;
+
     /** What a question can ask for. */
     public enum Kind {
         /** What goes wrong if the code is changed. */
         WHAT_BREAKS,
+        /** Which of some tests fails if the code is changed. */
+        WHICH_TEST,
         /** Which of some lines cannot be changed, or left out, without a certain thing going wrong. */
         WHICH_LINE,
         /** Which change no test can tell from the original. */

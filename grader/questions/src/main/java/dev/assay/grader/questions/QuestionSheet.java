@@ -9,7 +9,7 @@ import java.util.List;
  * @param labTitle what people call the lab
  * @param student what people call the student; empty if nobody has said
  * @param submission the digest of what was handed in
- * @param tests ids of the tests that every change has met of which the sheet asks what can go wrong
+ * @param tests ids of the short tests: none of them says a wrong answer to what goes wrong with a change
  * @param questions from easy to hard
  */
 public record QuestionSheet(
@@ -19,6 +19,9 @@ public record QuestionSheet(
         String submission,
         List<String> tests,
         List<Question> questions) {
+    /** What students have to be told, for questions speak of it. */
+    public static final String SHORT_TEST = "A short test is one of the lab's tests that play one small case.";
+
     /** So many digits of a digest tell submissions of a class apart. */
     private static final int DIGITS = 12;
 

@@ -31,7 +31,7 @@ final class HtmlSheet {
         }
         String student = sheet.student().isEmpty() ? "Name:" : sheet.student();
         return page(sheet, "Questions about your program", student, "Every question has one true answer. "
-                + "All are about the code that you handed in; nothing has to be run.", main);
+                + "All are about the code that you handed in; nothing has to be run. " + QuestionSheet.SHORT_TEST, main);
     }
 
     static byte[] key(QuestionSheet sheet) {
@@ -40,7 +40,7 @@ final class HtmlSheet {
             main.add(answered(sheet.questions().get(i), i + 1));
         }
         return page(sheet, "Answers", sheet.student(), "For those who ask. Every answer was found by changing the program "
-                + "and running tests. Wrong answers to what can go wrong were ruled out by these: "
+                + "and running tests. The short tests are "
                 + String.join(", ", sheet.tests()) + ".", main);
     }
 

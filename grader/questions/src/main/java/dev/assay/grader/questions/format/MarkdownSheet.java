@@ -33,6 +33,7 @@ final class MarkdownSheet {
 
     private byte[] written(String what, QuestionSheet sheet, boolean withAnswers) {
         lines.add("# %s: %s".formatted(what, plain(sheet.title())));
+        paragraph("Every question has one true answer. " + QuestionSheet.SHORT_TEST);
         for (int i = 0; i < sheet.questions().size(); i++) {
             Question question = sheet.questions().get(i);
             paragraph("## Question " + (i + 1));
