@@ -73,8 +73,8 @@ final class QuestionsCommand implements Callable<Integer> {
 
     @Option(
             names = "--all-tests",
-            description = "Looks for the program's own first failure in all tests, which takes as long as a grade. Else "
-                    + "a large program meets only the beginning of long hidden tests.")
+            description = "Looks for the program's own first failure in all tests, which takes as long as a grade. "
+                    + "Else a large program meets only the beginning of long hidden tests.")
     private boolean withAllTests;
 
     @Mixin

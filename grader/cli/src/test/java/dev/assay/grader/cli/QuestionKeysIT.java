@@ -101,7 +101,8 @@ class QuestionKeysIT {
             });
             case UNNOTICED -> {
                 Predicate<LabManifest.Test> meant =
-                        text.contains("short test") ? isShort : isShort.or(test -> test.points() > 0 || !test.isHidden());
+                        text.contains("short test")
+                                ? isShort : isShort.or(test -> test.points() > 0 || !test.isHidden());
                 assertOnlyTrue(question, answer -> failures(changed(question, answer), meant).isEmpty());
             }
             case NEXT_STEP, OWN_FAILURE -> {} // about the program as it is: there is no change to be made
@@ -121,7 +122,8 @@ class QuestionKeysIT {
             List<Line> removed = shown.lines().stream().filter(line -> line.mark() == Mark.REMOVED).toList();
             int first = removed.getFirst().number() - 1;
             lines.subList(first, removed.getLast().number()).clear();
-            lines.addAll(first, shown.lines().stream().filter(line -> line.mark() == Mark.ADDED).map(Line::text).toList());
+            lines.addAll(first,
+                    shown.lines().stream().filter(line -> line.mark() == Mark.ADDED).map(Line::text).toList());
         });
     }
 

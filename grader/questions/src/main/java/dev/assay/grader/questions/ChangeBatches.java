@@ -66,10 +66,11 @@ final class ChangeBatches {
                     long chance = STEPS + draw.below(2 * STEPS, file);
                     for (int from = 0; from < ordered.size(); from += SIZE) {
                         List<Change> rest = ordered.subList(from, ordered.size());
-                        long weight =
-                                chance * logic.getOrDefault(file, 0L) * Math.min(variety(rest), SIZE) / (1 + 2 * from / SIZE);
+                        long weight = chance * logic.getOrDefault(file, 0L) * Math.min(variety(rest), SIZE)
+                                / (1 + 2 * from / SIZE);
                         boolean opensFile = from == 0 && weight > 0 && !rest.getFirst().tests().isEmpty();
-                        batches.add(new Batch(rest.stream().limit(SIZE).map(Change::mutant).toList(), weight, opensFile));
+                        batches.add(new Batch(rest.stream().limit(SIZE).map(Change::mutant).toList(), weight,
+                                opensFile));
                     }
                 });
         return batches.stream().sorted(Comparator.comparingLong(Batch::weight).reversed());

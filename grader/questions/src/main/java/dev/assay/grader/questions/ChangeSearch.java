@@ -122,6 +122,7 @@ final class ChangeSearch {
     /** Nothing more is learnt after an endless loop, and little when a change fails test after test. */
     private boolean isEnough(List<Outcome> outcomes) {
         return outcomes.stream().anyMatch(one -> one.status() == Outcome.Status.SPENT)
-                || (!isThorough && outcomes.stream().filter(one -> !one.hasPassed()).count() > ExaminedChange.FEW_TESTS);
+                || (!isThorough
+                        && outcomes.stream().filter(one -> !one.hasPassed()).count() > ExaminedChange.FEW_TESTS);
     }
 }

@@ -95,13 +95,15 @@ final class ChangeWords {
         List<Line> shown = new ArrayList<>(
                 all.stream().filter(line -> line.mark() == Mark.REMOVED || line.mark() == Mark.ADDED).toList());
         int first = all.indexOf(shown.getFirst());
-        if (first > 0 && all.get(first - 1).mark() == Mark.KEPT && BARE_JUMP.matcher(shown.getFirst().text()).matches()) {
+        if (first > 0 && all.get(first - 1).mark() == Mark.KEPT
+                && BARE_JUMP.matcher(shown.getFirst().text()).matches()) {
             shown.addFirst(all.get(first - 1));
         }
         String method = method(change).map(", in %s()"::formatted).orElse("");
         boolean isLeftOut = shown.getLast().mark() == Mark.REMOVED;
         return new Answer(
-                place(change) + (withFile ? " of " + fileName(change) : "") + method + (isLeftOut ? ", left out:" : ":"),
+                place(change) + (withFile ? " of " + fileName(change) : "") + method
+                        + (isLeftOut ? ", left out:" : ":"),
                 shown.stream()
                         .map(line -> line.mark().sign() + " " + line.text().strip())
                         .collect(Collectors.joining("\n")));

@@ -5,11 +5,13 @@ import java.util.regex.Pattern;
 
 /** Takes the comments out of Java source. Beside a question they would often say the answer. */
 final class Comments {
-    /** A text block, a string or a character, all of which stay; or a comment. */
-    private static final Pattern TOKEN = Pattern.compile(
-            "(\"\"\"(?:[^\"\\\\]++|\\\\.|\"(?!\"\"))*+\"\"\"|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\\\n]++|\\\\.)*+')"
-                    + "|//[^\\n\\r]*+|/\\*.*?\\*/",
-            Pattern.DOTALL);
+    private static final String TEXT_BLOCK = "\"\"\"(?:[^\"\\\\]++|\\\\.|\"(?!\"\"))*+\"\"\"";
+    private static final String STRING = "\"(?:[^\"\\\\\\n]++|\\\\.)*+\"";
+    private static final String CHARACTER = "'(?:[^'\\\\\\n]++|\\\\.)*+'";
+    private static final String COMMENT = "//[^\\n\\r]*+|/\\*.*?\\*/";
+    /** A literal, which is the first group and stays; or a comment. */
+    private static final Pattern TOKEN =
+            Pattern.compile("(%s|%s|%s)|%s".formatted(TEXT_BLOCK, STRING, CHARACTER, COMMENT), Pattern.DOTALL);
 
     private Comments() {}
 

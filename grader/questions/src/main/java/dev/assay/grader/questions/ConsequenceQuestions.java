@@ -86,7 +86,9 @@ final class ConsequenceQuestions {
                         Consequence.titleId(test),
                         findings.title(test),
                         change.isReachedBy(test) ? "It passes all the same." : "It never runs this code.",
-                        Plausibility.of(findings.hasNoticed(test, change.mutant().file()) || change.isReachedBy(test), true),
+                        findings.hasNoticed(test, change.mutant().file()) || change.isReachedBy(test)
+                                ? Plausibility.TOO_HIGH
+                                : Plausibility.LOW,
                         change.isReachedBy(test))));
         return findings.of(change).stream().findFirst().flatMap(first -> {
             String title = findings.title(first.testId());
@@ -97,7 +99,8 @@ final class ConsequenceQuestions {
     }
 
     private Optional<Candidate> question(
-            Kind kind, String asked, ExaminedChange change, Consequence truth, String answer, Stream<WrongAnswer> wrong) {
+            Kind kind, String asked, ExaminedChange change, Consequence truth, String answer,
+            Stream<WrongAnswer> wrong) {
         Mutant mutant = change.mutant();
         String label = ChangeWords.label(mutant);
         WordMatch guesser = new WordMatch(words.text(mutant));

@@ -29,7 +29,8 @@ final class ConsequenceReader {
     private static final int MOST_VALUES = 2;
     private static final String VALUE = "…";
     private static final Pattern EXCEPTION = Pattern.compile(" threw |\\.java:");
-    private static final Pattern EXCEPTION_OF_JAVA = Pattern.compile(" threw (?:java\\.\\w+\\.)?(\\w{1,40}Exception)\\b");
+    private static final Pattern EXCEPTION_OF_JAVA =
+            Pattern.compile(" threw (?:java\\.\\w+\\.)?(\\w{1,40}Exception)\\b");
     /** A dump of a value: nobody reads it. */
     private static final Pattern DUMP = Pattern.compile("\\S{40}|expected .*got|cannot go on with");
     /** A comparison of two values; what they are values of says something without them. */
@@ -83,7 +84,8 @@ final class ConsequenceReader {
         String shape = told(form.filter(text -> !text.startsWith(VALUE)).orElse(failure.message()));
         // The fault that a test has tried does not make it another consequence.
         String id = FAULT.matcher(subject(shape).orElse(shape)).replaceFirst("").replaceAll("\\d+", VALUE);
-        Optional<String> words = (isHidden ? form.map(text -> named(text, failure.message())) : Optional.of(failure.message()))
+        Optional<String> words =
+                (isHidden ? form.map(text -> named(text, failure.message())) : Optional.of(failure.message()))
                 .map(text -> told(FAULT.matcher(text).replaceFirst("")))
                 .map(text -> WHERE_THEY_DIFFER.matcher(text).replaceFirst("."))
                 .map(text -> isHidden ? REFUSAL.matcher(text).replaceFirst(" is not refused as it should be.") : text)
@@ -122,7 +124,8 @@ final class ConsequenceReader {
                 .filter(ConsequenceReader::isTelling)
                 .map(NOUN_PHRASE::matcher)
                 .filter(Matcher::matches)
-                .map(subject -> " with a wrong result: " + subject.group(1).toLowerCase(Locale.ROOT) + subject.group(2));
+                .map(subject -> " with a wrong result: " + subject.group(1).toLowerCase(Locale.ROOT)
+                        + subject.group(2));
     }
 
     /** Whether words can be read at a glance, and say something without the values that they lack. */

@@ -61,7 +61,8 @@ final class Findings {
      * about; then it is only what the first says, which is the shortest and plainest.
      */
     List<Consequence> typical(ExaminedChange change) {
-        return change.failures().size() <= ExaminedChange.FEW_TESTS ? of(change) : of(change).stream().limit(1).toList();
+        return change.failures().size() <= ExaminedChange.FEW_TESTS
+                ? of(change) : of(change).stream().limit(1).toList();
     }
 
     /** How many of the changes break it. */

@@ -59,7 +59,8 @@ final class LineQuestions {
         int sharedByTruth = guesser.shared(text(truth));
         List<ExaminedChange> shown = among(
                 truth,
-                other -> (other.passes(test) && !findings.shows(other, consequence)) || hasOtherValue(other, consequence),
+                other -> (other.passes(test) && !findings.shows(other, consequence))
+                        || hasOtherValue(other, consequence),
                 Comparator.comparing(plausibility).thenComparing(other -> guesser.shared(text(other)) < sharedByTruth));
         if (shown.size() < Question.ANSWERS) {
             return Optional.empty();
@@ -120,7 +121,8 @@ final class LineQuestions {
     }
 
     private String whyItIsWrong(ExaminedChange change, String test) {
-        Optional<Consequence> instead = findings.of(change).stream().filter(one -> one.testId().equals(test)).findFirst();
+        Optional<Consequence> instead =
+                findings.of(change).stream().filter(one -> one.testId().equals(test)).findFirst();
         if (instead.isPresent()) {
             return "With it that test says: " + instead.get().words();
         }
@@ -173,7 +175,8 @@ final class LineQuestions {
                         isAboutAllTests
                                 ? "With this change the program passes every test that counts."
                                 : "With this change the program passes every short test. The longer ones were not run.",
-                        shown.stream().map(one -> whatItBreaks(one).map("With this change: "::concat).orElse("")).toList(),
+                        shown.stream().map(one -> whatItBreaks(one).map("With this change: "::concat).orElse(""))
+                                .toList(),
                         "Why does the change of line %d make no difference there? Could it ever make one?"
                                 .formatted(change.mutant().line()),
                         Optional.empty()));

@@ -55,7 +55,7 @@ final class QuestionChoice {
                 && chosen(other -> other.truth().id().equals(one.truth().id())) < MOST_ALIKE;
     }
 
-    /** Whether both are about one line, ask in the same words which line it is, or have the same sentence for answer. */
+    /** Whether both are about one line, ask in the same words which line it is, or have the same true answer. */
     private static boolean isAlike(Candidate one, Candidate other) {
         Kind kind = one.question().kind();
         boolean isSameKind = kind == other.question().kind();
@@ -104,6 +104,7 @@ final class QuestionChoice {
     }
 
     private static String label(Candidate one) {
-        return "choice %s %s %s".formatted(one.question().kind(), ChangeWords.label(one.change()), one.truth().testId());
+        return "choice %s %s %s".formatted(one.question().kind(), ChangeWords.label(one.change()),
+                one.truth().testId());
     }
 }

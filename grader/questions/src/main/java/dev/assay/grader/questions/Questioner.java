@@ -118,7 +118,8 @@ public final class Questioner implements AutoCloseable {
             if (questions.isEmpty()) {
                 throw new NothingToAsk("nothing can be asked: no line of it can be changed so that a test notices");
             }
-            List<String> ids = manifest.tests().stream().map(LabManifest.Test::id).filter(tests.ids()::contains).toList();
+            List<String> ids =
+                    manifest.tests().stream().map(LabManifest.Test::id).filter(tests.ids()::contains).toList();
             return new QuestionSheet(manifest.id(), manifest.title(), student, submission.digest(), ids, questions);
         }
     }

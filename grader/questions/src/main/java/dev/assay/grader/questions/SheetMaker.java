@@ -70,7 +70,8 @@ final class SheetMaker {
     private List<Candidate> candidates(List<Candidate> madeOnce, ChangeWords words) {
         List<Candidate> all = new ArrayList<>(madeOnce);
         // A longer test, once it counts as short, may notice a change.
-        all.removeIf(one -> one.question().kind() == Question.Kind.UNNOTICED && !findings.get(one.change()).isUnnoticed());
+        all.removeIf(one -> one.question().kind() == Question.Kind.UNNOTICED
+                && !findings.get(one.change()).isUnnoticed());
         all.addAll(new ConsequenceQuestions(words, findings, draw, _ -> 0).all());
         all.addAll(new LineQuestions(words, findings, draw, _ -> 0).aboutFailures());
         return all;
@@ -87,7 +88,8 @@ final class SheetMaker {
             uses.merge(one.truth().id(), WEIGHT_OF_TRUTH, Integer::sum);
         }
         LineQuestions lines = new LineQuestions(words, findings, draw, id -> uses.getOrDefault(id, 0));
-        ConsequenceQuestions consequences = new ConsequenceQuestions(words, findings, draw, id -> uses.getOrDefault(id, 0));
+        ConsequenceQuestions consequences =
+                new ConsequenceQuestions(words, findings, draw, id -> uses.getOrDefault(id, 0));
         List<Candidate> all = new ArrayList<>();
         for (Candidate one : chosen) {
             Optional<Candidate> again = switch (one.question().kind()) {

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 
 /**
  * The tests that questions are about: those that the submission passes with little fuel. They play one small case each,
- * which a person can follow, and take a small part of the time of all tests. The limit is in fuel and never in time, so that
- * a sheet is the same on every machine.
+ * which a person can follow, and take a small part of the time of all tests. The limit is in fuel and never in time,
+ * so that a sheet is the same on every machine.
  */
 final class ShortTests {
     /** What a short test may spend at first; some 20 ms in a lab of services. */

@@ -16,8 +16,9 @@ final class WordMatch {
     /** So many letters are compared, so that {@code vote}, {@code votes} and {@code voted} are one word. */
     private static final int STEM = 4;
     private static final Set<String> EMPTY_WORDS = Set.of(
-            "the", "and", "but", "for", "not", "its", "has", "was", "are", "one", "this", "that", "with", "must", "test",
-            "fail", "line", "left", "out", "java", "retu", "new", "null", "true", "fals", "priv", "publ", "void");
+            "the", "and", "but", "for", "not", "its", "has", "was", "are", "one", "this", "that", "with", "must",
+            "test", "fail", "line", "left", "out", "java", "retu", "new", "null", "true", "fals", "priv", "publ",
+            "void");
 
     private final Set<String> asked;
     private final Map<String, Integer> shared = new HashMap<>();

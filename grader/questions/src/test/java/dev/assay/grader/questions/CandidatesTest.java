@@ -65,13 +65,15 @@ class CandidatesTest {
         Candidate asked = whatBreaks(SAVE).orElseThrow();
         assertEquals("It votes twice.", right(asked));
         assertEquals(
-                Set.of("It votes twice.", "It stays in an old term.", "Nobody leads.", "It owes an answer."), answers(asked));
+                Set.of("It votes twice.", "It stays in an old term.", "Nobody leads.", "It owes an answer."),
+                answers(asked));
         assertEquals(Plausibility.FAIR, asked.plausibility());
     }
 
     @Test
     void whatAFailedTestWouldHaveSaidLaterIsNoWrongAnswer() {
-        ExaminedChange silent = without("save();", failure("T2", "It votes twice."), failure("T1", "mute", "It is silent."));
+        ExaminedChange silent =
+                without("save();", failure("T2", "It votes twice."), failure("T1", "mute", "It is silent."));
         found(ADOPT, silent, ARM, REPLY);
         assertEquals(Optional.empty(), whatBreaks(silent));
     }

@@ -22,14 +22,17 @@ class ChangeBatchesTest {
     @Test
     void linesThatDifferentTestsRunComeFirstAndThoseThatNoneRunsLast() {
         for (String seed : List.of("1", "2", "3")) {
-            List<Integer> lines = ChangeBatches.of(CHANGES, ChangeBatchesTest::running, one -> one.line() == 3, new Draw(seed))
+            List<Integer> lines =
+                    ChangeBatches.of(CHANGES, ChangeBatchesTest::running, one -> one.line() == 3, new Draw(seed))
                     .stream()
                     .flatMap(batch -> batch.changes().stream())
                     .map(Mutant::line)
                     .toList();
-            assertEquals(List.of(1, 2, 4), lines.subList(0, 3).stream().map(line -> Math.min(line, 4)).sorted().toList());
+            assertEquals(List.of(1, 2, 4),
+                    lines.subList(0, 3).stream().map(line -> Math.min(line, 4)).sorted().toList());
             assertEquals(3, lines.get(19), "the dull one");
-            assertEquals(IntStream.rangeClosed(21, 30).boxed().toList(), lines.subList(20, 30).stream().sorted().toList());
+            assertEquals(IntStream.rangeClosed(21, 30).boxed().toList(),
+                    lines.subList(20, 30).stream().sorted().toList());
         }
     }
 }

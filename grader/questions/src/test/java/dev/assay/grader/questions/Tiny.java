@@ -40,7 +40,8 @@ final class Tiny {
     static Mutant without(String file, String line) {
         int start = SOURCE.indexOf(line);
         return new Mutant(
-                file, (int) SOURCE.substring(0, start).lines().count(), Mutant.Kind.STATEMENT_LEFT_OUT, start, line, "");
+                file, (int) SOURCE.substring(0, start).lines().count(), Mutant.Kind.STATEMENT_LEFT_OUT, start, line,
+                "");
     }
 
     /** A change that these tests run, and no others. */
@@ -48,7 +49,8 @@ final class Tiny {
         Set<String> run = Stream.of(outcomes).map(Outcome::testId).collect(Collectors.toSet());
         return new ExaminedChange(
                 change, List.of(outcomes),
-                LAB.tests().stream().map(LabManifest.Test::id).filter(id -> !run.contains(id)).collect(Collectors.toSet()),
+                LAB.tests().stream().map(LabManifest.Test::id).filter(id -> !run.contains(id))
+                        .collect(Collectors.toSet()),
                 true);
     }
 

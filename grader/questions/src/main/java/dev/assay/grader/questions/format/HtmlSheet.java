@@ -31,7 +31,8 @@ final class HtmlSheet {
         }
         String student = sheet.student().isEmpty() ? "Name:" : sheet.student();
         return page(sheet, "Questions about your program", student, "Every question has one true answer. "
-                + "All are about the code that you handed in; nothing has to be run. " + QuestionSheet.SHORT_TEST, main);
+                + "All are about the code that you handed in; nothing has to be run. " + QuestionSheet.SHORT_TEST,
+                main);
     }
 
     static byte[] key(QuestionSheet sheet) {
