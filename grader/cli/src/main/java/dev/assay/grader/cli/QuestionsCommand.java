@@ -74,7 +74,7 @@ final class QuestionsCommand implements Callable<Integer> {
     @Option(
             names = "--all-tests",
             description = "Looks for the program's own first failure in all tests, which takes as long as a grade. "
-                    + "Else a large program meets only the beginning of long hidden tests.")
+                    + "Without it, a failure late in a hidden test of a large program gets no question.")
     private boolean withAllTests;
 
     @Mixin

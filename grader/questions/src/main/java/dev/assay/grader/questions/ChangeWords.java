@@ -67,7 +67,7 @@ final class ChangeWords {
     }
 
     /** The lines that a change touches: {@code Line 74} or {@code Lines 74 to 76}. */
-    static String place(Mutant change) {
+    private static String lineNumbers(Mutant change) {
         int last = CodeExcerpt.lastLine(change);
         return change.line() == last
                 ? "Line %d".formatted(last)
@@ -81,8 +81,8 @@ final class ChangeWords {
             return "Two statements change places, as shown.";
         }
         return change.after().isEmpty()
-                ? "%s %s left out.".formatted(place(change), verb)
-                : "%s %s changed as shown.".formatted(place(change), verb);
+                ? "%s %s left out.".formatted(lineNumbers(change), verb)
+                : "%s %s changed as shown.".formatted(lineNumbers(change), verb);
     }
 
     /**
@@ -102,7 +102,7 @@ final class ChangeWords {
         String method = method(change).map(", in %s()"::formatted).orElse("");
         boolean isLeftOut = shown.getLast().mark() == Mark.REMOVED;
         return new Answer(
-                place(change) + (withFile ? " of " + fileName(change) : "") + method
+                lineNumbers(change) + (withFile ? " of " + fileName(change) : "") + method
                         + (isLeftOut ? ", left out:" : ":"),
                 shown.stream()
                         .map(line -> line.mark().sign() + " " + line.text().strip())

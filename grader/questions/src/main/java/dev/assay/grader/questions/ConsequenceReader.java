@@ -62,7 +62,7 @@ final class ConsequenceReader {
         this.sentences = sentences;
     }
 
-    /** What a failure says; empty if it says nothing that can be asked for, or nothing that students may read. */
+    /** What a failure says; empty if the test has run out of fuel, or has not failed. */
     Optional<Consequence> read(Outcome failure) {
         Optional<LabManifest.Test> test = lab.test(failure.testId());
         // Who is out of fuel breaks no rule of the lab.

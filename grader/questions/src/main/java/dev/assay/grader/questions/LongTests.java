@@ -11,7 +11,7 @@ import java.util.Set;
  * they are run only as far as there is a reason.
  */
 final class LongTests {
-    /** Admitted classes of some 400 lines of source. */
+    /** Bytes of admitted classes: more than the references of the Raft labs have, less than that of chat. */
     private static final int SMALL_BYTES = 40_000;
 
     private final LabManifest lab;

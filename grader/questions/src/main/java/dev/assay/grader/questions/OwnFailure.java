@@ -14,7 +14,7 @@ import java.util.Set;
 
 /** Asks about the first thing that goes wrong with a submission as it is. */
 final class OwnFailure {
-    private static final int WRONG_ANSWERS = 3;
+    private static final int WRONG_ANSWERS = Question.ANSWERS - 1;
     private static final int MOST_STEPS = 10;
 
     private OwnFailure() {}

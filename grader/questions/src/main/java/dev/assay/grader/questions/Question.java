@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 public record Question(
         Kind kind, String text, Optional<CodeExcerpt> code, List<String> steps, List<Answer> answers, int right, Key key) {
-    /** How many answers a question about a change has. */
+    /** How many answers a question about a change or a failure has. */
     static final int ANSWERS = 4;
 
     /** What a question can ask for. */

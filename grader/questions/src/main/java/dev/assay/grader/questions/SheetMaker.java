@@ -108,17 +108,16 @@ final class SheetMaker {
     /** The question about the first failure of a submission that fails. */
     private Optional<Candidate> ownFailure(Outcome outcome) {
         LabManifest.Test test = lab.test(outcome.testId()).orElseThrow();
-        Consequence failure = reader.read(outcome).filter(Consequence::isBrief).orElse(reader.title(outcome));
         Optional<FailedRun> run = test.isHidden() || outcome.status() != Outcome.Status.FAILED
                 ? Optional.empty()
                 : runs.failure(runs.classes(), test, lab.fuelPerTest());
-        List<Consequence> told = findings.consequences().stream()
-                .filter(one -> one.isBrief() && !one.rule().equals(failure.rule()))
+        List<Consequence> sentences = findings.consequences().stream()
+                .filter(one -> one.isBrief() && !one.rule().equals(outcome.rule()))
                 .toList();
         List<Consequence> titles = tests.all().stream().map(one -> reader.title(one.own())).toList();
-        return Optional.of(failure)
+        return reader.read(outcome)
                 .filter(Consequence::isBrief)
-                .flatMap(one -> OwnFailure.about(one, test.title(), run, told, draw))
+                .flatMap(one -> OwnFailure.about(one, test.title(), run, sentences, draw))
                 .or(() -> OwnFailure.about(reader.title(outcome), test.title(), run, titles, draw));
     }
 
