@@ -18,6 +18,8 @@ final class Difference {
     private static final int CHARS_AROUND = 30;
     /** So many elements are named of those that a set lacks, or has too many. */
     private static final int MOST_NAMED = 5;
+    /** Amounts and times in milliseconds are smaller; what is this large is a hash, and easier to read as bits. */
+    private static final long LEAST_HASH = 1L << 48;
 
     private Difference() {}
 
@@ -111,7 +113,9 @@ final class Difference {
 
     private static String shown(Object value) {
         return switch (value) {
-            case Long position when position < 0 || position > 1_000_000_000 -> "0x" + Long.toHexString(position);
+            case Long least when least == Long.MIN_VALUE -> "Long.MIN_VALUE";
+            case Long most when most == Long.MAX_VALUE -> "Long.MAX_VALUE";
+            case Long hash when Math.abs(hash) >= LEAST_HASH -> "0x" + Long.toHexString(hash);
             case List<?> list -> list(list);
             case Set<?> set -> list(set);
             case null -> "null";

@@ -38,7 +38,9 @@ class ExpectTest {
         assertEquals("It must be [1, 2], but is [1].", difference(List.of(1, 2), List.of(1)));
         assertEquals("It must be a, but is \"\".", difference("a", ""));
         assertEquals("It must be [\"\"], but is null.", difference(List.of(""), null));
-        assertEquals("It must be 0xffffffffffffffff, but is 7.", difference(-1L, 7L));
+        assertEquals("It must be 0xc000000000000000, but is 7.", difference(-1L << 62, 7L));
+        assertEquals("It must be -250, but is 1768435200000.", difference(-250L, 1_768_435_200_000L));
+        assertEquals("It must be Long.MAX_VALUE, but is Long.MIN_VALUE.", difference(Long.MAX_VALUE, Long.MIN_VALUE));
     }
 
     @Test
