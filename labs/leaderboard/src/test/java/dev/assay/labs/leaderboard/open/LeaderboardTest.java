@@ -47,7 +47,9 @@ final class LeaderboardTest {
     private static <R> R ask(Arena arena, Server<LeaderboardService> server, Function<LeaderboardService, R> question) {
         Request<R> request = server.request("a question", question);
         arena.world().runFor(0);
-        Expect.that("answer", request.isAnswered(), "A question gets no answer at once: " + request.state() + ".");
+        Expect.that(
+                "answer", request.isAnswered(),
+                "A server does not answer a query of the board at once; the request is " + request.state() + ".");
         return request.result();
     }
 

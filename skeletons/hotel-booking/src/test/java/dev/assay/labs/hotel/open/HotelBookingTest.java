@@ -181,7 +181,7 @@ final class HotelBookingTest {
             Expect.that(
                     "pay",
                     reply == PayReply.CONFIRMED || reply == PayReply.IN_PROGRESS,
-                    "After a crash the guest is told " + reply + ".");
+                    "A guest who pays in time with a good card is told " + reply + ".");
             hotel.runFor(130_000);
             hotel.requireRest();
             Expect.equal("pay", "Two minutes after a crash at call " + k + " of paying, the status", Status.CONFIRMED,
