@@ -2,6 +2,7 @@ package dev.assay.grader;
 
 import dev.assay.grader.admit.Admission;
 import dev.assay.grader.admit.AdmissionCheck;
+import dev.assay.grader.admit.ReferenceSolution;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.compile.IncrementalCompiler;
@@ -28,6 +29,7 @@ import java.util.stream.Collectors;
  */
 public final class SolutionExaminer {
     private final Lab lab;
+    private final Compiler process;
     private final IncrementalCompiler compiler;
     private final Function<ExaminationRequest, ExaminationResult> examine;
     private final Compiler.Contract contract;
@@ -47,12 +49,16 @@ public final class SolutionExaminer {
         this.contract = new Compiler.Contract(
                 classPath, lab.manifest().studentPackage(), lab.manifest().entry(), lab.manifest().solution());
         this.admissionCheck = new AdmissionCheck(classPath, installation.simulatorJar(), lab.manifest().entry());
+        this.process = compiler;
         this.compiler = new IncrementalCompiler(compiler, contract);
     }
 
-    private SolutionExaminer(SolutionExaminer other, Function<ExaminationRequest, ExaminationResult> examine) {
+    private SolutionExaminer(
+            SolutionExaminer other, IncrementalCompiler compiler,
+            Function<ExaminationRequest, ExaminationResult> examine) {
         this.lab = other.lab;
-        this.compiler = other.compiler;
+        this.process = other.process;
+        this.compiler = compiler;
         this.contract = other.contract;
         this.admissionCheck = other.admissionCheck;
         this.examine = examine;
@@ -70,7 +76,17 @@ public final class SolutionExaminer {
 
     /** An examiner of changed versions of a program that runs only those tests which reach a change. */
     public SolutionExaminer using(Coverage coverage) {
-        return new SolutionExaminer(this, coverage::examine);
+        return new SolutionExaminer(this, compiler, coverage::examine);
+    }
+
+    /** An examiner of another program and its changed versions, which shares what this one has read of the lab. */
+    public SolutionExaminer forAnotherProgram(Function<ExaminationRequest, ExaminationResult> examine) {
+        return new SolutionExaminer(this, new IncrementalCompiler(process, contract), examine);
+    }
+
+    /** As {@link ReferenceSolution#of}. */
+    public SortedMap<String, byte[]> reference() {
+        return ReferenceSolution.of(lab, admissionCheck);
     }
 
     /**
@@ -98,7 +114,11 @@ public final class SolutionExaminer {
      * @throws java.io.UncheckedIOException if the compiler cannot be run
      */
     public PreparedSolution prepare(SubmittedSources program) {
-        return switch (compiler.compile(program)) {
+        return admitted(compile(program));
+    }
+
+    private PreparedSolution admitted(Compiled compiled) {
+        return switch (compiled) {
             case Compiled.Diagnostics none ->
                 new SolutionResult.Unfit("does not compile\n"
                         + none.diagnostics().stream()
@@ -136,6 +156,24 @@ public final class SolutionExaminer {
 
     /** The admitted classes of a program, for tests that ask for a reference; none if it is unfit. */
     public SortedMap<String, byte[]> classes(SubmittedSources program) {
-        return prepare(program) instanceof PreparedSolution.Fit fit ? fit.admitted() : new TreeMap<>();
+        return classes(prepare(program));
+    }
+
+    /** The same for a program that has been compiled. */
+    public SortedMap<String, byte[]> classes(Compiled program) {
+        return classes(admitted(program));
+    }
+
+    /**
+     * Compiles a program.
+     *
+     * @throws java.io.UncheckedIOException if the compiler cannot be run
+     */
+    public Compiled compile(SubmittedSources program) {
+        return compiler.compile(program);
+    }
+
+    private static SortedMap<String, byte[]> classes(PreparedSolution program) {
+        return program instanceof PreparedSolution.Fit fit ? fit.admitted() : new TreeMap<>();
     }
 }

@@ -2,6 +2,7 @@ package dev.assay.grader.mutate;
 
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.util.JavacTask;
+import com.sun.source.util.SourcePositions;
 import com.sun.source.util.Trees;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
@@ -17,6 +18,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.stream.IntStream;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaFileObject;
@@ -43,13 +45,7 @@ public final class Mutants {
      * @throws IllegalArgumentException if it has syntax errors
      */
     public static List<Mutant> of(SubmittedSources sources) {
-        FutureTask<List<Mutant>> work = new FutureTask<>(() -> {
-            List<Mutant> all = new ArrayList<>();
-            for (SourceFile source : sources.files()) {
-                all.addAll(of(source));
-            }
-            return List.copyOf(all);
-        });
+        FutureTask<List<Mutant>> work = new FutureTask<>(() -> of(sources.files()));
         Thread.ofPlatform().stackSize(STACK_BYTES).name("mutants").start(work);
         try {
             return work.get();
@@ -74,43 +70,61 @@ public final class Mutants {
         return of(sources).stream().filter(own::areTouchedBy).toList();
     }
 
-    private static List<Mutant> of(SourceFile source) {
+    /** One parser reads all files: making it costs more than reading one. */
+    private static List<Mutant> of(List<SourceFile> sources) {
+        if (sources.isEmpty()) {
+            return List.of();
+        }
         DiagnosticCollector<JavaFileObject> said = new DiagnosticCollector<>();
+        List<Text> texts = IntStream.range(0, sources.size()).mapToObj(at -> new Text(at, sources.get(at))).toList();
         JavacTask task = (JavacTask) ToolProvider.getSystemJavaCompiler().getTask(
-                Writer.nullWriter(), null, said, List.of("-proc:none"), null, List.of(new Text(source)));
-        List<Mutant> found = new ArrayList<>();
+                Writer.nullWriter(), null, said, List.of("-proc:none"), null, texts);
+        List<CompilationUnitTree> units = new ArrayList<>();
         try {
-            Iterable<? extends CompilationUnitTree> units = task.parse();
-            for (Diagnostic<? extends JavaFileObject> one : said.getDiagnostics()) {
-                if (one.getKind() == Diagnostic.Kind.ERROR) {
-                    throw new IllegalArgumentException("%s:%d: %s".formatted(
-                            source.path(), one.getLineNumber(), one.getMessage(Locale.ENGLISH)));
-                }
-            }
-            for (CompilationUnitTree unit : units) {
-                new MutationScanner(source, unit, Trees.instance(task).getSourcePositions(), found).scan(unit, null);
-            }
+            task.parse().forEach(units::add);
         } catch (IOException e) {
             throw new UncheckedIOException("a source in memory cannot be read", e);
         }
+        for (Diagnostic<? extends JavaFileObject> one : said.getDiagnostics()) {
+            if (one.getKind() == Diagnostic.Kind.ERROR) {
+                throw new IllegalArgumentException("%s:%d: %s".formatted(
+                        one.getSource().getName(), one.getLineNumber(), one.getMessage(Locale.ENGLISH)));
+            }
+        }
+        SourcePositions positions = Trees.instance(task).getSourcePositions();
+        return IntStream.range(0, sources.size())
+                .mapToObj(at -> of(sources.get(at), units.get(at), positions))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<Mutant> of(SourceFile source, CompilationUnitTree unit, SourcePositions positions) {
+        List<Mutant> found = new ArrayList<>();
+        new MutationScanner(source, unit, positions, found).scan(unit, null);
         found.sort(BY_PLACE);
         Set<String> programs = new HashSet<>(Set.of(source.text()));
         found.removeIf(mutant -> !programs.add(mutant.in(source.text())));
         return found;
     }
 
-    /** A source for the parser, which does not ask for its name. */
+    /** A source for the parser. */
     private static final class Text extends SimpleJavaFileObject {
-        private final String text;
+        private final SourceFile source;
 
-        Text(SourceFile source) {
-            super(URI.create("source:///Source.java"), Kind.SOURCE);
-            this.text = source.text();
+        /** @param number tells it from the others */
+        Text(int number, SourceFile source) {
+            super(URI.create("source:///Source%d.java".formatted(number)), Kind.SOURCE);
+            this.source = source;
+        }
+
+        @Override
+        public String getName() {
+            return source.path();
         }
 
         @Override
         public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-            return text;
+            return source.text();
         }
     }
 }

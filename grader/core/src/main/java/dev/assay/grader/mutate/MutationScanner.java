@@ -333,9 +333,18 @@ final class MutationScanner extends TreePathScanner<Void, Void> {
     }
 
     private void replace(Mutant.Kind kind, int start, int end, String after) {
+        Optional<Mutant.Lines> method = Optional.empty();
+        for (Tree around : getCurrentPath()) {
+            if (around instanceof MethodTree) {
+                method = Optional.of(new Mutant.Lines(line(start(around)), line(end(around) - 1)));
+            }
+        }
         found.add(new Mutant(
-                source.path(), (int) unit.getLineMap().getLineNumber(start), kind, start,
-                source.text().substring(start, end), after));
+                source.path(), line(start), kind, start, source.text().substring(start, end), after, method));
+    }
+
+    private int line(int position) {
+        return (int) unit.getLineMap().getLineNumber(position);
     }
 
     private String text(Tree tree) {
