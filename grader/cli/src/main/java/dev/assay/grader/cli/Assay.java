@@ -62,10 +62,11 @@ public final class Assay {
         System.exit(exitCode);
     }
 
-    /** When all is said: who has graded once, will grade again. */
+    /** When all is said: who has graded a submission, or asked about one, will do so again. */
     private static void prepareNextStart(ParseResult command, Terminal terminal) {
         if (command != null
-                && command.commandSpec().userObject() instanceof GradeCommand
+                && (command.commandSpec().userObject() instanceof GradeCommand
+                        || command.commandSpec().userObject() instanceof QuestionsCommand)
                 && !command.isUsageHelpRequested()) {
             String labId = command.matchedPositionalValue(0, "");
             String path = command.matchedPositionalValue(1, "");

@@ -29,12 +29,14 @@ record Candidate(
         FAIR,
         /** It is about another file, so its topic may be enough to rule it out. */
         LOW,
+        /** It does harm of the same sort; to rule it out one has to know what the test does. */
+        HIGH,
         /** Only running the test rules it out. */
         TOO_HIGH;
 
-        /** Of the two, the first that holds counts. */
-        static Plausibility of(boolean isTooHigh, boolean isLow) {
-            return isTooHigh ? TOO_HIGH : isLow ? LOW : FAIR;
+        /** Of the three, the first that holds counts. */
+        static Plausibility of(boolean isTooHigh, boolean isHigh, boolean isLow) {
+            return isTooHigh ? TOO_HIGH : isHigh ? HIGH : isLow ? LOW : FAIR;
         }
     }
 

@@ -68,8 +68,9 @@ final class ChangeSearch {
      */
     boolean widen(List<Candidate> chosen) {
         boolean lacksQuestions = chosen.size() - countOf(chosen, Plausibility.TOO_HIGH) < count;
-        boolean isEasy = countOf(chosen, Plausibility.LOW) > count / EVERY_FOURTH;
-        int most = lacksQuestions ? count * MOST_CHANGES + SPARE_CHANGES : isEasy ? count * CHANGES_FOR_BETTER : 0;
+        boolean isWeak = countOf(chosen, Plausibility.HIGH) > 0
+                || countOf(chosen, Plausibility.LOW) > count / EVERY_FOURTH;
+        int most = lacksQuestions ? count * MOST_CHANGES + SPARE_CHANGES : isWeak ? count * CHANGES_FOR_BETTER : 0;
         // Another file has other tests to tell of; the next batch by weight gives wrong answers from nearby.
         Optional<Batch> next = batches.stream()
                 .filter(batch -> lacksQuestions && batch.opensFile())
@@ -96,7 +97,9 @@ final class ChangeSearch {
 
     private void examine(List<Mutant> batch) {
         tried += batch.size();
-        Parallel.map(batch, atOnce, this::examined).stream().flatMap(Optional::stream).forEach(findings::add);
+        Parallel.map(runs.prepare(batch), atOnce, this::examined).stream()
+                .flatMap(Optional::stream)
+                .forEach(findings::add);
     }
 
     /** Empty if the change does not compile, or is refused. */

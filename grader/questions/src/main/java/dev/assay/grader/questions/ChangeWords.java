@@ -43,7 +43,13 @@ final class ChangeWords {
 
     /** The change, with the lines around it. */
     CodeExcerpt excerpt(Mutant change) {
-        return excerpts.computeIfAbsent(change, _ -> CodeExcerpt.of(change, sources.get(change.file())));
+        return excerpts.computeIfAbsent(change, _ -> CodeExcerpt.of(
+                change, lines(change), Comments.removedFrom(change.in(sources.get(change.file()))).lines().toList()));
+    }
+
+    /** Those of the file that is changed, without comments. */
+    private List<String> lines(Mutant change) {
+        return lines.computeIfAbsent(change.file(), file -> Comments.removedFrom(sources.get(file)).lines().toList());
     }
 
     /** Whether a sentence names something that stands in the changed code, or the method that it is in. */
@@ -57,32 +63,36 @@ final class ChangeWords {
 
     /** Whether a change is to a check of input: what breaks then is plain to all, or breaks every test alike. */
     boolean isToGuard(Mutant change) {
-        List<String> source = lines.computeIfAbsent(change.file(), file -> sources.get(file).lines().toList());
+        List<String> source = lines(change);
         String around = String.join(" ", source.subList(change.line() - 1, Math.min(source.size(), change.line() + 1)));
         return GUARD.matcher(around).lookingAt() || NULL_CHECK.matcher(change.before()).matches();
     }
 
     private Optional<String> method(Mutant change) {
-        return methods.computeIfAbsent(change, _ -> CodeExcerpt.method(change, sources.get(change.file())));
+        return methods.computeIfAbsent(change, _ -> CodeExcerpt.method(change, lines(change)));
+    }
+
+    private List<Line> marked(Mutant change, Mark mark) {
+        return excerpt(change).lines().stream().filter(line -> line.mark() == mark).toList();
     }
 
     /** The lines that a change touches: {@code Line 74} or {@code Lines 74 to 76}. */
-    private static String lineNumbers(Mutant change) {
-        int last = CodeExcerpt.lastLine(change);
-        return change.line() == last
+    private String lineNumbers(Mutant change) {
+        int first = marked(change, Mark.REMOVED).getFirst().number();
+        int last = marked(change, Mark.REMOVED).getLast().number();
+        return first == last
                 ? "Line %d".formatted(last)
-                : "Lines %d %s %d".formatted(change.line(), last == change.line() + 1 ? "and" : "to", last);
+                : "Lines %d %s %d".formatted(first, last == first + 1 ? "and" : "to", last);
     }
 
     /** The change as a sentence, where the lines are shown beside it. */
-    static String sentence(Mutant change) {
-        String verb = change.line() == CodeExcerpt.lastLine(change) ? "is" : "are";
+    String sentence(Mutant change) {
         if (change.kind() == Mutant.Kind.NEIGHBOURS_SWAPPED) {
             return "Two statements change places, as shown.";
         }
-        return change.after().isEmpty()
-                ? "%s %s left out.".formatted(lineNumbers(change), verb)
-                : "%s %s changed as shown.".formatted(lineNumbers(change), verb);
+        return "%s %s %s.".formatted(
+                lineNumbers(change), marked(change, Mark.REMOVED).size() == 1 ? "is" : "are",
+                marked(change, Mark.ADDED).isEmpty() ? "left out" : "changed as shown");
     }
 
     /**
@@ -100,10 +110,11 @@ final class ChangeWords {
             shown.addFirst(all.get(first - 1));
         }
         String method = method(change).map(", in %s()"::formatted).orElse("");
-        boolean isLeftOut = shown.getLast().mark() == Mark.REMOVED;
+        String how = change.kind() == Mutant.Kind.NEIGHBOURS_SWAPPED
+                ? ", in the other order"
+                : marked(change, Mark.ADDED).isEmpty() ? ", left out" : "";
         return new Answer(
-                lineNumbers(change) + (withFile ? " of " + fileName(change) : "") + method
-                        + (isLeftOut ? ", left out:" : ":"),
+                lineNumbers(change) + (withFile ? " of " + fileName(change) : "") + method + how + ":",
                 shown.stream()
                         .map(line -> line.mark().sign() + " " + line.text().strip())
                         .collect(Collectors.joining("\n")));

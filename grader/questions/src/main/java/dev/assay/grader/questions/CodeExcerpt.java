@@ -58,18 +58,26 @@ public record CodeExcerpt(String path, List<Line> lines) {
     }
 
     /**
-     * What a change does to a source, with the lines around it and the head of the method that it is in; without
-     * comments.
+     * What a change does to a source, with the lines around it and the head of the method that it is in. Lines of the
+     * changed text that stay as they are count as lines around it.
      *
-     * @param source the text of the source before the change
+     * @param before the lines of the source, without comments
+     * @param after those of the changed source
      */
-    static CodeExcerpt of(Mutant change, String source) {
-        List<String> before = Comments.removedFrom(source).lines().toList();
-        List<String> after = Comments.removedFrom(change.in(source)).lines().toList();
+    static CodeExcerpt of(Mutant change, List<String> before, List<String> after) {
         int first = change.line() - 1;
         int end = lastLine(change);
-        int endAfter = end + after.size() - before.size();
-        List<String> added = after.subList(first, endAfter).stream().filter(line -> !line.isBlank()).toList();
+        List<String> added = after.subList(first, end + after.size() - before.size()).stream()
+                .filter(line -> !line.isBlank())
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (change.kind() != Mutant.Kind.NEIGHBOURS_SWAPPED) {
+            for (; first + 1 < end && !added.isEmpty() && added.getFirst().equals(before.get(first)); first++) {
+                added.removeFirst();
+            }
+            for (; first + 1 < end && !added.isEmpty() && added.getLast().equals(before.get(end - 1)); end--) {
+                added.removeLast();
+            }
+        }
         List<Line> lines = new ArrayList<>();
         int from = Math.max(0, first - LINES_BEFORE);
         int head = head(before, first);
@@ -88,9 +96,8 @@ public record CodeExcerpt(String path, List<Line> lines) {
         return new CodeExcerpt(change.file(), lines);
     }
 
-    /** The name of the method that a change is in, if the indentation tells. */
-    static Optional<String> method(Mutant change, String source) {
-        List<String> lines = Comments.removedFrom(source).lines().toList();
+    /** The name of the method that a change is in, if the indentation of these lines, without comments, tells. */
+    static Optional<String> method(Mutant change, List<String> lines) {
         int head = head(lines, change.line() - 1);
         Matcher declaration = METHOD.matcher(head < 0 ? "" : lines.get(head));
         return declaration.lookingAt() ? Optional.of(declaration.group(1)) : Optional.empty();

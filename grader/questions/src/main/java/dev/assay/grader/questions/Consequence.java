@@ -23,11 +23,11 @@ record Consequence(String id, String rule, String words, String testId, Form for
     /**
      * That a test fails, where little more can be told.
      *
+     * @param name as {@link ConsequenceReader#testName} gives it
      * @param how what ends the sentence, {@code  with an exception} for example; may be empty
      */
-    static Consequence ofTitle(String testId, String title, String rule, String how) {
-        return new Consequence(
-                titleId(testId), rule, "The test \u201c%s\u201d fails%s.".formatted(title, how), testId, Form.TITLE);
+    static Consequence ofTitle(String testId, String name, String rule, String how) {
+        return new Consequence(titleId(testId), rule, "The test %s fails%s.".formatted(name, how), testId, Form.TITLE);
     }
 
     /** The id of all that are known by the title of this test alone. */

@@ -20,6 +20,9 @@ import java.util.stream.Stream;
  * possible changes of the same file.
  */
 final class ConsequenceQuestions {
+    /** What so many changes break can follow from almost any. */
+    private static final int COMMON = 3;
+
     private final ChangeWords words;
     private final Findings findings;
     private final Draw draw;
@@ -57,7 +60,10 @@ final class ConsequenceQuestions {
                         "That is what happens %s%s.".formatted(
                                 ChangeWords.inPassing(other.mutant()),
                                 other.isOfSameFile(change) ? "" : ", in " + ChangeWords.fileName(other.mutant())),
-                        Plausibility.of(isAkin(change, other), !other.isOfSameFile(change)),
+                        Plausibility.of(
+                                isAkin(change, other),
+                                change.isReachedBy(one.testId()) && findings.frequency(one) >= COMMON,
+                                !other.isOfSameFile(change)),
                         change.isReachedBy(one.testId()))));
         return findings.typical(change).stream()
                 .filter(one -> one.isBrief() && !words.givesAway(one, mutant))
@@ -94,7 +100,8 @@ final class ConsequenceQuestions {
             String title = findings.title(first.testId());
             return question(
                     Kind.WHICH_TEST, "One of these tests fails then. Which one?", change,
-                    Consequence.ofTitle(first.testId(), title, first.rule(), ""), title, wrong);
+                    Consequence.ofTitle(first.testId(), findings.name(first.testId()), first.rule(), ""), title,
+                    wrong);
         });
     }
 
@@ -125,7 +132,7 @@ final class ConsequenceQuestions {
         others.add(right, "");
         Question question = new Question(
                 kind,
-                ChangeWords.sentence(mutant) + " " + asked,
+                words.sentence(mutant) + " " + asked,
                 Optional.of(words.excerpt(mutant)),
                 List.of(),
                 answers,

@@ -105,11 +105,17 @@ final class ConsequenceReader {
     }
 
     private Consequence title(Outcome outcome, String how) {
-        return Consequence.ofTitle(outcome.testId(), testTitle(outcome.testId()), outcome.rule(), how);
+        return Consequence.ofTitle(outcome.testId(), testName(outcome.testId()), outcome.rule(), how);
     }
 
     String testTitle(String testId) {
         return lab.test(testId).orElseThrow().title();
+    }
+
+    /** The title in quotation marks; of a public test after its id, by which the student finds its source. */
+    String testName(String testId) {
+        LabManifest.Test test = lab.test(testId).orElseThrow();
+        return "%s\u201c%s\u201d".formatted(test.isHidden() ? "" : testId + " ", test.title());
     }
 
     /** Of a sentence that compares two values, what they are values of. */

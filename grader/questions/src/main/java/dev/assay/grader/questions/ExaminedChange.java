@@ -47,6 +47,17 @@ record ExaminedChange(Mutant mutant, List<Outcome> outcomes, Set<String> unreach
         return failures().stream().anyMatch(one -> one.rule().equals(rule));
     }
 
+    /** Whether there is a test that both fail. */
+    boolean failsWith(ExaminedChange other) {
+        return failures().stream()
+                .anyMatch(one -> other.failures().stream().anyMatch(too -> too.testId().equals(one.testId())));
+    }
+
+    /** Whether it fails so many tests that most of them fail for a reason that they are not about. */
+    boolean breaksMuch() {
+        return failures().size() > FEW_TESTS;
+    }
+
     /** Whether it is known to fail no short test. */
     boolean isUnnoticed() {
         return isComplete && failures().isEmpty();

@@ -56,13 +56,9 @@ final class Findings {
         return broken.get(change.mutant());
     }
 
-    /**
-     * What one would expect of a change. If it fails many tests, most of them fail for a reason that they are not
-     * about; then it is only what the first says, which is the shortest and plainest.
-     */
+    /** What one would expect of a change: if it breaks much, only what the shortest and plainest test says. */
     List<Consequence> typical(ExaminedChange change) {
-        return change.failures().size() <= ExaminedChange.FEW_TESTS
-                ? of(change) : of(change).stream().limit(1).toList();
+        return change.breaksMuch() ? of(change).stream().limit(1).toList() : of(change);
     }
 
     /** How many of the changes break it. */
@@ -90,6 +86,11 @@ final class Findings {
     /** The title of a test. */
     String title(String testId) {
         return reader.testTitle(testId);
+    }
+
+    /** How a question names a test. */
+    String name(String testId) {
+        return reader.testName(testId);
     }
 
     /** Whether a change breaks it. */

@@ -26,6 +26,7 @@ final class LineQuestions {
     private static final Set<Mutant.Kind> OFTEN_RARE = Set.of(Mutant.Kind.BOUND, Mutant.Kind.NUMBER);
     /** What was asked, what it must be, and what it is. */
     private static final Pattern COMPARISON = Pattern.compile("([^…]* must be [^…]*), but is ([^…]*)");
+    private static final Pattern LIST = Pattern.compile(", but is [\\[{][^\\]}]*,");
 
     private final ChangeWords words;
     private final Findings findings;
@@ -69,8 +70,7 @@ final class LineQuestions {
         boolean isOneFile = wrong.stream().allMatch(truth::isOfSameFile);
         String happens = consequence.isTitle()
                 ? "t" + consequence.words().substring(1)
-                : "the test \u201c%s\u201d fails, and says: \u201c%s\u201d"
-                        .formatted(findings.title(test), consequence.words());
+                : "the test %s fails, and says: \u201c%s\u201d".formatted(findings.name(test), consequence.words());
         Question question = new Question(
                 Kind.WHICH_LINE,
                 "One of these changes is made to %s. Then %s Which change is it?".formatted(
@@ -102,7 +102,21 @@ final class LineQuestions {
         boolean looksTrue = consequence.isTitle()
                 ? wrong.isOfSameFile(truth) || wrong.isReachedBy(test)
                 : wrong.passes(test) && wrong.breaks(consequence.rule());
-        return Plausibility.of(looksTrue, !wrong.isOfSameFile(truth));
+        return Plausibility.of(looksTrue, needsTest(wrong, truth, consequence), !wrong.isOfSameFile(truth));
+    }
+
+    /**
+     * Whether one has to know the test's steps to rule out a change that it runs. If the test passes: the change does
+     * harm that other code makes up for, or the same harm as the true one in another test. If it fails with another
+     * value: that is a whole list, which nobody computes in a minute.
+     */
+    private static boolean needsTest(ExaminedChange wrong, ExaminedChange truth, Consequence consequence) {
+        String test = consequence.testId();
+        if (!wrong.passes(test)) {
+            return LIST.matcher(consequence.words()).find();
+        }
+        return wrong.isReachedBy(test)
+                && (wrong.isUnnoticed() ? !OFTEN_HARMLESS.contains(wrong.mutant().kind()) : wrong.failsWith(truth));
     }
 
     /** Whether a consequence tells a wrong value, and the same check of its test finds another one with this change. */

@@ -3,7 +3,7 @@ package dev.assay.grader.questions;
 import dev.assay.grader.PreparedSolution;
 import dev.assay.grader.SolutionExaminer;
 import dev.assay.grader.SolutionResult;
-import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.coverage.Coverage;
 import dev.assay.grader.examine.ExaminationProgress;
 import dev.assay.grader.examine.ExaminationRequest;
@@ -11,18 +11,20 @@ import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.SubmittedSources;
-import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.mutate.Mutant;
+import dev.assay.grader.mutate.MutantCompiler;
 import dev.assay.grader.questions.Questioner.NothingToAsk;
 import dev.assay.grader.trace.FailedRun;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Runs one submission, and changed versions of it, in children that are kept until this is closed. Every test runs
@@ -30,26 +32,31 @@ import java.util.function.Function;
  */
 final class ProgramRuns implements AutoCloseable {
     private final Lab lab;
-    private final SortedMap<String, byte[]> reference;
-    private final SubmittedSources submission;
+    private final Supplier<SortedMap<String, byte[]>> reference;
     private final Examiner keeping;
     private final SolutionExaminer examining;
     private final PreparedSolution.Fit original;
+    private final MutantCompiler mutants;
+    /** For each change that is prepared the classes of its group. */
+    private final Map<Mutant, Background<Map<Mutant, Compiled.Classes>>> compiled = new ConcurrentHashMap<>();
     private final Map<Mutant, SortedMap<String, byte[]>> changed = new ConcurrentHashMap<>();
 
-    /** @throws NothingToAsk if the submission does not compile, or is refused */
+    /**
+     * @param reference gives the admitted classes of the lab's reference, each time a test is run
+     * @throws NothingToAsk if the submission does not compile, or is refused
+     */
     ProgramRuns(
-            Installation program, Lab lab, Compiler compiler, Examiner examiner, SortedMap<String, byte[]> reference,
+            Lab lab, SolutionExaminer solutions, Examiner examiner, Supplier<SortedMap<String, byte[]>> reference,
             SubmittedSources submission) throws NothingToAsk {
         this.lab = lab;
         this.reference = reference;
-        this.submission = submission;
         this.keeping = examiner.keepingChildren();
-        this.examining = new SolutionExaminer(program, lab, compiler, this::examine);
+        this.examining = solutions.forAnotherProgram(this::examine);
         this.original = switch (examining.prepare(submission)) {
             case PreparedSolution.Fit fit -> fit;
             case SolutionResult.Unfit unfit -> throw new NothingToAsk("nothing can be asked: it " + unfit.why());
         };
+        this.mutants = new MutantCompiler(submission, original.compiled(), examining::compile);
     }
 
     /** The submission's admitted classes. */
@@ -57,9 +64,26 @@ final class ProgramRuns implements AutoCloseable {
         return original.admitted();
     }
 
-    /** The admitted classes after a change; none if it does not compile, or is refused. */
+    /**
+     * Begins to compile changes.
+     *
+     * @return the same changes, those first that are ready first
+     */
+    List<Mutant> prepare(List<Mutant> changes) {
+        List<List<Mutant>> groups = mutants.groups(changes);
+        Background<?> before = new Background<>(Map::of);
+        for (List<Mutant> group : groups) {
+            Background<Map<Mutant, Compiled.Classes>> classes = before.then(() -> mutants.compile(group));
+            group.forEach(change -> compiled.put(change, classes));
+            before = classes;
+        }
+        return groups.stream().flatMap(List::stream).toList();
+    }
+
+    /** The admitted classes after a change that is prepared; none if it does not compile, or is refused. */
     SortedMap<String, byte[]> classes(Mutant change) {
-        return changed.computeIfAbsent(change, _ -> examining.classes(change.in(submission)));
+        Optional<Compiled> classes = Optional.ofNullable(compiled.get(change).result().get(change));
+        return changed.computeIfAbsent(change, _ -> classes.map(examining::classes).orElseGet(TreeMap::new));
     }
 
     /** What some tests reach of the submission, if each may spend this much fuel. */
@@ -118,7 +142,7 @@ final class ProgramRuns implements AutoCloseable {
                 all.id(), all.title(), all.version(), all.contract(), all.studentPackage(), all.entry(), all.solution(),
                 all.skeletonFloor(), Math.min(all.fuelPerTest(), fuel), all.parts(), all.tests(), all.design());
         return ExaminationRequest.of(new Lab(limited, lab.folder(), lab.overrides(), lab.courseKey()), classes)
-                .withReference(reference)
+                .withReference(reference.get())
                 .withTests(tests.stream().map(LabManifest.Test::withoutNeeds).toList());
     }
 

@@ -79,11 +79,16 @@ final class QuestionChoice {
             return -1;
         }
         int ofItsOwn = 100 * findings.frequency(one.truth()) / Math.max(1, findings.changes().size())
-                + (one.truth().isTitle() ? 90 : 0)
+                + switch (one.truth().form()) {
+                    case BRIEF -> 0;
+                    case LONG -> 60;
+                    case TITLE -> 130;
+                }
                 + (one.isGuessable() ? 50 : 0)
                 + switch (one.plausibility()) {
                     case FAIR -> 0;
                     case LOW -> 70;
+                    case HIGH -> 250;
                     case TOO_HIGH -> 1_000;
                 };
         return ofItsOwn

@@ -1,9 +1,9 @@
 package dev.assay.grader.questions;
 
-import dev.assay.grader.admit.AdmissionCheck;
-import dev.assay.grader.admit.ReferenceSolution;
+import dev.assay.grader.SolutionExaminer;
 import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.examine.ExaminationProgress;
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
@@ -29,11 +29,11 @@ import java.util.stream.Collectors;
  * and key give the same questions. Safe for use by several threads.
  */
 public final class Questioner implements AutoCloseable {
-    private final Installation program;
     private final Lab lab;
     private final Compiler compiler;
     private final Examiner examiner;
-    private final SortedMap<String, byte[]> reference;
+    private final SolutionExaminer solutions;
+    private final Background<SortedMap<String, byte[]>> reference;
     private final RuleSentences sentences;
     private final Optional<SubmittedSources> skeleton;
 
@@ -41,15 +41,14 @@ public final class Questioner implements AutoCloseable {
      * @param announce is told when something has to be made first that takes seconds and is kept for later
      */
     public Questioner(Installation program, Lab lab, Consumer<String> announce) {
-        this.program = program;
         this.lab = lab;
         AotCaches caches = AotCaches.in(program.cache(), announce);
         this.compiler = new Compiler(caches);
         compiler.getReady();
         this.examiner = Examiner.on(program, caches, announce);
-        AdmissionCheck admissionCheck = new AdmissionCheck(
-                List.of(lab.contractJar(), program.kitJar()), program.simulatorJar(), lab.manifest().entry());
-        this.reference = ReferenceSolution.of(lab, admissionCheck);
+        this.solutions = new SolutionExaminer(
+                program, lab, compiler, request -> examiner.examine(request, ExaminationProgress.NONE));
+        this.reference = new Background<>(solutions::reference);
         this.sentences = RuleSentences.of(lab, program);
         this.skeleton = skeleton(program, lab.manifest().id());
     }
@@ -107,14 +106,15 @@ public final class Questioner implements AutoCloseable {
         LabManifest manifest = lab.manifest();
         Draw draw = new Draw(String.join("\n", manifest.id(), manifest.version(), submission.digest(),
                 Integer.toString(count), key));
-        try (ProgramRuns runs = new ProgramRuns(program, lab, compiler, examiner, reference, submission)) {
+        try (ProgramRuns runs = new ProgramRuns(lab, solutions, examiner, reference::result, submission)) {
+            Background<List<Mutant>> changes = new Background<>(() -> changes(submission));
             ShortTests tests = new ShortTests(manifest, runs, atOnce);
             if (tests.all().isEmpty()) {
                 throw new NothingToAsk("nothing can be asked: it passes no test");
             }
             List<Question> questions = new SheetMaker(
                             manifest, new ConsequenceReader(manifest, sentences), runs, tests, draw, atOnce)
-                    .questions(new ChangeWords(submission), changes(submission), suspects, count);
+                    .questions(new ChangeWords(submission), changes.result(), suspects, count);
             if (questions.isEmpty()) {
                 throw new NothingToAsk("nothing can be asked: no line of it can be changed so that a test notices");
             }

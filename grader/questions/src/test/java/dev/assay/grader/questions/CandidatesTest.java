@@ -133,6 +133,34 @@ class CandidatesTest {
     }
 
     @Test
+    void harmThatATestRunsAndDoesNotSeeCannotBeRuledOutWithoutItsSteps() {
+        found(ADOPT, SAVE, ARM, TRACE);
+        assertEquals(Plausibility.HIGH, whichLine(ADOPT).orElseThrow().plausibility(), "something makes up for it");
+        found(REPLY);
+        assertEquals(Plausibility.FAIR, whichLine(ADOPT).orElseThrow().plausibility());
+        ExaminedChange both = without("adopt();", ADOPT.outcomes().getFirst(), failure("T2", "mute", "It is silent."));
+        found(both);
+        assertEquals(Plausibility.HIGH, whichLine(both).orElseThrow().plausibility(), "both fail T2");
+    }
+
+    @Test
+    void nobodyIsAskedToTellListsApart() {
+        ExaminedChange truth = without("adopt();", failure("T1", "The order must be [a, b], but is [b, a]."));
+        found(truth, SAVE, ARM, without("reply();", failure("T1", "The order must be [a, b], but is [b, b].")));
+        assertEquals(Plausibility.HIGH, whichLine(truth).orElseThrow().plausibility());
+    }
+
+    @Test
+    void whatManyChangesBreakLooksTrueOfAnyThatItsTestRuns() {
+        Outcome common = ADOPT.outcomes().getFirst();
+        found(ADOPT, SAVE, ARM, REPLY, without("count();", common));
+        assertEquals(Plausibility.FAIR, whatBreaks(SAVE).orElseThrow().plausibility());
+        found(without("trace();", common));
+        assertEquals(Plausibility.HIGH, whatBreaks(SAVE).orElseThrow().plausibility());
+        assertEquals(Plausibility.FAIR, whatBreaks(ARM).orElseThrow().plausibility());
+    }
+
+    @Test
     void aTitleAloneDoesNotTellLinesOfOneFileApart() {
         ExaminedChange hidden = without("adopt();", failure("H1", "The key k-17 is lost."));
         found(hidden, SAVE, ARM, REPLY);

@@ -68,6 +68,17 @@ class ChangeWordsTest {
     }
 
     @Test
+    void ofALongConditionOnlyTheLinesThatChangeAreShown() {
+        String condition = "a\n        || b\n        || c";
+        String source = "class S {\n    boolean is = " + condition + "\n        || d;\n}\n";
+        ChangeWords of = new ChangeWords(SubmittedSources.of(List.of(SourceFile.of("S.java", source)), List.of()));
+        Mutant half = new Mutant(
+                "S.java", 2, Mutant.Kind.HALF_OF_CONDITION, source.indexOf(condition), condition, "a\n        || b");
+        assertEquals(new Question.Answer("Line 4, left out:", "- || c"), of.answer(half, false));
+        assertEquals("Line 4 is left out.", of.sentence(half));
+    }
+
+    @Test
     void aCheckOfInputIsAGuard() {
         assertTrue(words.isToGuard(change("from < 0", "true")));
         assertFalse(words.isToGuard(change("from == '\"'", "true")));

@@ -20,7 +20,7 @@ class ConsequenceReaderTest {
         assertEquals(brief, read("T1", brief + " They begin to differ at index 0, counted from 0.").words());
         assertEquals(Form.LONG, read("T1", "The rule must be none, but is " + "Rule[]".repeat(9) + ".").form());
         assertEquals(
-                "The test \u201cTitle of T1 a\u201d fails with a wrong result: the rule of a login.",
+                "The test T1 \u201cTitle of T1 a\u201d fails with a wrong result: the rule of a login.",
                 read("T1", "The rule of a login must be none, but is " + "Rule[]".repeat(60) + ".").words());
     }
 
@@ -35,7 +35,7 @@ class ConsequenceReaderTest {
     @Test
     void anExceptionDoesNotNameItsLine() {
         assertEquals(
-                "The test \u201cTitle of T1 a\u201d fails with an exception (NullPointerException).",
+                "The test T1 \u201cTitle of T1 a\u201d fails with an exception (NullPointerException).",
                 read("T1", "Your code threw java.lang.NullPointerException at tiny/Server.java:4.").words());
     }
 

@@ -43,7 +43,8 @@ public final class Sheets {
         Mutant change = new Mutant(
                 "raft/Server.java", 4, Mutant.Kind.HALF_OF_CONDITION, source.indexOf(before), before, "term == own");
         Question asked = new Question(
-                Kind.WHAT_BREAKS, "Line 4 is changed as shown. " + text, Optional.of(CodeExcerpt.of(change, source)),
+                Kind.WHAT_BREAKS, "Line 4 is changed as shown. " + text,
+                Optional.of(CodeExcerpt.of(change, source.lines().toList(), change.in(source).lines().toList())),
                 List.of(), List.of(Answer.of("S1 votes twice. " + text), Answer.of("S1 is silent."), Answer.of("wrong " + text)),
                 1, new Key("secret because " + text, List.of("secret " + text, "", "secret other"), "secret aloud?",
                         Optional.empty()));

@@ -75,7 +75,7 @@ final class CanvasQti {
                 field(xml, "points_possible", "1");
             }));
             xml.in("presentation", () -> {
-                material(xml, HtmlParts.question(question));
+                material(xml, HtmlParts.alone(question));
                 xml.in("response_lid", Map.of("ident", RESPONSE, "rcardinality", "Single"), () ->
                         xml.in("render_choice", () -> {
                             for (int i = 0; i < question.answers().size(); i++) {

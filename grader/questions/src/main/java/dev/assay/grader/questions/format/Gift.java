@@ -31,7 +31,7 @@ final class Gift {
 
     private static String question(Question question, int number) {
         StringBuilder text = new StringBuilder("::Question %02d::[html]%s{".formatted(
-                number, escaped(HtmlParts.question(question).toString().strip())));
+                number, escaped(HtmlParts.alone(question).toString().strip())));
         for (int i = 0; i < question.answers().size(); i++) {
             text.append(i == question.right() ? '=' : '~')
                     .append(escaped(HtmlParts.answer(question.answers().get(i)).toString().strip()))

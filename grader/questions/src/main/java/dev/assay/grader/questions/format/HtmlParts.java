@@ -4,6 +4,7 @@ import dev.assay.grader.questions.CodeExcerpt;
 import dev.assay.grader.questions.CodeExcerpt.Mark;
 import dev.assay.grader.questions.Question;
 import dev.assay.grader.questions.Question.Answer;
+import dev.assay.grader.questions.QuestionSheet;
 import dev.assay.grader.report.html.Element;
 
 /** Questions and answers as HTML that needs no style: for pages of ours, and for those of platforms. */
@@ -20,6 +21,12 @@ final class HtmlParts {
             whole.add(steps);
         }
         return whole;
+    }
+
+    /** The same for a platform, which shows it without the introduction of a sheet. */
+    static Element alone(Question question) {
+        Element whole = question(question);
+        return question.text().contains("short test") ? whole.text("p", "", QuestionSheet.SHORT_TEST) : whole;
     }
 
     private static Element code(CodeExcerpt code) {

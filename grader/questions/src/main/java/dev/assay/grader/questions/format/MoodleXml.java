@@ -42,7 +42,7 @@ final class MoodleXml {
     private void question(Question question, int number) {
         xml.in("question", Map.of("type", "multichoice"), () -> {
             xml.in("name", () -> xml.text("text", "Question %02d".formatted(number)));
-            html("questiontext", HtmlParts.question(question));
+            html("questiontext", HtmlParts.alone(question));
             html("generalfeedback", feedback(question));
             xml.text("defaultgrade", "1").text("penalty", "0.3333333").text("hidden", "0");
             xml.text("single", "true").text("shuffleanswers", "0").text("answernumbering", "ABCD");
