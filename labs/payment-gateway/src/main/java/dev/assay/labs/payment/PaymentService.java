@@ -76,18 +76,16 @@ public interface PaymentService extends Service {
 
     /**
      * Pays a seller out. REJECTED: an argument is null, the payout, the seller or the bank account is no name (see
-     * {@link PaymentRequest#isName}), the amount is not above 0, or the payout's name
-     * was used with other arguments. INSUFFICIENT_FUNDS: the wallet holds less; nothing is stored, and the same call
-     * can succeed later.
-     * Otherwise, together: the wallet shrinks, and {@link Schema#JOURNAL} gets {@code payout:<id>} (debit {@code
-     * seller:<seller>}, credit
-     * {@code payouts:in-transit}). Then the provider transfers, with one key for all tries and the payout's name as
-     * reference. PAID:
-     * {@code settle:<id>} (debit {@code payouts:in-transit}, credit {@code platform:bank}). REJECTED: {@code
-     * settle:<id>} (debit
-     * {@code payouts:in-transit}, credit {@code seller:<seller>}), the wallet grows back, and the payout is FAILED.
-     * Anything else: IN_PROGRESS, and {@link #tick} asks again, with the waits of an order's tries, until the provider
-     * says one of the two. A repeated call answers what is stored.
+     * {@link PaymentRequest#isName}), the amount is not above 0, or the payout's name was used with other arguments.
+     * INSUFFICIENT_FUNDS: the wallet holds less; nothing is stored, and the same call can succeed later.
+     *
+     * <p>Otherwise, together: the wallet shrinks, and {@link Schema#JOURNAL} gets {@code payout:<id>} (debit {@code
+     * seller:<seller>}, credit {@code payouts:in-transit}). Then the provider transfers, with one key for all tries and
+     * the payout's name as reference; the first try is made by this call or by the next {@link #tick}. PAID: {@code
+     * settle:<id>} (debit {@code payouts:in-transit}, credit {@code platform:bank}). REJECTED: {@code settle:<id>}
+     * (debit {@code payouts:in-transit}, credit {@code seller:<seller>}), the wallet grows back, and the payout is
+     * FAILED. Until the provider has said one of the two the payout is IN_PROGRESS, and {@link #tick} asks again, with
+     * the waits of an order's tries. A repeated call answers what is stored.
      */
     PayoutStatus payout(String payoutId, String seller, String bankAccount, Money amount);
 

@@ -190,10 +190,13 @@ final class PaymentTest {
         schedules.forEach(schedule -> {
             Shop shop = plan(solution, schedule).open();
             shop.fund("s1", TEN);
+            shop.payout("p1", "s1", "bank", new Money(600, "USD"));
+            shop.runFor(2_000);
+            shop.payout("p2", "s1", Cards.NO_ACCOUNT, new Money(400, "USD"));
+            shop.runFor(4_000);
+            // The first answer may be IN_PROGRESS, so both are asked for again.
             var paid = shop.payout("p1", "s1", "bank", new Money(600, "USD"));
-            shop.runFor(2_000);
             var refused = shop.payout("p2", "s1", Cards.NO_ACCOUNT, new Money(400, "USD"));
-            shop.runFor(2_000);
             var tooMuch = shop.payout("p3", "s1", "bank", new Money(401, "USD"));
             shop.settle(60_000);
             Expect.equal("payout", "The first payout", PayoutStatus.PAID, paid.answer().orElse(null));
