@@ -1,6 +1,7 @@
 package dev.assay.grader.verify;
 
 import dev.assay.grader.intake.Intake;
+import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.questions.Question;
@@ -8,6 +9,7 @@ import dev.assay.grader.questions.QuestionSheet;
 import dev.assay.grader.questions.Questioner;
 import dev.assay.grader.questions.format.QuestionFormat;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,7 +62,7 @@ final class QuestionSurvey {
         return solutions;
     }
 
-    /** Prints a line, writes the key, and returns how many questions there are. */
+    /** Prints a line, writes the sheet with its code and its key, and returns how many questions there are. */
     private static int ask(Questioner questioner, String name, SubmittedSources code, Path out) throws IOException {
         long start = System.nanoTime();
         long cpu = cpuMillis();
@@ -70,12 +72,22 @@ final class QuestionSurvey {
                     name, sheet.questions().size(), (System.nanoTime() - start) / 1e9, (cpuMillis() - cpu) / 1e3,
                     sheet.questions().stream()
                             .collect(Collectors.groupingBy(Question::kind, TreeMap::new, Collectors.counting())));
-            Files.write(out.resolve(name + ".md"), QuestionFormat.MARKDOWN.key(sheet));
+            write(out.resolve("keys").resolve(name + ".md"), QuestionFormat.MARKDOWN.key(sheet));
+            Path student = out.resolve("students").resolve(name);
+            write(student.resolve("questions.md"), QuestionFormat.MARKDOWN.questions(sheet));
+            for (SourceFile file : code.files()) {
+                write(student.resolve(file.path()), file.text().getBytes(StandardCharsets.UTF_8));
+            }
             return sheet.questions().size();
         } catch (Questioner.NothingToAsk nothing) {
             System.out.printf("%-56s %s%n", name, nothing.getMessage());
             return 0;
         }
+    }
+
+    private static void write(Path file, byte[] bytes) throws IOException {
+        Files.createDirectories(file.getParent());
+        Files.write(file, bytes);
     }
 
     /** Of this process, of its children that have ended, and of those that run. Linux; elsewhere 0. */

@@ -88,7 +88,7 @@ final class QuestionChoice {
                 + switch (one.plausibility()) {
                     case FAIR -> 0;
                     case LOW -> 70;
-                    case HIGH -> 250;
+                    case HIGH -> 160;
                     case TOO_HIGH -> 1_000;
                 };
         return ofItsOwn
