@@ -1,13 +1,14 @@
 package dev.assay.exam;
 
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.Function;
 
 /** Two values that differ, in words: short ones whole, of long ones the part in which they differ. */
 final class Difference {
@@ -81,7 +82,7 @@ final class Difference {
     }
 
     private static List<Object> without(Set<?> all, Set<?> others) {
-        Set<Object> rest = new LinkedHashSet<>(all);
+        Set<Object> rest = new LinkedHashSet<>(inOrder(all));
         others.forEach(rest::remove);
         return List.copyOf(rest);
     }
@@ -116,21 +117,33 @@ final class Difference {
             case Long least when least == Long.MIN_VALUE -> "Long.MIN_VALUE";
             case Long most when most == Long.MAX_VALUE -> "Long.MAX_VALUE";
             case Long hash when Math.abs(hash) >= LEAST_HASH -> "0x" + Long.toHexString(hash);
-            case List<?> list -> list(list);
-            case Set<?> set -> list(set);
-            case null -> "null";
-            default -> element(value);
+            case null, default -> element(value);
         };
-    }
-
-    private static String list(Collection<?> all) {
-        StringJoiner words = new StringJoiner(", ", "[", "]");
-        all.forEach(element -> words.add(element(element)));
-        return words.toString();
     }
 
     /** An empty text would read like none. */
     private static String element(Object value) {
-        return "".equals(value) ? "\"\"" : String.valueOf(value);
+        return switch (value) {
+            case List<?> list -> joined(list, "[", "]");
+            case Set<?> set -> joined(inOrder(set), "[", "]");
+            case Map<?, ?> map -> joined(inOrder(map.entrySet()), "{", "}");
+            case Map.Entry<?, ?> entry -> element(entry.getKey()) + "=" + element(entry.getValue());
+            case null, default -> "".equals(value) ? "\"\"" : String.valueOf(value);
+        };
+    }
+
+    private static String joined(List<?> all, String open, String close) {
+        StringJoiner words = new StringJoiner(", ", open, close);
+        all.forEach(element -> words.add(element(element)));
+        return words.toString();
+    }
+
+    /**
+     * Every start of Java draws another order for {@code Set.of} and {@code Map.of}, and a grade must not show it. Of two
+     * keys the shorter comes first, so that numbers are in their order.
+     */
+    private static List<?> inOrder(Set<?> set) {
+        Function<Object, String> key = one -> element(one instanceof Map.Entry<?, ?> entry ? entry.getKey() : one);
+        return set.stream().sorted(Comparator.comparing(key.andThen(String::length)).thenComparing(key)).toList();
     }
 }

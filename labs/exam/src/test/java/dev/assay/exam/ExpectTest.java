@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.assay.simulator.Violation;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
@@ -41,6 +43,21 @@ class ExpectTest {
         assertEquals("It must be 0xc000000000000000, but is 7.", difference(-1L << 62, 7L));
         assertEquals("It must be -250, but is 1768435200000.", difference(-250L, 1_768_435_200_000L));
         assertEquals("It must be Long.MAX_VALUE, but is Long.MIN_VALUE.", difference(Long.MAX_VALUE, Long.MIN_VALUE));
+    }
+
+    @Test
+    @DisplayName("sets and maps are shown in one order, whichever this start of Java has drawn")
+    void order() {
+        assertEquals(
+                "It must be [1, 2, 3, 5, 8, 13, 21], but is [[a, b, c, d, e]].",
+                difference(Set.of(21, 3, 13, 1, 8, 2, 5), List.of(Set.of("e", "a", "d", "b", "c"))));
+        assertEquals(
+                "It must be {a=10, b=\"\", c=[1, 2, 3], d=4}, but is {}.",
+                difference(Map.of("d", 4, "b", "", "a", 10, "c", Set.of(3, 1, 2)), Map.of()));
+        Set<Integer> many = Set.copyOf(IntStream.range(1000, 1100).boxed().toList());
+        assertEquals(
+                "It must hold [1000, 1001, 1002, 1003, 1004, 95 more] too; the sizes must be and are 100 and 0.",
+                difference(many, Set.of()));
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Values in words, for recordings. No method of a student's is called: of a record the fields are read, and any other
@@ -115,8 +116,10 @@ final class ValueText {
             case Optional<?> some -> some.map(inner -> of(inner, depth + 1)).orElse("nothing");
             case Record row when isOurs(row.getClass()) || isFull && !isOfTheJdk(row.getClass()) -> record(row, depth);
             case Record row -> row.getClass().getSimpleName();
-            case Collection<?> all when isOfTheJdk(all.getClass()) -> list(all, depth);
-            case Map<?, ?> map when isOfTheJdk(map.getClass()) -> isFull ? map(map, depth) : list(map.keySet(), depth);
+            case Collection<?> all when isOfTheJdk(all.getClass()) ->
+                list(all.stream().map(element -> of(element, depth + 1)), all.size(), isShuffled(all));
+            case Map<?, ?> map when isOfTheJdk(map.getClass()) ->
+                list(map.entrySet().stream().map(entry -> entry(entry, depth)), map.size(), isShuffled(map));
             default -> isOfTheJdk(value.getClass()) ? String.valueOf(value) : value.getClass().getSimpleName();
         };
     }
@@ -134,21 +137,19 @@ final class ValueText {
         return type.getName().startsWith("java.");
     }
 
-    private String list(Collection<?> all, int depth) {
-        StringJoiner words = new StringJoiner(", ", "[", "]");
-        all.stream().limit(MOST_ELEMENTS).forEach(element -> words.add(of(element, depth + 1)));
-        return closed(words, all.size());
+    /** Every start of Java draws another order for {@code Set.of} and {@code Map.of}. */
+    private static boolean isShuffled(Object collection) {
+        return !(collection instanceof List)
+                && collection.getClass().getName().startsWith("java.util.ImmutableCollections");
     }
 
-    private String map(Map<?, ?> all, int depth) {
-        StringJoiner words = new StringJoiner(", ", "[", "]");
-        all.entrySet().stream()
-                .limit(MOST_ELEMENTS)
-                .forEach(entry -> words.add(of(entry.getKey(), depth + 1) + "=" + of(entry.getValue(), depth + 1)));
-        return closed(words, all.size());
+    private String entry(Map.Entry<?, ?> entry, int depth) {
+        return of(entry.getKey(), depth + 1) + (isFull ? "=" + of(entry.getValue(), depth + 1) : "");
     }
 
-    private static String closed(StringJoiner words, int size) {
+    private static String list(Stream<String> elements, int size, boolean isShuffled) {
+        StringJoiner words = new StringJoiner(", ", "[", "]");
+        (isShuffled ? elements.sorted() : elements).limit(MOST_ELEMENTS).forEach(words::add);
         if (size > MOST_ELEMENTS) {
             words.add(size - MOST_ELEMENTS + " more");
         }

@@ -148,8 +148,9 @@ final class Commits {
         String elsewhere = Cloud.DIGEST.sha256(Cloud.bytes("elsewhere"));
         is("What is missing of three, of which two are not stored", Set.of(hash, elsewhere),
                 Set.copyOf(office.missing(ANN, "up-d", List.of(hash, there, elsewhere))));
-        is("A commit of three chunks, of which two are not stored", new CommitResult.MissingChunks(
-                Set.of(hash, elsewhere)), office.commit(ANN, new CommitRequest(Cloud.NS, "d", 0,
+        is("A commit of three chunks, of which two are not stored",
+                new CommitResult.MissingChunks(new TreeSet<>(List.of(hash, elsewhere))),
+                office.commit(ANN, new CommitRequest(Cloud.NS, "d", 0,
                         Office.manifest(List.of("nowhere", "stored", "elsewhere")), "d0", "up-d")));
         office.store("nowhere");
         is(

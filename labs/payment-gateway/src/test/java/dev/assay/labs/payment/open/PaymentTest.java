@@ -29,6 +29,7 @@ import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Request;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -52,9 +53,9 @@ final class PaymentTest {
             hint = "Count in minor units; a currency says how many there are.")
     void amounts(PaymentSolution solution) {
         MoneyCodec money = solution.money();
-        Map.of("12.34", 1_234L, "1.2", 120L, "0.05", 5L, "7", 700L).forEach((text, minor) ->
-                Expect.equal("parse", "parse(\"" + text + "\", USD)", new Money(minor, "USD"), money.parse(text,
-                        "USD")));
+        new TreeMap<>(Map.of("12.34", 1_234L, "1.2", 120L, "0.05", 5L, "7", 700L)).forEach((text, minor) ->
+                Expect.equal(
+                        "parse", "parse(\"" + text + "\", USD)", new Money(minor, "USD"), money.parse(text, "USD")));
         Expect.equal("parse", "parse(\"5\", JPY)", new Money(5, "JPY"), money.parse("5", "JPY"));
         Expect.equal("parse", "parse(\"1.234\", KWD)", new Money(1_234, "KWD"), money.parse("1.234", "KWD"));
         for (String bad : List.of("1.230", "-1", "1e3", "", ".5", "1.")) {
