@@ -79,7 +79,8 @@ final class OneServer {
     /** A request of S0 to a follower in its present term, counted from 0; S0 has a second to send it. */
     private static AppendEntries request(Bench bench, int follower, int number) {
         if (!bench.cluster().world().runUntil(() -> requests(bench, follower).size() > number, 1_000)) {
-            throw new Violation("send", "S0 leads and sends S" + follower + " nothing, which lacks entries.");
+            throw new Violation(
+                    "send", "S" + follower + " lacks entries, and its leader sends it no AppendEntries for a second.");
         }
         return requests(bench, follower).get(number);
     }

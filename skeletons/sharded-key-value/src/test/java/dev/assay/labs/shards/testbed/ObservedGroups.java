@@ -104,8 +104,8 @@ final class ObservedGroups {
         if (!serving.isEmpty()) {
             requireComplete(serving.getFirst(), shard);
         } else if (!configurations.mayMove(shard)) {
-            throw broken("served", shard, "No group serves shard " + shard + ", although no change from the published"
-                    + " configuration to the following one moves it.");
+            throw broken("served", shard, "No group serves shard " + shard + ". Only a shard that moves between"
+                    + " the published configuration and the next one may be without a group.");
         }
     }
 
