@@ -89,7 +89,8 @@ class QuestionKeysIT {
                 assertOnlyTrue(question, answer -> isSaid(answer.words(), failures));
             }
             case WHICH_TEST -> assertOnlyTrue(question, answer -> !failures(
-                    changed(question.code().orElseThrow()), test -> test.title().equals(answer.words())).isEmpty());
+                    changed(question.code().orElseThrow()),
+                    test -> answer.words().equals((test.isHidden() ? "" : test.id() + ": ") + test.title())).isEmpty());
             case WHICH_LINE -> assertOnlyTrue(question, answer -> {
                 List<Outcome> failures =
                         failures(changed(question, answer), test -> text.contains("\u201c" + test.title() + "\u201d"));

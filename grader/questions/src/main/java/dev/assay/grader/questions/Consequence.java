@@ -16,18 +16,10 @@ record Consequence(String id, String rule, String words, String testId, Form for
         BRIEF,
         /** The test's own; it can be quoted in a question only. */
         LONG,
-        /** That the test with this title fails, and perhaps how. */
-        TITLE
-    }
-
-    /**
-     * That a test fails, where little more can be told.
-     *
-     * @param name as {@link ConsequenceReader#testName} gives it
-     * @param how what ends the sentence, {@code  with an exception} for example; may be empty
-     */
-    static Consequence ofTitle(String testId, String name, String rule, String how) {
-        return new Consequence(titleId(testId), rule, "The test %s fails%s.".formatted(name, how), testId, Form.TITLE);
+        /** That a test fails, and more: the student has its source, or is told which result is wrong. */
+        TITLE,
+        /** That a hidden test fails, perhaps with an exception. What it does, only its title tells. */
+        BARE_TITLE
     }
 
     /** The id of all that are known by the title of this test alone. */
@@ -45,6 +37,6 @@ record Consequence(String id, String rule, String words, String testId, Form for
     }
 
     boolean isTitle() {
-        return form == Form.TITLE;
+        return form == Form.TITLE || form == Form.BARE_TITLE;
     }
 }

@@ -83,26 +83,31 @@ final class ConsequenceQuestions {
         return false;
     }
 
+    /** Only of a change that a public test notices: the student has the sources of those. */
     Optional<Candidate> whichTest(ExaminedChange change) {
-        // A title does not tell which lines its test runs, only what it is about.
+        ConsequenceReader reader = findings.reader();
         Stream<WrongAnswer> wrong = findings.changes().stream().flatMap(other -> findings.of(other).stream()
                 .map(Consequence::testId)
                 .filter(change::passes)
                 .map(test -> new WrongAnswer(
                         Consequence.titleId(test),
-                        findings.title(test),
+                        reader.answer(test),
                         change.isReachedBy(test) ? "It passes all the same." : "It never runs this code.",
-                        findings.hasNoticed(test, change.mutant().file()) || change.isReachedBy(test)
-                                ? Plausibility.TOO_HIGH
-                                : Plausibility.LOW,
+                        plausibility(test, change),
                         change.isReachedBy(test))));
-        return findings.of(change).stream().findFirst().flatMap(first -> {
-            String title = findings.title(first.testId());
-            return question(
-                    Kind.WHICH_TEST, "One of these tests fails then. Which one?", change,
-                    Consequence.ofTitle(first.testId(), findings.name(first.testId()), first.rule(), ""), title,
-                    wrong);
-        });
+        return change.failures().stream()
+                .filter(failure -> !reader.isHidden(failure.testId()) && failure.status() == Outcome.Status.FAILED)
+                .findFirst()
+                .flatMap(first -> question(
+                        Kind.WHICH_TEST, "One of these tests fails then. Which one?", change, reader.title(first),
+                        reader.answer(first.testId()), wrong));
+    }
+
+    /** Of a test that a change passes. A title does not tell which lines its test runs, only what it is about. */
+    private Plausibility plausibility(String test, ExaminedChange change) {
+        boolean isNear = findings.hasNoticed(test, change.mutant().file());
+        boolean isHidden = findings.reader().isHidden(test);
+        return Plausibility.of(change.isReachedBy(test) || (isNear && isHidden), isHidden, !isNear);
     }
 
     private Optional<Candidate> question(
@@ -138,8 +143,8 @@ final class ConsequenceQuestions {
                 answers,
                 right,
                 new Key(
-                        change.report(truth.testId()), others, words.followUp(mutant, findings.title(truth.testId())),
-                        Optional.empty()));
+                        change.report(truth.testId()), others,
+                        words.followUp(mutant, findings.reader().testTitle(truth.testId())), Optional.empty()));
         return Optional.of(new Candidate(
                 question, mutant, truth, Set.copyOf(shown.stream().map(WrongAnswer::id).toList()), change.difficulty(),
                 best.getLast().plausibility(), guesser.finds(answer, wrongWords)));

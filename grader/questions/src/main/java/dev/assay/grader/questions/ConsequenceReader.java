@@ -28,6 +28,7 @@ final class ConsequenceReader {
     private static final int LEAST_LETTERS = 14;
     private static final int MOST_VALUES = 2;
     private static final String VALUE = "…";
+    private static final String WRONG_RESULT = " with a wrong result: ";
     private static final Pattern EXCEPTION = Pattern.compile(" threw |\\.java:");
     private static final Pattern EXCEPTION_OF_JAVA =
             Pattern.compile(" threw (?:java\\.\\w+\\.)?(\\w{1,40}Exception)\\b");
@@ -42,7 +43,7 @@ final class ConsequenceReader {
     /** How a test says that bad input was taken; the kinds of exceptions are no more than noise in a question. */
     private static final Pattern REFUSAL = Pattern.compile(" must be refused with \\S+, but .*");
     /** Perhaps sentences that set the scene, and then the name of a thing: {@code The reply to a stranger}. */
-    private static final Pattern NOUN_PHRASE = Pattern.compile("(?:.*[.] )?(The|An?|What|Whether|How)( [^.…]+)");
+    private static final Pattern NOUN_PHRASE = Pattern.compile("(?:.*[.] )?(The|An?|What|Whether|How)( [^.…]+(?:…[^.…]+)?)");
     /** A clause whose point is the value that was taken out: {@code the guest is told ….} */
     private static final Pattern POINTLESS = Pattern.compile(
             "(?:\\b(?:told|returned|returns|is|are|was|be|gave|gives|says|said|answers|answered|with|got|has|because"
@@ -99,13 +100,26 @@ final class ConsequenceReader {
         return Optional.of(title(failure, words.flatMap(ConsequenceReader::wrongResult).orElse("")));
     }
 
+    /** That a test fails, as one of four answers: a public one after its id. */
+    String answer(String testId) {
+        return isHidden(testId) ? testTitle(testId) : testId + ": " + testTitle(testId);
+    }
+
     /** That the test of an outcome fails. Everybody may read what a test is called. */
     Consequence title(Outcome outcome) {
         return title(outcome, "");
     }
 
+    /** @param how what ends the sentence, {@code  with an exception} for example; may be empty */
     private Consequence title(Outcome outcome, String how) {
-        return Consequence.ofTitle(outcome.testId(), testName(outcome.testId()), outcome.rule(), how);
+        String test = outcome.testId();
+        return new Consequence(
+                Consequence.titleId(test), outcome.rule(), "The test %s fails%s.".formatted(testName(test), how), test,
+                isHidden(test) && !how.startsWith(WRONG_RESULT) ? Form.BARE_TITLE : Form.TITLE);
+    }
+
+    boolean isHidden(String testId) {
+        return lab.test(testId).orElseThrow().isHidden();
     }
 
     String testTitle(String testId) {
@@ -130,8 +144,7 @@ final class ConsequenceReader {
                 .filter(ConsequenceReader::isTelling)
                 .map(NOUN_PHRASE::matcher)
                 .filter(Matcher::matches)
-                .map(subject -> " with a wrong result: " + subject.group(1).toLowerCase(Locale.ROOT)
-                        + subject.group(2));
+                .map(subject -> WRONG_RESULT + subject.group(1).toLowerCase(Locale.ROOT) + subject.group(2));
     }
 
     /** Whether words can be read at a glance, and say something without the values that they lack. */

@@ -83,14 +83,9 @@ final class Findings {
                 .anyMatch(change -> change.failures().stream().anyMatch(one -> one.testId().equals(testId)));
     }
 
-    /** The title of a test. */
-    String title(String testId) {
-        return reader.testTitle(testId);
-    }
-
-    /** How a question names a test. */
-    String name(String testId) {
-        return reader.testName(testId);
+    /** How failures and tests are told. */
+    ConsequenceReader reader() {
+        return reader;
     }
 
     /** Whether a change breaks it. */

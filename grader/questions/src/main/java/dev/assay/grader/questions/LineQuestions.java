@@ -21,12 +21,15 @@ import java.util.stream.Stream;
 /** Makes the questions whose answers are four changes, if possible of one file. */
 final class LineQuestions {
     private static final int MOST_LINES_OF_ANSWER = 3;
+    /** A change that a sheet has shown so often is known to be a wrong answer. */
+    private static final int OFTEN_SHOWN = 3;
     private static final Set<Mutant.Kind> OFTEN_HARMLESS = Set.of(Mutant.Kind.NEIGHBOURS_SWAPPED, Mutant.Kind.BOUND);
     /** These break a rare case; whether a short test has it, the code does not tell. */
     private static final Set<Mutant.Kind> OFTEN_RARE = Set.of(Mutant.Kind.BOUND, Mutant.Kind.NUMBER);
     /** What was asked, what it must be, and what it is. */
     private static final Pattern COMPARISON = Pattern.compile("([^…]* must be [^…]*), but is ([^…]*)");
-    private static final Pattern LIST = Pattern.compile(", but is [\\[{][^\\]}]*,");
+    /** A value of several elements: nobody computes it in a minute. */
+    private static final Pattern LIST = Pattern.compile("[\\[{][^\\]}]*,");
 
     private final ChangeWords words;
     private final Findings findings;
@@ -56,13 +59,18 @@ final class LineQuestions {
         }
         String test = consequence.testId();
         Function<ExaminedChange, Plausibility> plausibility = other -> plausibility(other, truth, consequence);
-        WordMatch guesser = new WordMatch(findings.title(test) + " " + consequence.words());
+        String title = findings.reader().testTitle(test);
+        WordMatch guesser = new WordMatch(title + " " + consequence.words());
         int sharedByTruth = guesser.shared(text(truth));
         List<ExaminedChange> shown = among(
                 truth,
                 other -> (other.passes(test) && !findings.shows(other, consequence))
-                        || hasOtherValue(other, consequence),
-                Comparator.comparing(plausibility).thenComparing(other -> guesser.shared(text(other)) < sharedByTruth));
+                        || hasOtherValue(other, consequence)
+                        || breaksOtherRule(other, consequence),
+                Comparator.comparing(plausibility.andThen(one -> one == Plausibility.FAIR ? Plausibility.LOW : one))
+                        .thenComparing(other -> uses.applyAsInt(Candidate.place(other.mutant())) >= OFTEN_SHOWN)
+                        .thenComparing(plausibility)
+                        .thenComparing(other -> guesser.shared(text(other)) < sharedByTruth));
         if (shown.size() < Question.ANSWERS) {
             return Optional.empty();
         }
@@ -70,7 +78,8 @@ final class LineQuestions {
         boolean isOneFile = wrong.stream().allMatch(truth::isOfSameFile);
         String happens = consequence.isTitle()
                 ? "t" + consequence.words().substring(1)
-                : "the test %s fails, and says: \u201c%s\u201d".formatted(findings.name(test), consequence.words());
+                : "the test %s fails, and says: \u201c%s\u201d"
+                        .formatted(findings.reader().testName(test), consequence.words());
         Question question = new Question(
                 Kind.WHICH_LINE,
                 "One of these changes is made to %s. Then %s Which change is it?".formatted(
@@ -82,7 +91,7 @@ final class LineQuestions {
                 new Key(
                         truth.report(test),
                         shown.stream().map(one -> one.equals(truth) ? "" : whyItIsWrong(one, test)).toList(),
-                        words.followUp(truth.mutant(), findings.title(test)),
+                        words.followUp(truth.mutant(), title),
                         Optional.empty()));
         int reached = (int) wrong.stream().filter(one -> one.isReachedBy(test)).count();
         return Optional.of(new Candidate(
@@ -99,24 +108,27 @@ final class LineQuestions {
     private static Plausibility plausibility(ExaminedChange wrong, ExaminedChange truth, Consequence consequence) {
         String test = consequence.testId();
         // A title tells only what its test is about. And who breaks the same rule elsewhere might as well do so here.
-        boolean looksTrue = consequence.isTitle()
-                ? wrong.isOfSameFile(truth) || wrong.isReachedBy(test)
-                : wrong.passes(test) && wrong.breaks(consequence.rule());
-        return Plausibility.of(looksTrue, needsTest(wrong, truth, consequence), !wrong.isOfSameFile(truth));
+        boolean looksTrue = switch (consequence.form()) {
+            case BARE_TITLE -> true;
+            case TITLE -> wrong.isReachedBy(test);
+            case BRIEF, LONG -> wrong.passes(test) && wrong.breaks(consequence.rule());
+        };
+        return Plausibility.of(looksTrue, needsSteps(wrong, truth, test), !wrong.isOfSameFile(truth));
     }
 
     /**
-     * Whether one has to know the test's steps to rule out a change that it runs. If the test passes: the change does
-     * harm that other code makes up for, or the same harm as the true one in another test. If it fails with another
-     * value: that is a whole list, which nobody computes in a minute.
+     * Whether one has to know the steps of a test to see that it passes with a change that it runs: the change does harm
+     * that other code makes up for, or the same harm as the true one in another test.
      */
-    private static boolean needsTest(ExaminedChange wrong, ExaminedChange truth, Consequence consequence) {
-        String test = consequence.testId();
-        if (!wrong.passes(test)) {
-            return LIST.matcher(consequence.words()).find();
-        }
-        return wrong.isReachedBy(test)
+    private static boolean needsSteps(ExaminedChange wrong, ExaminedChange truth, String test) {
+        return wrong.passes(test) && wrong.isReachedBy(test)
                 && (wrong.isUnnoticed() ? !OFTEN_HARMLESS.contains(wrong.mutant().kind()) : wrong.failsWith(truth));
+    }
+
+    /** Whether the test of a consequence fails with this change too, and says plainly that something else is wrong. */
+    private boolean breaksOtherRule(ExaminedChange change, Consequence consequence) {
+        return !consequence.isTitle() && change.isComplete() && !change.breaks(consequence.rule())
+                && findings.of(change).stream().anyMatch(one -> one.isBrief() && one.testId().equals(consequence.testId()));
     }
 
     /** Whether a consequence tells a wrong value, and the same check of its test finds another one with this change. */
@@ -126,6 +138,7 @@ final class LineQuestions {
                 .filter(one -> one.testId().equals(consequence.testId()))
                 .map(one -> COMPARISON.matcher(one.words()))
                 .filter(other -> other.matches() && other.group(1).equals(told.group(1)))
+                .filter(other -> !LIST.matcher(other.group(2)).lookingAt())
                 .anyMatch(other -> !withoutLargeNumbers(other.group(2)).equals(withoutLargeNumbers(told.group(2))));
     }
 

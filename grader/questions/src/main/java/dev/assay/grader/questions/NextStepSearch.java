@@ -40,8 +40,7 @@ final class NextStepSearch {
                 continue;
             }
             Optional<FailedRun> failure = runs.failure(runs.classes(one.change()), test.test(), test.fuel());
-            // The answer of a service has no body that a step could tell, so nobody could know what comes next.
-            if (failure.stream().flatMap(it -> it.messages().stream()).anyMatch(sent -> sent.body().isEmpty())) {
+            if (!failure.map(NextSteps::tellAll).orElse(true)) {
                 return List.of();
             }
             List<Candidate> questions =

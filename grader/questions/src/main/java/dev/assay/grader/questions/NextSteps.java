@@ -47,6 +47,15 @@ final class NextSteps {
         this.testId = testId;
     }
 
+    /**
+     * Whether the steps of a run tell all that comes to the program. Those of a service do not: they lack the arguments
+     * of requests, or the bodies of answers.
+     */
+    static boolean tellAll(FailedRun run) {
+        return run.messages().stream().noneMatch(sent -> sent.body().isEmpty())
+                && run.events().stream().noneMatch(event -> event.kind() == FailedRun.EventKind.REQUEST);
+    }
+
     /** The same run, made with a changed program. */
     void add(Mutant change, FailedRun run) {
         OptionalInt parting = parting(run);

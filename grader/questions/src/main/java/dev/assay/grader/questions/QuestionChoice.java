@@ -82,7 +82,7 @@ final class QuestionChoice {
                 + switch (one.truth().form()) {
                     case BRIEF -> 0;
                     case LONG -> 60;
-                    case TITLE -> 130;
+                    case TITLE, BARE_TITLE -> 130;
                 }
                 + (one.isGuessable() ? 50 : 0)
                 + switch (one.plausibility()) {

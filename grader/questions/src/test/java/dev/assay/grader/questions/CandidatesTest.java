@@ -102,7 +102,7 @@ class CandidatesTest {
 
     @Test
     void aLineIsTheOnlyOneOfFourWithWhichTheTestFails() {
-        found(ADOPT, SAVE, ARM, without("reply();", failure("T1", "mute", "It is silent.")), TRACE);
+        found(ADOPT, SAVE, ARM, without("reply();", failure("T1", "It keeps its term.")), TRACE);
         Candidate asked = whichLine(ADOPT).orElseThrow();
         assertEquals("Line 3, in go(), left out: - adopt();", right(asked));
         assertEquals(Set.of("adopt();", "save();", "arm();", "trace();"), answers(asked));
@@ -147,7 +147,16 @@ class CandidatesTest {
     void nobodyIsAskedToTellListsApart() {
         ExaminedChange truth = without("adopt();", failure("T1", "The order must be [a, b], but is [b, a]."));
         found(truth, SAVE, ARM, without("reply();", failure("T1", "The order must be [a, b], but is [b, b].")));
-        assertEquals(Plausibility.HIGH, whichLine(truth).orElseThrow().plausibility());
+        assertEquals(Optional.empty(), whichLine(truth));
+    }
+
+    @Test
+    void anotherRuleInTheSameTestIsAWrongAnswerUnlessTheChangeBreaksBoth() {
+        Outcome silent = failure("T1", "mute", "It is silent.");
+        found(ADOPT, SAVE, ARM, without("reply();", silent));
+        assertTrue(answers(whichLine(ADOPT).orElseThrow()).contains("reply();"));
+        found(without("reply();", silent, failure("T4", "rule of T1", "It answers in an old term.")));
+        assertEquals(Optional.empty(), whichLine(ADOPT));
     }
 
     @Test
@@ -161,14 +170,25 @@ class CandidatesTest {
     }
 
     @Test
-    void aTitleAloneDoesNotTellLinesOfOneFileApart() {
+    void theTitleOfAHiddenTestIsTheLastChoice() {
         ExaminedChange hidden = without("adopt();", failure("H1", "The key k-17 is lost."));
         found(hidden, SAVE, ARM, REPLY);
         assertEquals(Plausibility.TOO_HIGH, whichLine(hidden).orElseThrow().plausibility());
-        ConsequenceQuestions questions = new ConsequenceQuestions(words, findings, draw, uses);
-        assertEquals(Plausibility.TOO_HIGH, questions.whichTest(hidden).orElseThrow().plausibility());
-        assertEquals("Title of H1 a", right(questions.whichTest(hidden).orElseThrow()));
         assertEquals(Optional.empty(), whatBreaks(hidden));
+        ConsequenceQuestions questions = new ConsequenceQuestions(words, findings, draw, uses);
+        assertEquals(Optional.empty(), questions.whichTest(hidden));
+        assertEquals(Plausibility.TOO_HIGH, questions.whichTest(ARM).orElseThrow().plausibility());
+        found(COUNT);
+        assertEquals(Plausibility.FAIR, questions.whichTest(ARM).orElseThrow().plausibility());
+        assertEquals("T3: Title of T3 c", right(questions.whichTest(ARM).orElseThrow()));
+    }
+
+    @Test
+    void aChangeOfAnotherFileIsBetterThanOneThatIsShownAgainAndAgain() {
+        found(ADOPT, SAVE, ARM, REPLY, examined(Tiny.without(CLIENT, "count();")));
+        assertFalse(answers(whichLine(ADOPT).orElseThrow()).contains("count();"));
+        uses = id -> id.equals(Candidate.place(ARM.mutant())) ? 3 : 0;
+        assertEquals(Set.of("adopt();", "save();", "reply();", "count();"), answers(whichLine(ADOPT).orElseThrow()));
     }
 
     @Test

@@ -1,6 +1,8 @@
 package dev.assay.grader.questions;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.mutate.Mutant;
 import dev.assay.grader.trace.FailedRun;
@@ -20,7 +22,8 @@ class NextStepsTest {
                 new FailedRun.Verdict("", "", 0, OptionalInt.empty()),
                 List.of(new FailedRun.Lane(0, "S0", FailedRun.LaneKind.NODE)),
                 List.of(new FailedRun.Message(
-                        0, 0, 0, "Ask", List.of(), OptionalInt.empty(), 0, FailedRun.Fate.ARRIVED, false)),
+                        0, 0, 0, "Ask", List.of(new FailedRun.Field("term", "1")), OptionalInt.empty(), 0,
+                        FailedRun.Fate.ARRIVED, false)),
                 List.of(
                         new Event(0, 0, lane, EventKind.BOOT, "", OptionalInt.empty(), List.of(), List.of(),
                                 List.of(new FailedRun.Field("term", term)), false),
@@ -37,6 +40,12 @@ class NextStepsTest {
             steps.add(new Mutant("A.java", 1, Mutant.Kind.STATEMENT_LEFT_OUT, 0, saved, ""), run(term, second, saved));
         }
         return steps.questions().stream().map(Candidate::question).toList();
+    }
+
+    @Test
+    void theStepsOfAServiceDoNotTellAll() {
+        assertTrue(NextSteps.tellAll(run("2", EventKind.TIMER, "A")));
+        assertFalse(NextSteps.tellAll(run("2", EventKind.REQUEST, "A")));
     }
 
     @Test
