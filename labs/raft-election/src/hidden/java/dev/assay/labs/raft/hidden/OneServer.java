@@ -283,7 +283,7 @@ final class OneServer {
         int announced = bench.sentCount();
         bench.runFor(1_000);
         if (!bench.hasSent(announced, AppendEntries.class::isInstance)) {
-            throw new Violation("heartbeat", "S0 leads for the second time and sends no heartbeats after the first.");
+            throw new Violation("heartbeat", "S0 is elected again, sends one round of heartbeats, and then no more.");
         }
     }
 
