@@ -45,6 +45,7 @@ class QuestionKeysIT {
     private static final Pattern PLACE = Pattern.compile("Lines? (\\d+)");
     private static final Pattern FILE = Pattern.compile("(?: of|made to|changes to) (\\w+\\.java)");
     private static final Pattern QUOTED = Pattern.compile("says: \u201c(.*)\u201d Which", Pattern.DOTALL);
+    private static final Pattern TEST_ID = Pattern.compile("^\\p{Lu}\\d+: ");
     /** How a sheet tells of a hidden test that bad input was taken. */
     private static final String NOT_REFUSED = " is not refused as it should be.";
 
@@ -86,7 +87,8 @@ class QuestionKeysIT {
         switch (question.kind()) {
             case WHAT_BREAKS -> {
                 List<Outcome> failures = failures(changed(question.code().orElseThrow()), isShort);
-                assertOnlyTrue(question, answer -> isSaid(answer.words(), failures));
+                assertOnlyTrue(
+                        question, answer -> isSaid(TEST_ID.matcher(answer.words()).replaceFirst(""), failures));
             }
             case WHICH_TEST -> assertOnlyTrue(question, answer -> !failures(
                     changed(question.code().orElseThrow()),
@@ -97,7 +99,7 @@ class QuestionKeysIT {
                 Matcher quoted = QUOTED.matcher(text);
                 boolean isExact = quoted.find() && quoted.group(1).contains(", but is ") && !text.contains("…");
                 return isExact
-                        ? failures.stream().anyMatch(one -> one.message().startsWith(quoted.group(1)))
+                        ? failures.stream().anyMatch(one -> oneLine(one).startsWith(quoted.group(1)))
                         : quoted.find(0) ? isSaid(quoted.group(1), failures) : !failures.isEmpty();
             });
             case UNNOTICED -> {
@@ -170,6 +172,10 @@ class QuestionKeysIT {
             form.append(part.matches("[…\\d]") ? ".*" : Pattern.quote(part));
         }
         Pattern pattern = Pattern.compile(form.toString(), Pattern.DOTALL);
-        return failures.stream().anyMatch(one -> pattern.matcher(one.message()).lookingAt());
+        return failures.stream().anyMatch(one -> pattern.matcher(oneLine(one)).lookingAt());
+    }
+
+    private static String oneLine(Outcome failure) {
+        return failure.message().replace("\n", "\\n");
     }
 }

@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Sheets of questions, made as an instructor makes them. {@link QuestionKeysIT} tries their answers out. */
 @DisplayName("Questions about a student's own code")
 class QuestionsIT {
-    private static final Pattern EDIT = Pattern.compile("(?ms)^<<<<\\n(.*?)\\n====\\n(.*?)\\n?>>>>$");
 
     private static SubmittedSources submission;
     private static Questioner questioner;
@@ -69,8 +67,8 @@ class QuestionsIT {
     private static SubmittedSources flawed(String labId, String name) throws Exception {
         Path solutions = Checkout.root().resolve("solutions").resolve(labId);
         List<SourceFile> files = new Intake().read(solutions.resolve("reference").toString()).files();
-        for (MatchResult edit : EDIT.matcher(Files.readString(solutions.resolve("flawed/" + name + ".edit"))).results()
-                .toList()) {
+        String edits = Files.readString(solutions.resolve("flawed/" + name + ".edit"));
+        for (MatchResult edit : StudentProject.EDIT.matcher(edits).results().toList()) {
             files = files.stream()
                     .map(file -> SourceFile.of(file.path(), file.text().replace(edit.group(1), edit.group(2))))
                     .toList();

@@ -18,7 +18,7 @@ final class StudentProject {
 
     private static final String SERVER = "src/main/java/raft/RaftServer.java";
 
-    private static final Pattern EDIT = Pattern.compile("(?ms)^<<<<\\n(.*?)\\n====\\n(.*?)\\n?>>>>$");
+    static final Pattern EDIT = Pattern.compile("(?ms)^<<<<\\n(.*?)\\n====\\n(.*?)\\n?>>>>$");
 
     private final Path folder;
 

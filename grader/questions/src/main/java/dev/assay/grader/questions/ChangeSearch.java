@@ -19,6 +19,10 @@ final class ChangeSearch {
     private static final int LEAST_CHANGES = 2;
     private static final int CHANGES_FOR_BETTER = 3;
     private static final int MOST_CHANGES = 6;
+    /** Changes of a small program are quickly admitted and run, and its sheet would show the same few again and again. */
+    private static final int CHANGES_OF_SMALL_PROGRAM = 5;
+    /** Better questions are looked for until so many tests have run for each that is wanted. */
+    private static final int MOST_RUNS = 18;
     /** A sheet of few questions needs wrong answers all the same. */
     private static final int SPARE_CHANGES = 24;
     /** One in so many questions may have a wrong answer that its topic gives away. */
@@ -68,9 +72,7 @@ final class ChangeSearch {
      */
     boolean widen(List<Candidate> chosen) {
         boolean lacksQuestions = chosen.size() - countOf(chosen, Plausibility.TOO_HIGH) < count;
-        boolean isWeak = countOf(chosen, Plausibility.HIGH) > 0
-                || countOf(chosen, Plausibility.LOW) > count / EVERY_FOURTH;
-        int most = lacksQuestions ? count * MOST_CHANGES + SPARE_CHANGES : isWeak ? count * CHANGES_FOR_BETTER : 0;
+        int most = lacksQuestions ? count * MOST_CHANGES + SPARE_CHANGES : count * changesForBetter(chosen);
         // Another file has other tests to tell of; the next batch by weight gives wrong answers from nearby.
         Optional<Batch> next = batches.stream()
                 .filter(batch -> lacksQuestions && batch.opensFile())
@@ -89,6 +91,16 @@ final class ChangeSearch {
         Parallel.map(findings.changes(), atOnce, known -> examined(known.mutant(), known.outcomes()))
                 .forEach(findings::add);
         return true;
+    }
+
+    /** How many changes are tried for each question of a sheet that is full. */
+    private int changesForBetter(List<Candidate> chosen) {
+        if (findings.changes().stream().mapToInt(change -> change.outcomes().size()).sum() >= count * MOST_RUNS) {
+            return 0;
+        }
+        boolean isWeak =
+                countOf(chosen, Plausibility.HIGH) > 0 || countOf(chosen, Plausibility.LOW) > count / EVERY_FOURTH;
+        return runs.isSmall() ? CHANGES_OF_SMALL_PROGRAM : isWeak ? CHANGES_FOR_BETTER : 0;
     }
 
     private static long countOf(List<Candidate> chosen, Plausibility plausibility) {

@@ -33,7 +33,8 @@ final class ConsequenceQuestions {
      * @param why for the key
      * @param isReached whether the test that it comes from runs the changed code
      */
-    private record WrongAnswer(String id, String words, String why, Plausibility plausibility, boolean isReached) {}
+    private record WrongAnswer(
+            String id, String testId, String words, String why, Plausibility plausibility, boolean isReached) {}
 
     /** @param uses how often the sheet shows a consequence elsewhere, by its id */
     ConsequenceQuestions(ChangeWords words, Findings findings, Draw draw, ToIntFunction<String> uses) {
@@ -56,6 +57,7 @@ final class ConsequenceQuestions {
                 .filter(one -> one.isBrief() && findings.isRefuted(one, change) && !words.givesAway(one, mutant))
                 .map(one -> new WrongAnswer(
                         one.id(),
+                        one.testId(),
                         one.words(),
                         "That is what happens %s%s.".formatted(
                                 ChangeWords.inPassing(other.mutant()),
@@ -91,7 +93,8 @@ final class ConsequenceQuestions {
                 .filter(change::passes)
                 .map(test -> new WrongAnswer(
                         Consequence.titleId(test),
-                        reader.answer(test),
+                        test,
+                        reader.testTitle(test),
                         change.isReachedBy(test) ? "It passes all the same." : "It never runs this code.",
                         plausibility(test, change),
                         change.isReachedBy(test))));
@@ -100,7 +103,7 @@ final class ConsequenceQuestions {
                 .findFirst()
                 .flatMap(first -> question(
                         Kind.WHICH_TEST, "One of these tests fails then. Which one?", change, reader.title(first),
-                        reader.answer(first.testId()), wrong));
+                        reader.testTitle(first.testId()), wrong));
     }
 
     /** Of a test that a change passes. A title does not tell which lines its test runs, only what it is about. */
@@ -130,10 +133,10 @@ final class ConsequenceQuestions {
         }
         List<WrongAnswer> shown = draw.shuffled(best, one -> "order " + label + one.id());
         List<String> wrongWords = shown.stream().map(WrongAnswer::words).toList();
-        List<Answer> answers = new ArrayList<>(wrongWords.stream().map(Answer::of).toList());
+        List<Answer> answers = new ArrayList<>(shown.stream().map(one -> answer(one.testId(), one.words())).toList());
         List<String> others = new ArrayList<>(shown.stream().map(WrongAnswer::why).toList());
         int right = draw.below(Question.ANSWERS, "place of the answer to " + label);
-        answers.add(right, Answer.of(answer));
+        answers.add(right, answer(truth.testId(), answer));
         others.add(right, "");
         Question question = new Question(
                 kind,
@@ -148,6 +151,10 @@ final class ConsequenceQuestions {
         return Optional.of(new Candidate(
                 question, mutant, truth, Set.copyOf(shown.stream().map(WrongAnswer::id).toList()), change.difficulty(),
                 best.getLast().plausibility(), guesser.finds(answer, wrongWords)));
+    }
+
+    private Answer answer(String testId, String said) {
+        return Answer.of(findings.reader().answer(testId, said));
     }
 
     /** Answers that differ in a number, or in a value that is left out, are the same answer. */

@@ -90,6 +90,7 @@ final class ConsequenceReader {
                 .map(text -> told(FAULT.matcher(text).replaceFirst("")))
                 .map(text -> WHERE_THEY_DIFFER.matcher(text).replaceFirst("."))
                 .map(text -> isHidden ? REFUSAL.matcher(text).replaceFirst(" is not refused as it should be.") : text)
+                .map(text -> text.replace("\n", "\\n"))
                 .map(text -> PrintableText.line(text, text.length()));
         if (words.filter(ConsequenceReader::isTelling).isPresent()) {
             return Optional.of(new Consequence(id, failure.rule(), words.get(), failure.testId(), Form.BRIEF));
@@ -100,9 +101,9 @@ final class ConsequenceReader {
         return Optional.of(title(failure, words.flatMap(ConsequenceReader::wrongResult).orElse("")));
     }
 
-    /** That a test fails, as one of four answers: a public one after its id. */
-    String answer(String testId) {
-        return isHidden(testId) ? testTitle(testId) : testId + ": " + testTitle(testId);
+    /** Words of a test as one of four answers; those of a public one after its id, by which its source is found. */
+    String answer(String testId, String words) {
+        return isHidden(testId) ? words : testId + ": " + words;
     }
 
     /** That the test of an outcome fails. Everybody may read what a test is called. */

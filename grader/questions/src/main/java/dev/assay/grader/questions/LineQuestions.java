@@ -62,11 +62,11 @@ final class LineQuestions {
         String title = findings.reader().testTitle(test);
         WordMatch guesser = new WordMatch(title + " " + consequence.words());
         int sharedByTruth = guesser.shared(text(truth));
+        // One that fails the test at another check may break this too: nobody knows which check comes first.
         List<ExaminedChange> shown = among(
                 truth,
                 other -> (other.passes(test) && !findings.shows(other, consequence))
-                        || hasOtherValue(other, consequence)
-                        || breaksOtherRule(other, consequence),
+                        || hasOtherValue(other, consequence),
                 Comparator.comparing(plausibility.andThen(one -> one == Plausibility.FAIR ? Plausibility.LOW : one))
                         .thenComparing(other -> uses.applyAsInt(Candidate.place(other.mutant())) >= OFTEN_SHOWN)
                         .thenComparing(plausibility)
@@ -123,12 +123,6 @@ final class LineQuestions {
     private static boolean needsSteps(ExaminedChange wrong, ExaminedChange truth, String test) {
         return wrong.passes(test) && wrong.isReachedBy(test)
                 && (wrong.isUnnoticed() ? !OFTEN_HARMLESS.contains(wrong.mutant().kind()) : wrong.failsWith(truth));
-    }
-
-    /** Whether the test of a consequence fails with this change too, and says plainly that something else is wrong. */
-    private boolean breaksOtherRule(ExaminedChange change, Consequence consequence) {
-        return !consequence.isTitle() && change.isComplete() && !change.breaks(consequence.rule())
-                && findings.of(change).stream().anyMatch(one -> one.isBrief() && one.testId().equals(consequence.testId()));
     }
 
     /** Whether a consequence tells a wrong value, and the same check of its test finds another one with this change. */

@@ -11,9 +11,6 @@ import java.util.Set;
  * they are run only as far as there is a reason.
  */
 final class LongTests {
-    /** Bytes of admitted classes: more than the references of the Raft labs have, less than that of chat. */
-    private static final int SMALL_BYTES = 40_000;
-
     private final LabManifest lab;
     private final ProgramRuns runs;
     private final ShortTests shortTests;
@@ -27,21 +24,16 @@ final class LongTests {
         this.atOnce = atOnce;
     }
 
-    /** Whether the submission is so small that there is time to run them all. */
-    boolean areAffordable() {
-        return runs.classes().values().stream().mapToInt(bytes -> bytes.length).sum() <= SMALL_BYTES;
-    }
-
     /**
      * The submission's first failure.
      *
-     * @param suspects ids of the tests in which it is looked for. If there is no such set: in all, if they are
-     *     affordable; else in the public ones, and those that it was seen to fail early
+     * @param suspects ids of the tests in which it is looked for. If there is no such set: in all, if the
+     *     program is small; else in the public ones, and those that it was seen to fail early
      */
     Optional<Outcome> firstFailure(Optional<Set<String>> suspects) {
         return FailureSearch.first(lab, shortTests.ids(), test -> {
             boolean isSuspect = suspects.map(ids -> ids.contains(test.id()))
-                    .orElseGet(() -> areAffordable() || !test.isHidden() || shortTests.hasFailed(test.id()));
+                    .orElseGet(() -> runs.isSmall() || !test.isHidden() || shortTests.hasFailed(test.id()));
             return isSuspect ? Optional.of(runs.own(test)).filter(one -> !one.hasPassed()) : Optional.empty();
         }, atOnce);
     }

@@ -31,6 +31,9 @@ import java.util.function.Supplier;
  * alone, whatever it needs. Safe for use by several threads.
  */
 final class ProgramRuns implements AutoCloseable {
+    /** Bytes of admitted classes: more than the references of the Raft labs have, less than that of chat. */
+    private static final int SMALL_BYTES = 40_000;
+
     private final Lab lab;
     private final Supplier<SortedMap<String, byte[]>> reference;
     private final Examiner keeping;
@@ -62,6 +65,11 @@ final class ProgramRuns implements AutoCloseable {
     /** The submission's admitted classes. */
     SortedMap<String, byte[]> classes() {
         return original.admitted();
+    }
+
+    /** Whether the submission is so small that there is time for all tests, and for more changes. */
+    boolean isSmall() {
+        return classes().values().stream().mapToInt(bytes -> bytes.length).sum() <= SMALL_BYTES;
     }
 
     /**

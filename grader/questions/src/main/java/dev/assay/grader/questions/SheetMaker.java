@@ -53,7 +53,7 @@ final class SheetMaker {
         ChangeSearch search = new ChangeSearch(
                 runs, tests, findings, ChangeBatches.of(changes, tests::running, isDull, draw), count, atOnce);
         search.begin();
-        boolean triesAllTests = failure.isEmpty() && longTests.areAffordable();
+        boolean triesAllTests = failure.isEmpty() && runs.isSmall();
         List<Candidate> madeOnce = new ArrayList<>(new NextStepSearch(runs, tests, findings, draw).questions());
         new LineQuestions(words, findings, draw, _ -> 0).unnoticed(triesAllTests)
                 .filter(one -> !triesAllTests || longTests.arePassedWith(one.change()))

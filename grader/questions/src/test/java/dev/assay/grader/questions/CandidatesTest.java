@@ -63,9 +63,10 @@ class CandidatesTest {
     void theTrueAnswerIsWhatTheChangeBreaksAndWrongOnesWhatOthersDo() {
         found(ADOPT, SAVE, ARM, REPLY);
         Candidate asked = whatBreaks(SAVE).orElseThrow();
-        assertEquals("It votes twice.", right(asked));
+        assertEquals("T2: It votes twice.", right(asked));
         assertEquals(
-                Set.of("It votes twice.", "It stays in an old term.", "Nobody leads.", "It owes an answer."),
+                Set.of("T2: It votes twice.", "T1: It stays in an old term.", "T3: Nobody leads.",
+                        "T4: It owes an answer."),
                 answers(asked));
         assertEquals(Plausibility.FAIR, asked.plausibility());
     }
@@ -102,7 +103,7 @@ class CandidatesTest {
 
     @Test
     void aLineIsTheOnlyOneOfFourWithWhichTheTestFails() {
-        found(ADOPT, SAVE, ARM, without("reply();", failure("T1", "It keeps its term.")), TRACE);
+        found(ADOPT, SAVE, ARM, without("reply();", failure("T1", "mute", "It is silent.")), TRACE);
         Candidate asked = whichLine(ADOPT).orElseThrow();
         assertEquals("Line 3, in go(), left out: - adopt();", right(asked));
         assertEquals(Set.of("adopt();", "save();", "arm();", "trace();"), answers(asked));
@@ -148,15 +149,6 @@ class CandidatesTest {
         ExaminedChange truth = without("adopt();", failure("T1", "The order must be [a, b], but is [b, a]."));
         found(truth, SAVE, ARM, without("reply();", failure("T1", "The order must be [a, b], but is [b, b].")));
         assertEquals(Optional.empty(), whichLine(truth));
-    }
-
-    @Test
-    void anotherRuleInTheSameTestIsAWrongAnswerUnlessTheChangeBreaksBoth() {
-        Outcome silent = failure("T1", "mute", "It is silent.");
-        found(ADOPT, SAVE, ARM, without("reply();", silent));
-        assertTrue(answers(whichLine(ADOPT).orElseThrow()).contains("reply();"));
-        found(without("reply();", silent, failure("T4", "rule of T1", "It answers in an old term.")));
-        assertEquals(Optional.empty(), whichLine(ADOPT));
     }
 
     @Test

@@ -18,6 +18,7 @@ class ConsequenceReaderTest {
         assertEquals(brief, read("T1", brief).words());
         assertEquals(Form.BRIEF, read("T1", brief).form());
         assertEquals(brief, read("T1", brief + " They begin to differ at index 0, counted from 0.").words());
+        assertEquals("The text must be a\\nb, but is a.", read("T1", "The text must be a\nb, but is a.").words());
         assertEquals(Form.LONG, read("T1", "The rule must be none, but is " + "Rule[]".repeat(9) + ".").form());
         assertEquals(
                 "The test T1 \u201cTitle of T1 a\u201d fails with a wrong result: the rule of a login.",
