@@ -110,7 +110,7 @@ final class ConsequenceQuestions {
     private Plausibility plausibility(String test, ExaminedChange change) {
         boolean isNear = findings.hasNoticed(test, change.mutant().file());
         boolean isHidden = findings.reader().isHidden(test);
-        return Plausibility.of(change.isReachedBy(test) || (isNear && isHidden), isHidden, !isNear);
+        return Plausibility.of(change.isReachedBy(test) || (isNear && isHidden), isNear || isHidden, true);
     }
 
     private Optional<Candidate> question(

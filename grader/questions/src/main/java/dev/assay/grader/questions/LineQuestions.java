@@ -62,11 +62,13 @@ final class LineQuestions {
         String title = findings.reader().testTitle(test);
         WordMatch guesser = new WordMatch(title + " " + consequence.words());
         int sharedByTruth = guesser.shared(text(truth));
-        // One that fails the test at another check may break this too: nobody knows which check comes first.
+        // A change that fails the same check has to be followed through the test, and a minute is enough for one. A
+        // change that fails another check may break this too: nobody knows which comes first.
+        List<ExaminedChange> rival =
+                findings.changes().stream().filter(other -> hasOtherValue(other, consequence)).limit(1).toList();
         List<ExaminedChange> shown = among(
                 truth,
-                other -> (other.passes(test) && !findings.shows(other, consequence))
-                        || hasOtherValue(other, consequence),
+                other -> (other.passes(test) && !findings.shows(other, consequence)) || rival.contains(other),
                 Comparator.comparing(plausibility.andThen(one -> one == Plausibility.FAIR ? Plausibility.LOW : one))
                         .thenComparing(other -> uses.applyAsInt(Candidate.place(other.mutant())) >= OFTEN_SHOWN)
                         .thenComparing(plausibility)
@@ -172,11 +174,11 @@ final class LineQuestions {
     }
 
     Optional<Candidate> unnoticed(ExaminedChange change, boolean isAboutAllTests) {
-        // Changes of its own kind first: the only one of its kind would be guessed.
+        // The student knows what public tests notice. Changes of its own kind first: the only one would be guessed.
         List<ExaminedChange> shown = among(
                 change,
                 other -> other.isOfSameFile(change)
-                        && !findings.of(other).isEmpty()
+                        && findings.of(other).stream().anyMatch(one -> !findings.reader().isHidden(one.testId()))
                         && (isAboutAllTests || !OFTEN_RARE.contains(other.mutant().kind())),
                 Comparator.comparing(other -> other.mutant().kind() != change.mutant().kind()));
         if (shown.size() < Question.ANSWERS) {

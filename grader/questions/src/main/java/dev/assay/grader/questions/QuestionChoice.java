@@ -84,7 +84,7 @@ final class QuestionChoice {
                     case LONG -> 60;
                     case TITLE, BARE_TITLE -> 130;
                 }
-                + (lab.test(one.truth().testId()).filter(LabManifest.Test::isHidden).isPresent() ? 30 : 0)
+                + (lab.test(one.truth().testId()).filter(LabManifest.Test::isHidden).isPresent() ? 90 : 0)
                 + (one.isGuessable() ? 50 : 0)
                 + switch (one.plausibility()) {
                     case FAIR -> 0;

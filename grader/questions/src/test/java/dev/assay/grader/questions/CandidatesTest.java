@@ -145,6 +145,20 @@ class CandidatesTest {
     }
 
     @Test
+    void onlyOneWrongAnswerHasToBeFollowedThroughTheTest() {
+        ExaminedChange truth = without("adopt();", failure("T1", "The sum must be 5, but is 7."));
+        found(truth, SAVE, without("arm();", failure("T1", "The sum must be 5, but is 0.")),
+                without("reply();", failure("T1", "The sum must be 5, but is 1.")));
+        assertEquals(Optional.empty(), whichLine(truth));
+    }
+
+    @Test
+    void besideAHarmlessChangeStandOnlyThoseThatAPublicTestNotices() {
+        found(ADOPT, SAVE, TRACE, without("arm();", failure("H1", "Nobody leads.")));
+        assertEquals(Optional.empty(), new LineQuestions(words, findings, draw, uses).unnoticed(true));
+    }
+
+    @Test
     void nobodyIsAskedToTellListsApart() {
         ExaminedChange truth = without("adopt();", failure("T1", "The order must be [a, b], but is [b, a]."));
         found(truth, SAVE, ARM, without("reply();", failure("T1", "The order must be [a, b], but is [b, b].")));
@@ -171,7 +185,7 @@ class CandidatesTest {
         assertEquals(Optional.empty(), questions.whichTest(hidden));
         assertEquals(Plausibility.TOO_HIGH, questions.whichTest(ARM).orElseThrow().plausibility());
         found(COUNT);
-        assertEquals(Plausibility.FAIR, questions.whichTest(ARM).orElseThrow().plausibility());
+        assertEquals(Plausibility.HIGH, questions.whichTest(ARM).orElseThrow().plausibility());
         assertEquals("T3: Title of T3 c", right(questions.whichTest(ARM).orElseThrow()));
     }
 
