@@ -139,8 +139,8 @@ final class Difference {
     }
 
     /**
-     * Every start of Java draws another order for {@code Set.of} and {@code Map.of}, and a grade must not show it. Of two
-     * keys the shorter comes first, so that numbers are in their order.
+     * Every start of Java draws another order for {@code Set.of} and {@code Map.of}, and a grade must not show it. Of
+     * two keys the shorter comes first, so that numbers are in their order.
      */
     private static List<?> inOrder(Set<?> set) {
         Function<Object, String> key = one -> element(one instanceof Map.Entry<?, ?> entry ? entry.getKey() : one);

@@ -62,7 +62,8 @@ public final class MutantCompiler {
         }
         Compiled together = compile.apply(with(group));
         if (together instanceof Compiled.Diagnostics(List<Diagnostic> said)) {
-            List<Mutant> rest = group.stream().filter(one -> said.stream().noneMatch(it -> isErrorOf(one, it))).toList();
+            List<Mutant> rest =
+                    group.stream().filter(one -> said.stream().noneMatch(it -> isErrorOf(one, it))).toList();
             if (rest.size() < group.size()) {
                 return compile(rest);
             }

@@ -168,7 +168,8 @@ class MutantCompilerTest {
     @Test
     void linesKeepTheirNumbers() {
         Mutant shorter = mutant("from <= number\n                    && number < to", "number < to");
-        ClassModel range = ClassFile.of().parse(together(List.of(shorter)).get(shorter).bytes().get("tiny.Tangle$Range"));
+        ClassModel range =
+                ClassFile.of().parse(together(List.of(shorter)).get(shorter).bytes().get("tiny.Tangle$Range"));
         List<Integer> lines = range.methods().stream()
                 .flatMap(method -> method.code().orElseThrow().findAttribute(Attributes.lineNumberTable()).stream())
                 .flatMap(table -> table.lineNumbers().stream().map(LineNumberInfo::lineNumber))

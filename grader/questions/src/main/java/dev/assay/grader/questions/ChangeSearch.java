@@ -19,7 +19,7 @@ final class ChangeSearch {
     private static final int LEAST_CHANGES = 2;
     private static final int CHANGES_FOR_BETTER = 3;
     private static final int MOST_CHANGES = 6;
-    /** Changes of a small program are quickly admitted and run, and its sheet would show the same few again and again. */
+    /** Changes of a small program cost little, and its sheet would show the same few again and again. */
     private static final int CHANGES_OF_SMALL_PROGRAM = 5;
     /** Better questions are looked for until so many tests have run for each that is wanted. */
     private static final int MOST_RUNS = 18;

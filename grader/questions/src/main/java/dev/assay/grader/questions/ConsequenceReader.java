@@ -43,7 +43,8 @@ final class ConsequenceReader {
     /** How a test says that bad input was taken; the kinds of exceptions are no more than noise in a question. */
     private static final Pattern REFUSAL = Pattern.compile(" must be refused with \\S+, but .*");
     /** Perhaps sentences that set the scene, and then the name of a thing: {@code The reply to a stranger}. */
-    private static final Pattern NOUN_PHRASE = Pattern.compile("(?:.*[.] )?(The|An?|What|Whether|How)( [^.…]+(?:…[^.…]+)?)");
+    private static final Pattern NOUN_PHRASE =
+            Pattern.compile("(?:.*[.] )?(The|An?|What|Whether|How)( [^.…]+(?:…[^.…]+)?)");
     /** A clause whose point is the value that was taken out: {@code the guest is told ….} */
     private static final Pattern POINTLESS = Pattern.compile(
             "(?:\\b(?:told|returned|returns|is|are|was|be|gave|gives|says|said|answers|answered|with|got|has|because"

@@ -119,8 +119,8 @@ final class LineQuestions {
     }
 
     /**
-     * Whether one has to know the steps of a test to see that it passes with a change that it runs: the change does harm
-     * that other code makes up for, or the same harm as the true one in another test.
+     * Whether one has to know the steps of a test to see that it passes with a change that it runs: the change does
+     * harm that other code makes up for, or the same harm as the true one in another test.
      */
     private static boolean needsSteps(ExaminedChange wrong, ExaminedChange truth, String test) {
         return wrong.passes(test) && wrong.isReachedBy(test)
