@@ -131,26 +131,37 @@ class MutantCompilerTest {
 
     private static Mutant mutant(String before, String after) {
         return Mutants.of(PROGRAM).stream()
-                .filter(one -> one.before().equals(before) && one.after().equals(after))
+                .filter(one -> one.before().startsWith(before) && one.after().equals(after))
                 .findFirst()
                 .orElseThrow();
     }
 
-    @Test
-    void eachHasTheCodeThatItHasAlone() {
-        List<Mutant> all = Mutants.of(PROGRAM);
-        List<Map<Mutant, Compiled.Classes>> inBothOrders = List.of(together(all), together(all.reversed()));
-        for (Mutant mutant : all) {
+    private void assertAsAlone(List<Mutant> some) {
+        Map<Mutant, Compiled.Classes> made = together(some);
+        for (Mutant mutant : some) {
             Optional<Compiled.Classes> alone = Optional.of(compiler.compile(mutant.in(PROGRAM), contract))
                     .filter(Compiled.Classes.class::isInstance)
                     .map(Compiled.Classes.class::cast);
-            for (Map<Mutant, Compiled.Classes> made : inBothOrders) {
-                assertEquals(
-                        alone.map(MutantCompilerTest::code),
-                        Optional.ofNullable(made.get(mutant)).map(MutantCompilerTest::code),
-                        mutant.toString());
-            }
+            assertEquals(
+                    alone.map(MutantCompilerTest::code),
+                    Optional.ofNullable(made.get(mutant)).map(MutantCompilerTest::code),
+                    mutant.toString());
         }
+    }
+
+    @Test
+    void eachHasTheCodeThatItHasAlone() {
+        assertAsAlone(Mutants.of(PROGRAM));
+    }
+
+    @Test
+    void alsoBesideOneThatNumbersTheCasesOfSwitchesAnew() {
+        assertAsAlone(List.of(mutant("if (count != LIMIT) {", ""), mutant("5", "6")));
+    }
+
+    @Test
+    void alsoBesideOneThatNumbersLambdasAnew() {
+        assertAsAlone(List.of(mutant("all.forEach(one -> count += one);", ""), mutant("4", "5")));
     }
 
     @Test
