@@ -195,6 +195,9 @@ class MutantCompilerTest {
         List<String> code = new ArrayList<>();
         classes.bytes().forEach((name, bytes) -> {
             ClassModel type = files.parse(bytes);
+            List<String> signatures =
+                    type.methods().stream().map(one -> one.methodName() + " " + one.methodType()).toList();
+            assertEquals(signatures.stream().distinct().toList(), signatures);
             for (MethodModel method : type.methods()) {
                 CodeModel body = method.code().orElseThrow();
                 byte[] alone = files.build(type.thisClass().asSymbol(), builder -> builder.withMethodBody(
