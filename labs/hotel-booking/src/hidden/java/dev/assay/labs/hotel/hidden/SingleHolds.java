@@ -40,7 +40,7 @@ final class SingleHolds {
     @Test
     @Check(
             id = "B1",
-            title = "One guest alone: nights, price, end, and what is no request at all",
+            title = "Holds one at a time: nights, price, expiry, and invalid requests",
             points = 3,
             schedules = 12,
             hint = "Every night of the stay and not the day of check-out. The first night without enough rooms is"
