@@ -61,6 +61,12 @@ final class ChangeWords {
                 .anyMatch(said::contains);
     }
 
+    /** Whether the code that one change replaces calls the method of another, or makes a message of that name. */
+    boolean namesMethodOf(Mutant change, Mutant other) {
+        return method(other).filter(name -> Stream.of(change.before().split("\\W+")).anyMatch(name::equalsIgnoreCase))
+                .isPresent();
+    }
+
     /** Whether a change is to a check of input: what breaks then is plain to all, or breaks every test alike. */
     boolean isToGuard(Mutant change) {
         List<String> source = lines(change);

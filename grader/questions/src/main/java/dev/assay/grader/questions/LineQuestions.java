@@ -107,7 +107,7 @@ final class LineQuestions {
         return words.text(change.mutant());
     }
 
-    private static Plausibility plausibility(ExaminedChange wrong, ExaminedChange truth, Consequence consequence) {
+    private Plausibility plausibility(ExaminedChange wrong, ExaminedChange truth, Consequence consequence) {
         String test = consequence.testId();
         // A title tells only what its test is about. And who breaks the same rule elsewhere might as well do so here.
         boolean looksTrue = switch (consequence.form()) {
@@ -120,11 +120,14 @@ final class LineQuestions {
 
     /**
      * Whether one has to know the steps of a test to see that it passes with a change that it runs: the change does
-     * harm that other code makes up for, or the same harm as the true one in another test.
+     * harm that other code makes up for, the same harm as the true one in another test, or harm to a step that the true
+     * one asks for.
      */
-    private static boolean needsSteps(ExaminedChange wrong, ExaminedChange truth, String test) {
+    private boolean needsSteps(ExaminedChange wrong, ExaminedChange truth, String test) {
         return wrong.passes(test) && wrong.isReachedBy(test)
-                && (wrong.isUnnoticed() ? !OFTEN_HARMLESS.contains(wrong.mutant().kind()) : wrong.failsWith(truth));
+                && (wrong.isUnnoticed()
+                        ? !OFTEN_HARMLESS.contains(wrong.mutant().kind())
+                        : wrong.failsWith(truth) || words.namesMethodOf(truth.mutant(), wrong.mutant()));
     }
 
     /** Whether a consequence tells a wrong value, and the same check of its test finds another one with this change. */

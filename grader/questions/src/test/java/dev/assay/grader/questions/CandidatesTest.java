@@ -10,6 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.mutate.Mutant;
 import dev.assay.grader.questions.Candidate.Plausibility;
 import dev.assay.grader.questions.Question.Answer;
 import java.util.List;
@@ -142,6 +145,20 @@ class CandidatesTest {
         ExaminedChange both = without("adopt();", ADOPT.outcomes().getFirst(), failure("T2", "mute", "It is silent."));
         found(both);
         assertEquals(Plausibility.HIGH, whichLine(both).orElseThrow().plausibility(), "both fail T2");
+    }
+
+    @Test
+    void norCanHarmToTheStepThatTheTrueChangeAsksFor() {
+        String source = "class Client {\n    void run() {\n        send(new Go());\n    }\n}\n";
+        ChangeWords both = new ChangeWords(SubmittedSources.of(
+                List.of(SourceFile.of(CLIENT, source), Tiny.PROGRAM.files().getLast()), List.of()));
+        ExaminedChange truth = examined(
+                new Mutant(CLIENT, 3, Mutant.Kind.STATEMENT_LEFT_OUT, source.indexOf("send"), "send(new Go());", ""),
+                failure("T1", "Nothing happens."));
+        found(truth, SAVE, ARM, REPLY);
+        LineQuestions lines = new LineQuestions(both, findings, draw, uses);
+        assertEquals(
+                Plausibility.HIGH, lines.whichLine(truth, findings.of(truth).getFirst()).orElseThrow().plausibility());
     }
 
     @Test
