@@ -32,12 +32,23 @@ public record Scorecard(
         List<Diagnostic> diagnostics,
         List<Refusal> refusals) {
 
+    /** The rule of the tests that the CPU-time backstop stopped or kept from running. */
+    public static final String CPU_TIME = "CPU_TIME";
+
     /** Copies the lists. */
     public Scorecard {
         parts = List.copyOf(parts);
         tests = List.copyOf(tests);
         diagnostics = List.copyOf(diagnostics);
         refusals = List.copyOf(refusals);
+    }
+
+    /**
+     * Whether the CPU-time backstop ended the grading. Such a grade is not a pure function of its inputs: it must not be
+     * reused from a cache, and the instructor should review it.
+     */
+    public boolean dependsOnMachine() {
+        return tests.stream().anyMatch(TestScore::dependsOnMachine);
     }
 
     /**
@@ -157,6 +168,11 @@ public record Scorecard(
         /** Copies the list. */
         public TestScore {
             needs = List.copyOf(needs);
+        }
+
+        /** Whether the CPU-time backstop stopped this test or kept it from running. */
+        public boolean dependsOnMachine() {
+            return status == TestStatus.SPENT && rule.equals(Optional.of(CPU_TIME));
         }
 
         /** Whether it was run, and has not passed. */
