@@ -6,8 +6,10 @@ import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.UnknownLab;
 import dev.assay.grader.score.GradeInputs;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 import picocli.CommandLine;
@@ -55,7 +57,11 @@ public final class Assay {
                         () -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly)));
         CommandLine all = ofThisProcess(terminal);
         int exitCode = all.execute(arguments);
-        terminal.out().flush();
+        // A PrintStream hides failed writes until it is asked.
+        if (terminal.out().checkError() && exitCode == ExitCode.HOLDS) {
+            terminal.say("standard output could not be written; check for a full disk or a closed pipe");
+            exitCode = ExitCode.TROUBLE;
+        }
         if (exitCode == ExitCode.HOLDS) {
             prepareNextStart(all.getParseResult().subcommand(), terminal);
         }
@@ -113,7 +119,7 @@ public final class Assay {
                     .addSubcommand(new HandoutsCommand(terminal, stage))
                     .addSubcommand(new NewLabCommand(terminal, stage))
                     .addSubcommand(publish(terminal, stage))
-                    .addSubcommand(ofClass(terminal, stage))
+                    .addSubcommand(ClassCommand.withSubcommands(terminal, stage))
                     .addSubcommand(new QuestionsCommand(terminal, stage))
                     .addSubcommand(new WorkerCommand(terminal, stage))
                     .addSubcommand(new SimilarCommand(terminal, stage));
@@ -137,19 +143,6 @@ public final class Assay {
         all.getSubcommands().get("grade").getCommandSpec().usageMessage().hidden(true);
         all.getCommandSpec().usageMessage().footer(
                 "  assay check", "  assay check --watch", "  assay replay assay-out/traces/P1.json --steps");
-    }
-
-    private static CommandLine ofClass(Terminal terminal, Supplier<Installation> stage) {
-        return new CommandLine(new ClassCommand())
-                .addSubcommand(new ClassGradeCommand(terminal, stage))
-                .addSubcommand(new ClassStatusCommand(terminal))
-                .addSubcommand(new ClassExportCommand(terminal))
-                .addSubcommand(new ClassReportCommand(terminal, stage))
-                .addSubcommand(new ClassFeedbackCommand(terminal, stage))
-                .addSubcommand(new ClassQuestionsCommand(terminal, stage))
-                .addSubcommand(new ClassRegradeCommand(terminal, stage))
-                .addSubcommand(new ClassDisputeCommand(terminal, stage))
-                .addSubcommand(new ClassCorrectCommand(terminal));
     }
 
     private static CommandLine publish(Terminal terminal, Supplier<Installation> stage) {
@@ -196,6 +189,12 @@ public final class Assay {
             }
             case UserFacingException known -> {
                 err.println("assay: " + known.getMessage());
+                return ExitCode.TROUBLE;
+            }
+            case IOException failed -> {
+                String reason = failed instanceof FileSystemException ? failed.toString() : failed.getMessage();
+                terminal.say("a file could not be read or written (%s); check the free space and the permissions"
+                        .formatted(reason));
                 return ExitCode.TROUBLE;
             }
             default -> {

@@ -1,5 +1,8 @@
 package dev.assay.grader.cli;
 
+import dev.assay.grader.lab.Installation;
+import java.util.function.Supplier;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -31,6 +34,19 @@ final class ClassCommand implements Runnable {
 
     @Spec
     private CommandSpec spec;
+
+    static CommandLine withSubcommands(Terminal terminal, Supplier<Installation> stage) {
+        return new CommandLine(new ClassCommand())
+                .addSubcommand(new ClassGradeCommand(terminal, stage))
+                .addSubcommand(new ClassStatusCommand(terminal))
+                .addSubcommand(new ClassExportCommand(terminal))
+                .addSubcommand(new ClassReportCommand(terminal, stage))
+                .addSubcommand(new ClassFeedbackCommand(terminal, stage))
+                .addSubcommand(new ClassQuestionsCommand(terminal, stage))
+                .addSubcommand(new ClassRegradeCommand(terminal, stage))
+                .addSubcommand(new ClassDisputeCommand(terminal, stage))
+                .addSubcommand(new ClassCorrectCommand(terminal));
+    }
 
     @Override
     public void run() {
