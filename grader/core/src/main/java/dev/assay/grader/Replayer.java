@@ -63,7 +63,7 @@ public final class Replayer implements AutoCloseable {
      * check, which knows the public tests only.
      */
     public boolean isOfThisBuild(Lab lab, TraceFile trace) {
-        return Stream.of(lab, lab.withPublicTests())
+        return Stream.of(lab, lab.withPublicTests(), lab.withStressTests())
                 .anyMatch(build -> GradeInputs.standardLabDigest(build).equals(trace.lab().digest()));
     }
 

@@ -1,12 +1,12 @@
 package dev.assay.exam;
 
 import dev.assay.simulator.Violation;
-import dev.assay.simulator.fuel.Fuel;
 import java.util.Objects;
 
 /**
  * Comparisons that fail with a sentence. Expected values are the tests' own, so no {@code equals} of a student's is
- * asked.
+ * asked. These violations have no statement, so for a hidden test students see only its title and hint; {@link Require}
+ * tells them more.
  */
 public final class Expect {
     private Expect() {}
@@ -31,18 +31,7 @@ public final class Expect {
 
     /** Requires that a call is refused with this exception, or one of its kind. */
     public static void refused(String what, Class<? extends RuntimeException> type, Runnable call) {
-        String instead = "it was accepted";
-        int depth = Fuel.depth();
-        try {
-            call.run();
-        } catch (RuntimeException thrown) {
-            Fuel.restore(depth); // an exception leaves student code without putting it back
-            if (type.isInstance(thrown)) {
-                return;
-            }
-            instead = "it threw " + thrown.getClass().getSimpleName();
-        }
-        throw new Violation(
-                "refusal", what + " must be refused with " + type.getSimpleName() + ", but " + instead + ".");
+        // A copy is not fixed text: callers of this class have not promised that the description is free of values.
+        Require.refused(new String(what.toCharArray()), what, type, call);
     }
 }

@@ -18,6 +18,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(CheckExtension.class)
 @AddLifecycleHook(PropertyHook.class)
 public @interface Part {
+    /**
+     * The id of the part whose tests make up {@code assay stress}. They are public, give no points, and are run by
+     * neither {@code check} nor {@code grade}.
+     */
+    String STRESS = "STRESS";
+
     /** Short and unique in the lab, for example {@code A}. */
     String id();
 

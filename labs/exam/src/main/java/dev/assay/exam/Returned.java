@@ -13,6 +13,8 @@ import java.util.Map;
  */
 public final class Returned {
     private static final String RULE = "API";
+    private static final String WRONG_ELEMENT =
+            "Your code returned a collection that contains null or an element of the wrong type.";
     private static final int MOST_ELEMENTS = 1_000_000;
 
     private Returned() {}
@@ -45,7 +47,7 @@ public final class Returned {
         Map<K, V> copy = new LinkedHashMap<>();
         for (Object some : returned.entrySet()) {
             if (!(some instanceof Map.Entry<?, ?> entry)) {
-                throw new Violation(RULE, what + " holds something that is no entry.");
+                throw Violation.of(RULE, WRONG_ELEMENT, what + " holds something that is no entry.");
             }
             copy.put(element(what, keys, entry.getKey()), element(what, values, entry.getValue()));
             bound(what, copy.size());
@@ -55,14 +57,15 @@ public final class Returned {
 
     private static void require(String what, Object returned) {
         if (returned == null) {
-            throw new Violation(RULE, what + " is null.");
+            throw Violation.of(RULE, "Your code returned null instead of a collection.", what + " is null.");
         }
     }
 
     private static <T> T element(String what, Class<T> type, Object element) {
         if (!type.isInstance(element)) {
-            throw new Violation(
+            throw Violation.of(
                     RULE,
+                    WRONG_ELEMENT,
                     what + " holds " + (element == null ? "null" : "something that is no " + type.getSimpleName())
                             + ".");
         }
@@ -71,7 +74,10 @@ public final class Returned {
 
     private static void bound(String what, int size) {
         if (size > MOST_ELEMENTS) {
-            throw new Violation(RULE, what + " has more than " + MOST_ELEMENTS + " elements.");
+            throw Violation.of(
+                    RULE,
+                    "Your code returned a collection with more than a million elements.",
+                    what + " has more than " + MOST_ELEMENTS + " elements.");
         }
     }
 }

@@ -9,8 +9,15 @@ package dev.assay.exam;
  * @param message one sentence or more about it
  * @param file the student's file in which it happened; empty if that is not known
  * @param line the line in that file, counted from 1; 0 if that is not known
+ * @param statement the message as fixed text without values; empty if there is none
+ * @param hint advice for this particular failure; empty if there is none
  */
-public record Verdict(Kind kind, String rule, String message, String file, int line) {
+public record Verdict(Kind kind, String rule, String message, String file, int line, String statement, String hint) {
+    /** A verdict without a statement and a hint. */
+    public Verdict(Kind kind, String rule, String message, String file, int line) {
+        this(kind, rule, message, file, line, "", "");
+    }
+
     /** Who or what is at fault. */
     public enum Kind {
         /** The submission broke a rule. */
@@ -28,6 +35,11 @@ public record Verdict(Kind kind, String rule, String message, String file, int l
 
     /** The same verdict in other words. */
     public Verdict saying(String other) {
-        return new Verdict(kind, rule, other, file, line);
+        return new Verdict(kind, rule, other, file, line, statement, hint);
+    }
+
+    /** The same verdict with a statement and a hint, neither of which may depend on a test's input. */
+    public Verdict stating(String fixedStatement, String fixedHint) {
+        return new Verdict(kind, rule, message, file, line, fixedStatement, fixedHint);
     }
 }

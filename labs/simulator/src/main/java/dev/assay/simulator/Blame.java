@@ -1,5 +1,8 @@
 package dev.assay.simulator;
 
+import java.util.ConcurrentModificationException;
+import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.function.Predicate;
 
 /**
@@ -11,7 +14,35 @@ public final class Blame {
     private static final String METERED_LIBRARY = "dev.assay.simulator.fuel.";
     private static final int MOST_CHARS = 300;
 
+    private static final List<Class<?>> COMMON = List.of(
+            NullPointerException.class,
+            ArrayIndexOutOfBoundsException.class,
+            StringIndexOutOfBoundsException.class,
+            IndexOutOfBoundsException.class,
+            NoSuchElementException.class,
+            ConcurrentModificationException.class,
+            ClassCastException.class,
+            ArithmeticException.class,
+            NegativeArraySizeException.class,
+            NumberFormatException.class,
+            IllegalArgumentException.class,
+            IllegalStateException.class,
+            UnsupportedOperationException.class,
+            AssertionError.class);
+
     private Blame() {}
+
+    /**
+     * The exception's class as {@linkplain FixedText fixed text}, if it is a common one of the JDK or belongs to the
+     * kit or a lab's contract; otherwise {@code "an exception"}. A student's own class is never named, because its name
+     * could be chosen to reveal hidden input.
+     */
+    public static String kind(Throwable thrown) {
+        Class<?> type = thrown instanceof Lease.Ended ? IllegalStateException.class : thrown.getClass();
+        boolean isOfContract = type.getClassLoader() == Blame.class.getClassLoader()
+                && (type.getName().startsWith("dev.assay.kit.") || type.getName().startsWith("dev.assay.labs."));
+        return isOfContract || COMMON.contains(type) ? FixedText.nameOf(type) : "an exception";
+    }
 
     /**
      * The exception's class, where it can be known the line of student code that it came from, and what a port or the

@@ -436,8 +436,8 @@ public final class Cluster<M, N extends Node<M, C>, C extends Context<M>> {
     }
 
     /** See {@link Nodes#misuse}. */
-    Error misuse(int id, String what) {
-        return nodes.misuse(id, what);
+    Error misuse(int id, String kind, String what) {
+        return nodes.misuse(id, kind, what);
     }
 
     /** A number that stands for the whole state, for a search that need not come here twice. */

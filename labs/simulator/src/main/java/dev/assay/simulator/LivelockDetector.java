@@ -7,6 +7,8 @@ import dev.assay.simulator.fuel.Fuel;
  * all. It is said of the node that causes the next event, with the line that does.
  */
 final class LivelockDetector {
+    private static final String STATEMENT =
+            "The servers never become idle: they send messages or arm timers in an endless loop.";
     /** More events than this at one instant are a livelock. */
     static final int MOST_AT_ONCE = 100_000;
     /** If no node causes anything any more, so many events are waited for one that does. */
@@ -32,7 +34,7 @@ final class LivelockDetector {
         atOnce = timeNanos == instantNanos ? atOnce + 1 : 1;
         instantNanos = timeNanos;
         if (events > Cluster.MAX_EVENTS + GRACE || atOnce > MOST_AT_ONCE + GRACE) {
-            throw new Violation(RULE, what() + ".");
+            throw Violation.of(RULE, STATEMENT, what() + ".");
         }
     }
 
@@ -44,7 +46,7 @@ final class LivelockDetector {
     /** What is said of a node that causes one more event. */
     Violation because(int id, String act) {
         String place = Fuel.here();
-        return new Violation(RULE, "%s. At last S%d %s%s.".formatted(
+        return Violation.of(RULE, STATEMENT, "%s. At last S%d %s%s.".formatted(
                 what(), id, act, place.isEmpty() ? "" : " at " + place));
     }
 

@@ -52,10 +52,12 @@ public abstract class NodeContext<M> implements Context<M> {
         }
         if (to < 0 || to >= machine.cluster.size()) {
             throw misuse(
+                    "sent a message to a server that does not exist.",
                     "sent a message to server " + to + "; the servers are 0 to " + (machine.cluster.size() - 1) + ".");
         }
         if (!machine.messages.isInstance(message)) {
-            throw misuse("sent a " + message.getClass().getName() + "; what servers send each other is a "
+            throw misuse("sent a message of a type that the contract does not have.", "sent a "
+                    + message.getClass().getName() + "; what servers send each other is a "
                     + machine.messages.getSimpleName() + ".");
         }
         M copy = copy(message);
@@ -68,7 +70,7 @@ public abstract class NodeContext<M> implements Context<M> {
         try {
             return PlainValues.copy(message, "the network");
         } catch (Violation refused) {
-            throw misuse("sent what is no message: " + refused.sentence());
+            throw misuse("sent a message that is not plain data.", "sent what is no message: " + refused.sentence());
         }
     }
 
@@ -79,7 +81,9 @@ public abstract class NodeContext<M> implements Context<M> {
             throw misuse("armed a timer whose name is null.");
         }
         if (delayMs < 0) {
-            throw misuse("armed a timer with a delay of " + delayMs + " ms; a delay is never negative.");
+            throw misuse(
+                    "armed a timer with a negative delay.",
+                    "armed a timer with a delay of " + delayMs + " ms; a delay is never negative.");
         }
         machine.cluster.arm(machine.findOrAdd(name), delayMs);
     }
@@ -152,7 +156,17 @@ public abstract class NodeContext<M> implements Context<M> {
      * @return never; throw it, so that the compiler sees that the handler ends here
      */
     protected final Error misuse(String what) {
-        return machine.cluster.misuse(machine.id, what);
+        return misuse(what, what);
+    }
+
+    /**
+     * The same where the description has values.
+     *
+     * @param kind fixed text that completes "A server ...", for hidden tests
+     * @param what the same with values; it completes "S0 ..."
+     */
+    protected final Error misuse(String kind, String what) {
+        return machine.cluster.misuse(machine.id, kind, what);
     }
 
     /**
@@ -169,11 +183,11 @@ public abstract class NodeContext<M> implements Context<M> {
         }
         life.require();
         if (machine.cluster.isAsking()) {
-            throw misuse(
-                    "called " + call + " while the tests asked it for its status; answering must not change anything.");
+            throw misuse(FixedText.of(
+                    "called ", call, " while the tests asked it for its status; answering must not change anything."));
         }
         if (!machine.handling) {
-            throw misuse("called " + call + " outside its own handlers.");
+            throw misuse(FixedText.of("called ", call, " outside its own handlers."));
         }
     }
 

@@ -81,7 +81,8 @@ final class Nodes<M, N extends Node<M, C>, C extends Context<M>> {
         try {
             node = setup.newNode().apply(id);
             if (node == null) {
-                misuse(id, "does not exist: the solution gave null instead of a server.");
+                String missing = "does not exist: the solution gave null instead of a server.";
+                misuse(id, missing, missing);
             } else {
                 nodes.set(id, node);
                 machine.messages = Messages.OF.get(node.getClass());
@@ -172,7 +173,10 @@ final class Nodes<M, N extends Node<M, C>, C extends Context<M>> {
             throw (Error) thrown; // resources: the referee's affair, not the network's
         }
         if (!machine.struck) {
-            misuse(machine.id, "threw " + Blame.describe(thrown, setup.studentPackage()) + ".");
+            misuse(
+                    machine.id,
+                    FixedText.of("threw ", Blame.kind(thrown), " from one of its handlers."),
+                    "threw " + Blame.describe(thrown, setup.studentPackage()) + ".");
         }
     }
 
@@ -203,8 +207,9 @@ final class Nodes<M, N extends Node<M, C>, C extends Context<M>> {
      * Notes a misuse and gives the signal that ends the handler; outside a handler it fails the run when it is next
      * looked at.
      */
-    Error misuse(int id, String what) {
-        observation.keep(new Violation("API", "S" + id + " " + what));
+    Error misuse(int id, String kind, String what) {
+        String statement = FixedText.orEmpty(kind).isEmpty() ? "" : FixedText.of("A server ", kind);
+        observation.keep(Violation.of("API", statement, "S" + id + " " + what));
         return HandlerAborted.SIGNAL;
     }
 }

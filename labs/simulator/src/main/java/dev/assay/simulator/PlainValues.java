@@ -72,8 +72,11 @@ public final class PlainValues {
             return (T) copy(value, declared, 0);
         } catch (NoValue refused) {
             // No exception that student code would expect: who tries again whatever is thrown would try for ever.
-            throw new Violation(
-                    "API", refused.getMessage() + " cannot cross " + border + ": " + refused.instead + ".");
+            throw Violation.of(
+                    "API",
+                    "Your code passed an object that is not plain data (records, enums, strings, numbers and"
+                            + " collections of these) to the network, a store or another process.",
+                    refused.getMessage() + " cannot cross " + border + ": " + refused.instead + ".");
         }
     }
 

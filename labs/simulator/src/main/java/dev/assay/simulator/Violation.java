@@ -6,15 +6,22 @@ import java.util.Objects;
 /**
  * A rule of the lab was broken. This is the only way in which a check or a monitor fails a submission: whatever else is
  * thrown is either the student's exception or our own bug, and is treated as such.
+ *
+ * <p>It has two texts. The <em>statement</em> is {@linkplain FixedText fixed text} without values, and is what a student
+ * reads when a hidden test fails. The <em>sentence</em> has the values, and is shown for public tests and to instructors.
  */
 public final class Violation extends AssertionError {
     private static final long serialVersionUID = 1;
 
     private final String rule;
+    private final String statement;
     private final String sentence;
+    private final String hint;
     private final List<ClientOperation> history;
 
     /**
+     * A violation without a statement: for a hidden test students see only its title and hint. Prefer {@link #of}.
+     *
      * @param rule the rule's short name, for example {@code M2}
      * @param sentence what happened, in one or two sentences for the student, for example
      *     {@code "Two leaders in term 4: S0 and S2."}
@@ -29,17 +36,77 @@ public final class Violation extends AssertionError {
      * @param history the few operations that the report draws, in the order of their calls
      */
     public Violation(String rule, String sentence, List<ClientOperation> history) {
+        this(rule, "", sentence, "", history);
+    }
+
+    private Violation(String rule, String statement, String sentence, String hint, List<ClientOperation> history) {
         super(rule + ": " + sentence);
         this.rule = Objects.requireNonNull(rule, "rule");
+        this.statement = FixedText.orEmpty(statement);
         this.sentence = Objects.requireNonNull(sentence, "sentence");
+        this.hint = FixedText.orEmpty(hint);
         this.history = List.copyOf(history);
     }
 
-    /** The same failure in other words: it stays known where it was found. */
+    /** A violation without values: everyone reads the statement. */
+    public static Violation of(String rule, String statement) {
+        return of(rule, statement, statement);
+    }
+
+    /**
+     * A violation with values.
+     *
+     * @param rule the rule's short name, for example {@code M1}
+     * @param statement what was required and what kind of thing happened, for example
+     *     {@code "Two servers were leader in the same term."}; dropped unless it is {@linkplain FixedText fixed text}
+     * @param details the same with values, for example {@code "Two leaders in term 4: S0 and S2."}
+     */
+    public static Violation of(String rule, String statement, String details) {
+        return new Violation(rule, statement, details, "", List.of());
+    }
+
+    /** The same failure with advice that replaces the test's hint; dropped unless it is fixed text. */
+    public Violation withHint(String advice) {
+        return copy(statement, sentence, advice, history);
+    }
+
+    /** The same failure with the few client operations that the report draws, in the order of their calls. */
+    public Violation withHistory(List<ClientOperation> operations) {
+        return copy(statement, sentence, hint, operations);
+    }
+
+    /**
+     * The same failure with its circumstances, such as injected faults, added in parentheses.
+     *
+     * @param kind fixed text for the statement; left out if it is empty or not fixed
+     * @param details the same with values, for the sentence
+     */
+    public Violation during(String kind, String details) {
+        String extended = statement.isEmpty() || FixedText.orEmpty(kind).isEmpty()
+                ? statement
+                : FixedText.of(statement, " (", kind, ")");
+        return copy(extended, sentence + " (" + details + ")", hint, history);
+    }
+
+    /** The same failure with another sentence; the statement and the place where it was found do not change. */
     public Violation saying(String other) {
-        Violation same = new Violation(rule, other, history);
+        return copy(statement, other, hint, history);
+    }
+
+    private Violation copy(String newStatement, String newSentence, String newHint, List<ClientOperation> operations) {
+        Violation same = new Violation(rule, newStatement, newSentence, newHint, operations);
         same.setStackTrace(getStackTrace());
         return same;
+    }
+
+    /** What happened, as fixed text without values; empty if there is none. */
+    public String statement() {
+        return statement;
+    }
+
+    /** Advice for this particular failure; empty if there is none. */
+    public String hint() {
+        return hint;
     }
 
     /** The rule's short name. */

@@ -111,6 +111,7 @@ public final class Assay {
                 .addSubcommand(new LabsCommand(terminal, stage))
                 .addSubcommand(new GradeCommand(terminal, stage, System.getenv()))
                 .addSubcommand(new CheckCommand(terminal, stage))
+                .addSubcommand(new StressCommand(terminal, stage))
                 .addSubcommand(new ReplayCommand(terminal, stage))
                 .addSubcommand(new ExploreCommand(terminal, stage));
         if (hasCheckout) {
@@ -142,7 +143,8 @@ public final class Assay {
     private static void forStudents(CommandLine all) {
         all.getSubcommands().get("grade").getCommandSpec().usageMessage().hidden(true);
         all.getCommandSpec().usageMessage().footer(
-                "  assay check", "  assay check --watch", "  assay replay assay-out/traces/P1.json --steps");
+                "  assay check", "  assay check --watch", "  assay stress",
+                "  assay replay assay-out/traces/P1.json --steps");
     }
 
     private static CommandLine publish(Terminal terminal, Supplier<Installation> stage) {

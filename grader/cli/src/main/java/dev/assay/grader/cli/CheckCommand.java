@@ -4,11 +4,9 @@ import dev.assay.grader.EarlierSolution;
 import dev.assay.grader.Grader;
 import dev.assay.grader.Grader.Graded;
 import dev.assay.grader.intake.Rejected;
-import dev.assay.grader.isolate.SandboxStatus;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.report.TerminalCard;
-import dev.assay.grader.report.html.HtmlReport;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestStatus;
 import java.io.IOException;
@@ -16,7 +14,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
@@ -153,28 +150,11 @@ final class CheckCommand implements Callable<Integer> {
                 yield ExitCode.TROUBLE;
             }
             case Graded.Verdict verdict -> {
-                List<String> ids = verdict.card().tests().stream().map(Scorecard.TestScore::id).toList();
                 tell(verdict.card(), subject);
-                SortedMap<String, IOException> stuck = TraceFiles.renew(folder, ids, verdict.traces());
-                try {
-                    draw(verdict, folder);
-                } catch (IOException e) {
-                    stuck.put(PAGE, e);
-                }
-                warn(stuck);
+                new FailurePage(terminal, folder, out, PAGE).write(verdict.card(), verdict.sources(), verdict.traces());
                 yield exitCode(verdict.card());
             }
         };
-    }
-
-    /** Writes the page with the drawings of failures, or takes an earlier one away. */
-    private void draw(Graded.Verdict verdict, OutputFolder folder) throws IOException {
-        if (verdict.traces().isEmpty()) {
-            folder.forget(PAGE);
-        } else {
-            folder.write(PAGE, HtmlReport.ofCheck(verdict.card(), verdict.sources(), verdict.traces()));
-            terminal.say("%s shows how it happened".formatted(out.resolve(PAGE)));
-        }
     }
 
     /** When all is said: who has checked once, will check again. */
@@ -200,16 +180,6 @@ final class CheckCommand implements Callable<Integer> {
                 .runOn(subject.earlier().map(EarlierSolution::path).orElse(""));
         terminal.out().print(TerminalCard.render(card, style));
         terminal.out().flush();
-    }
-
-    /** A result is one without its recordings, too. */
-    private void warn(SortedMap<String, IOException> stuck) {
-        if (!stuck.isEmpty()) {
-            IOException first = stuck.get(stuck.firstKey());
-            terminal.say(("%s in %s cannot be replaced and stays as an earlier check has left it; "
-                            + "does a program have it open? (%s)")
-                    .formatted(String.join(", ", stuck.keySet()), out, first.getMessage()));
-        }
     }
 
     private static int exitCode(Scorecard card) {

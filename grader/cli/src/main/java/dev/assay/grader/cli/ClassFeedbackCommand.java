@@ -8,7 +8,6 @@ import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.publish.PublishedFolder;
-import dev.assay.grader.score.RuleSentences;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -95,7 +94,7 @@ final class ClassFeedbackCommand implements Callable<Integer> {
         try (ClassStore grades = store.openExisting()) {
             Lab lab = program.labFolders().lab(labId);
             ClassFeedback feedback = ClassFeedback.of(
-                    grades, lab.manifest(), RuleSentences.of(lab, program), marks.of(grades, labId),
+                    grades, lab.manifest(),  marks.of(grades, labId),
                     Optional.ofNullable(submissions));
             folder.write(feedback.files());
             tell(feedback);

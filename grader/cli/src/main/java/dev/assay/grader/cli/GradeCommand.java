@@ -17,7 +17,6 @@ import dev.assay.grader.report.RunJson;
 import dev.assay.grader.report.RunReport;
 import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.score.Audience;
-import dev.assay.grader.score.RuleSentences;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.trace.TraceFile;
 import java.io.IOException;
@@ -217,7 +216,7 @@ final class GradeCommand implements Callable<Integer> {
                 yield ExitCode.TROUBLE;
             }
             case Graded.Verdict(Scorecard whole, List<SourceFile> sources, var all, var run) -> {
-                Scorecard card = audience.of(whole, lab.manifest(), RuleSentences.of(lab, program));
+                Scorecard card = audience.of(whole, lab.manifest());
                 SortedMap<String, TraceFile> traces = audience.of(card, all);
                 TraceFiles.write(folder, traces);
                 ReportContent content =

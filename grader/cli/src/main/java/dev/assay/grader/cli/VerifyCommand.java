@@ -1,5 +1,6 @@
 package dev.assay.grader.cli;
 
+import dev.assay.grader.StressSearch;
 import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.DiscoveryFailed;
@@ -91,6 +92,18 @@ final class VerifyCommand implements Callable<Integer> {
             + "--mutants shows it, contains this text: Server.java:57: for example. May be given several times.")
     private List<String> onlyMutants = List.of();
 
+    @Option(names = "--stress", description = "In place of the tests with points, run what students have: report "
+            + "which flawed solutions the public tests and `assay stress` expose. No correct solution may fail.")
+    private boolean stress;
+
+    @Option(names = "--runs", paramLabel = "N", description = "Runs for each solution with --stress "
+            + "(default: ${DEFAULT-VALUE}).")
+    private int runs = StressSearch.DEFAULT_RUNS;
+
+    @Option(names = "--strict", description = "Treat advice as a failure: a hidden failure without a statement, or a "
+            + "class that no public test covers.")
+    private boolean strict;
+
     @Option(
             names = "--seed-factor",
             paramLabel = "N",
@@ -140,6 +153,10 @@ final class VerifyCommand implements Callable<Integer> {
                     spec.commandLine(),
                     "--require-level is %d; it must be from 0 to %d".formatted(requiredLevel, SandboxStatus.HIGHEST));
         }
+        if (runs < 1 || stress && (matrix || mutants || !onlyMutants.isEmpty())) {
+            throw new ParameterException(
+                    spec.commandLine(), "--stress needs --runs of at least 1, and neither --matrix nor --mutants");
+        }
         if (!onlyMutants.isEmpty()) {
             mutants = true;
             only = only.isEmpty() ? List.of("reference") : only;
@@ -181,7 +198,8 @@ final class VerifyCommand implements Callable<Integer> {
                 }
             }
             // What does not hold, does not hold, whatever else could not be found out.
-            if (reports.stream().anyMatch(report -> !report.problems().isEmpty())) {
+            if (reports.stream().anyMatch(report -> !report.problems().isEmpty()
+                    || strict && !report.advice().isEmpty())) {
                 return ExitCode.DOES_NOT_HOLD;
             }
             return reports.stream().allMatch(VerifyReport::holds) ? ExitCode.HOLDS : ExitCode.TROUBLE;
@@ -211,6 +229,7 @@ final class VerifyCommand implements Callable<Integer> {
         VerifyOptions options = VerifyOptions.QUICK.withOnly(only).withSeeds(
                 rootSeeds.isEmpty() ? VerifyOptions.QUICK.rootSeeds() : rootSeeds, seedFactor);
         options = matrix ? options.withMatrix() : options;
+        options = stress ? options.withStress(runs) : options;
         VerifyOptions wanted = mutants ? options.withMutants(onlyMutants) : options;
         List<VerifyReport> reports = new ArrayList<>();
         try {

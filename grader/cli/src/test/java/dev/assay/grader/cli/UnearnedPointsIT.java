@@ -8,7 +8,6 @@ import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.score.Audience;
-import dev.assay.grader.score.RuleSentences;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import java.io.IOException;
@@ -131,6 +130,6 @@ class UnearnedPointsIT {
         TestScore test = card.tests().getFirst();
         assertEquals(Scorecard.TestStatus.FAILED, test.status(), card.toString());
         assertEquals(Optional.of(submission.rule()), test.rule(), card.toString());
-        return Audience.STUDENT.of(card, lab.manifest(), RuleSentences.of(lab, stage)).tests().getFirst();
+        return Audience.STUDENT.of(card, lab.manifest()).tests().getFirst();
     }
 }

@@ -186,7 +186,10 @@ final class ExaminationTranscript {
                 hasPassed ? -1 : finished.schedule(),
                 finished.schedulesRun(),
                 finished.fuelSpent(),
-                ""));
+                "",
+                Optional.empty(),
+                hasPassed ? "" : PrintableText.line(finished.statement(), MOST_MESSAGE_CHARS),
+                hasPassed ? "" : PrintableText.line(finished.hint(), MOST_MESSAGE_CHARS)));
     }
 
     /** A recording belongs to the test that has just ended, which has none yet. */

@@ -17,6 +17,8 @@ import java.util.Optional;
  * @param fuelSpent how much fuel student code has spent; it depends on the build of the JDK
  * @param unmetNeed for a skipped test the id of the test that has not passed; otherwise empty
  * @param trace the recording of the failure, made small, if there is one
+ * @param statement the message as fixed text without values; empty if there is none
+ * @param hint advice for this particular failure; empty if there is none
  */
 public record Outcome(
         String testId,
@@ -29,7 +31,16 @@ public record Outcome(
         int schedulesRun,
         long fuelSpent,
         String unmetNeed,
-        Optional<FailedRun> trace) {
+        Optional<FailedRun> trace,
+        String statement,
+        String hint) {
+    /** An outcome without a statement and a hint. */
+    public Outcome(
+            String testId, Status status, String rule, String message, String file, int line, int schedule,
+            int schedulesRun, long fuelSpent, String unmetNeed, Optional<FailedRun> trace) {
+        this(testId, status, rule, message, file, line, schedule, schedulesRun, fuelSpent, unmetNeed, trace, "", "");
+    }
+
 
     /** An outcome without a recording. */
     public Outcome(
@@ -69,7 +80,7 @@ public record Outcome(
     public Outcome with(FailedRun recording) {
         return new Outcome(
                 testId, status, rule, message, file, line, schedule, schedulesRun, fuelSpent, unmetNeed,
-                Optional.of(recording));
+                Optional.of(recording), statement, hint);
     }
 
     /** Whether it has passed. */

@@ -85,6 +85,11 @@ public record Lab(
         return new Lab(manifest.withPublicTests(), folder);
     }
 
+    /** The lab with its stress tests and no others. What it gives is no grade. */
+    public Lab withStressTests() {
+        return new Lab(manifest.withStressTests(), folder);
+    }
+
     /**
      * Identifies what a lab does: a SHA-256 over the manifest and over names and bytes of all that is in its jars. It
      * does not depend on how or when the jars were packed, nor on line ends of the checked-out manifest. Overrides and

@@ -5,8 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A lab as its {@code lab.json} (schema {@code assay/lab/v1}) states it: its parts, its tests, and how a solution is
@@ -27,6 +30,7 @@ import java.util.Optional;
  * @param parts the parts in their order, at least one
  * @param tests the tests in the order in which they run
  * @param design rules about how a submission is built, in their order
+ * @param guidance hints by rule, closed parts and stress tests
  */
 public record LabManifest(
         String id,
@@ -40,7 +44,8 @@ public record LabManifest(
         long fuelPerTest,
         List<Part> parts,
         List<Test> tests,
-        List<DesignRule> design) {
+        List<DesignRule> design,
+        Guidance guidance) {
 
     /** The {@code schema} of every lab.json that this grader reads. */
     public static final String SCHEMA = "assay/lab/v1";
@@ -53,6 +58,16 @@ public record LabManifest(
         parts = List.copyOf(parts);
         tests = List.copyOf(tests);
         design = List.copyOf(design);
+    }
+
+    /** A lab without guidance. */
+    public LabManifest(
+            String id, String title, String version, String contract, String studentPackage, String entry,
+            String solution, int skeletonFloor, long fuelPerTest, List<Part> parts, List<Test> tests,
+            List<DesignRule> design) {
+        this(
+                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts,
+                tests, design, Guidance.NONE);
     }
 
     /** A lab without rules about how a submission is built. */
@@ -255,7 +270,23 @@ public record LabManifest(
     public LabManifest withTests(List<Test> others) {
         return new LabManifest(
                 id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts,
-                others, design);
+                others, design, guidance);
+    }
+
+    /** This manifest with the tests that a lab's classes declare, stress tests among them; unchecked. */
+    public LabManifest withDeclaredTests(List<Test> declared) {
+        Map<Boolean, List<Test>> byStress = declared.stream()
+                .collect(Collectors.partitioningBy(test -> test.part().equals(Guidance.STRESS.id())));
+        return new LabManifest(
+                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts,
+                byStress.get(false), design, new Guidance(guidance.rules(), guidance.closed(), byStress.get(true)));
+    }
+
+    /** This manifest with its stress tests in place of all others. There are no points in it. */
+    public LabManifest withStressTests() {
+        return new LabManifest(
+                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest,
+                List.of(Guidance.STRESS), guidance.stress(), List.of(), guidance);
     }
 
     /** This manifest with its public tests only, and the parts that they are in. There are no points in it. */
@@ -273,7 +304,7 @@ public record LabManifest(
                 .toList();
         return new LabManifest(
                 id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, theirs,
-                open, design.stream().filter(rule -> rule.test().isEmpty()).toList());
+                open, design.stream().filter(rule -> rule.test().isEmpty()).toList(), guidance);
     }
 
     /**
@@ -286,7 +317,7 @@ public record LabManifest(
                 .toList();
         return new LabManifest(
                 id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, told,
-                design.stream().filter(rule -> rule.test().isEmpty()).toList());
+                design.stream().filter(rule -> rule.test().isEmpty()).toList(), guidance);
     }
 
     /**
@@ -304,9 +335,14 @@ public record LabManifest(
         return test(testId).filter(Test::isHidden).isPresent();
     }
 
-    /** The test of this id, if there is one. */
+    /** The tests and then the stress tests. */
+    public List<Test> declaredTests() {
+        return Stream.concat(tests.stream(), guidance.stress().stream()).distinct().toList();
+    }
+
+    /** The test or stress test of this id, if there is one. */
     public Optional<Test> test(String testId) {
-        return tests.stream().filter(test -> test.id().equals(testId)).findFirst();
+        return Stream.concat(tests.stream(), guidance.stress().stream()).filter(test -> test.id().equals(testId)).findFirst();
     }
 
     /**

@@ -29,7 +29,8 @@ import java.util.stream.Collectors;
 final class ManifestReader {
     private static final Set<String> HEAD = Set.of(
             "schema", "id", "title", "version", "contract", "studentPackage", "entry", "solution", "skeletonFloor",
-            "fuelPerTest", "design", "parts", "tests");
+            "fuelPerTest", "design", "rules", "closed", "parts", "tests", "stress");
+    private static final Set<String> RULE = Set.of("rule", "hint");
     private static final Set<String> OVERRIDES = Set.of("schema", "lab", "parts", "off");
     private static final Set<String> DESIGN = Set.of("rule", "classes", "says", "test");
     private static final Set<String> PART = Set.of("id", "title", "points");
@@ -93,29 +94,16 @@ final class ManifestReader {
     }
 
     private LabManifest manifest(JsonObject lab, boolean withTests) {
-        Fields fields = new Fields(lab, "the lab", HEAD, withTests ? Set.of("design") : Set.of("design", "tests"));
+        Set<String> optional = new TreeSet<>(Set.of("design", "rules", "closed", "stress"));
+        if (!withTests) {
+            optional.add("tests");
+        }
+        Fields fields = new Fields(lab, "the lab", HEAD, optional);
         require("schema", fields.string("schema"), LabManifest.SCHEMA, "this grader reads");
         List<LabManifest.Part> parts = new ArrayList<>();
         for (JsonObject part : fields.objects("parts")) {
             Fields at = new Fields(part, "part " + name(part, parts.size()), PART, Set.of());
             parts.add(new LabManifest.Part(at.string("id"), at.string("title"), 100 * at.points("points")));
-        }
-        List<LabManifest.Test> tests = new ArrayList<>();
-        if (withTests) {
-            for (JsonObject test : fields.objects("tests")) {
-                Fields at = new Fields(test, "test " + name(test, tests.size()), TEST, Set.of());
-                tests.add(new LabManifest.Test(
-                        at.string("id"),
-                        at.string("part"),
-                        at.string("title"),
-                        at.word("visibility", LabManifest.Visibility.values(), LabManifest.Visibility::word),
-                        100 * at.points("points"),
-                        (int) at.number("schedules", 1, 1_000_000),
-                        at.string("hint"),
-                        at.word("feedback", LabManifest.Feedback.values(), LabManifest.Feedback::word),
-                        at.strings("needs"),
-                        at.string("method")));
-            }
         }
         return new LabManifest(
                 fields.string("id"),
@@ -128,8 +116,37 @@ final class ManifestReader {
                 (int) fields.number("skeletonFloor", 0, LabManifest.MAX_POINTS),
                 fields.number("fuelPerTest", 1, Long.MAX_VALUE),
                 parts,
-                tests,
-                design(lab, fields));
+                withTests ? tests(fields, "tests") : List.of(),
+                design(lab, fields),
+                new Guidance(rules(fields), fields.strings("closed"), withTests ? tests(fields, "stress") : List.of()));
+    }
+
+    private List<LabManifest.Test> tests(Fields fields, String list) {
+        List<LabManifest.Test> tests = new ArrayList<>();
+        for (JsonObject test : fields.objects(list)) {
+            Fields at = new Fields(test, "test " + name(test, tests.size()), TEST, Set.of());
+            tests.add(new LabManifest.Test(
+                    at.string("id"),
+                    at.string("part"),
+                    at.string("title"),
+                    at.word("visibility", LabManifest.Visibility.values(), LabManifest.Visibility::word),
+                    100 * at.points("points"),
+                    (int) at.number("schedules", 1, 1_000_000),
+                    at.string("hint"),
+                    at.word("feedback", LabManifest.Feedback.values(), LabManifest.Feedback::word),
+                    at.strings("needs"),
+                    at.string("method")));
+        }
+        return tests;
+    }
+
+    private List<Guidance.Rule> rules(Fields fields) {
+        List<Guidance.Rule> rules = new ArrayList<>();
+        for (JsonObject rule : fields.objects("rules")) {
+            Fields at = new Fields(rule, "rule number " + (rules.size() + 1), RULE, Set.of("hint"));
+            rules.add(new Guidance.Rule(at.string("rule"), at.string("hint")));
+        }
+        return rules;
     }
 
     private List<LabManifest.DesignRule> design(JsonObject lab, Fields fields) {

@@ -64,6 +64,11 @@ final class ManifestRules {
                 say("two parts have the id \"%s\"; rename one", part.id());
             }
         }
+        for (String closed : lab.guidance().closed()) {
+            if (!seen.contains(closed)) {
+                say("\"closed\" names the part \"%s\"; there is no such part", closed);
+            }
+        }
         int sum = lab.parts().stream().mapToInt(LabManifest.Part::points).sum();
         if (sum != LabManifest.MAX_POINTS) {
             say("the parts sum up to %s points; a lab has %s", whole(sum), whole(LabManifest.MAX_POINTS));
@@ -76,12 +81,16 @@ final class ManifestRules {
             say("there are no tests; run `assay verify %s --write-manifest` to list them", lab.id());
         }
         Set<String> seen = new HashSet<>();
-        for (LabManifest.Test test : lab.tests()) {
+        for (LabManifest.Test test : lab.declaredTests()) {
             form(SHORT_ID, test.id(), "test id", "letters and digits, like \"A2\"");
             if (!seen.add(test.id())) {
                 say("two tests have the id \"%s\"; rename one", test.id());
             }
-            if (lab.parts().stream().noneMatch(part -> part.id().equals(test.part()))) {
+            if (lab.guidance().stress().contains(test)) {
+                if (test.isHidden() || !test.needs().isEmpty()) {
+                    say("stress test \"%s\" must be in src/test/java and need no other test", test.id());
+                }
+            } else if (lab.parts().stream().noneMatch(part -> part.id().equals(test.part()))) {
                 say("test \"%s\" belongs to part \"%s\"; the parts are %s", test.id(), test.part(),
                         lab.parts().stream().map(LabManifest.Part::id).toList());
             }

@@ -34,14 +34,29 @@ final class ManifestWriter {
         head.addProperty("skeletonFloor", lab.skeletonFloor());
         head.addProperty("fuelPerTest", lab.fuelPerTest());
         String text = PRETTY.toJson(head);
-        String design = lab.design().isEmpty()
-                ? ""
-                : "\n  \"design\": %s,".formatted(list(lab.design().stream().map(ManifestWriter::rule).toList()));
-        return "%s,%s\n  \"parts\": %s,\n  \"tests\": %s\n}\n".formatted(
-                text.substring(0, text.lastIndexOf('\n')),
-                design,
-                list(lab.parts().stream().map(ManifestWriter::part).toList()),
-                list(lab.tests().stream().map(ManifestWriter::test).toList()));
+        Guidance guidance = lab.guidance();
+        String closed = guidance.closed().stream().map(PRETTY::toJson).collect(Collectors.joining(", "));
+        return text.substring(0, text.lastIndexOf('\n'))
+                + optional("design", lab.design().stream().map(ManifestWriter::rule).toList())
+                + optional("rules", guidance.rules().stream().map(ManifestWriter::rule).toList())
+                + (closed.isEmpty() ? "" : ",\n  \"closed\": [%s]".formatted(closed))
+                + field("parts", lab.parts().stream().map(ManifestWriter::part).toList())
+                + field("tests", lab.tests().stream().map(ManifestWriter::test).toList())
+                + optional("stress", guidance.stress().stream().map(ManifestWriter::test).toList())
+                + "\n}\n";
+    }
+
+    private static String optional(String name, List<String> elements) {
+        return elements.isEmpty() ? "" : field(name, elements);
+    }
+
+    private static String field(String name, List<String> elements) {
+        return ",\n  \"%s\": %s".formatted(name, list(elements));
+    }
+
+    private static String rule(Guidance.Rule rule) {
+        return "{ \"rule\": %s%s }".formatted(
+                PRETTY.toJson(rule.id()), rule.hint().isEmpty() ? "" : ", \"hint\": " + PRETTY.toJson(rule.hint()));
     }
 
     private static String list(List<String> elements) {

@@ -108,7 +108,7 @@ public record Overrides(LabManifest stated, SortedMap<String, Integer> parts, So
         return new LabManifest(
                 stated.id(), stated.title(), stated.version(), stated.contract(), stated.studentPackage(),
                 stated.entry(), stated.solution(), stated.skeletonFloor(), stated.fuelPerTest(), theirParts, tests,
-                design);
+                design, stated.guidance());
     }
 
     /** What is otherwise, for people: {@code part A weighs 40; without D2, E3}. */

@@ -26,7 +26,7 @@ final class GradescopeJson {
 
     private GradescopeJson(ReportContent content) {
         card = content.card();
-        visibility = content.audience() == Audience.STUDENT ? "visible" : "hidden";
+        visibility = content.audience() == Audience.INSTRUCTOR ? "hidden" : "visible";
     }
 
     static byte[] bytes(ReportContent content) {

@@ -73,7 +73,7 @@ public final class ScoreJson {
     }
 
     private static Json test(TestScore test) {
-        return new Json()
+        Json json = new Json()
                 .put("id", test.id())
                 .put("part", test.part())
                 .put("title", test.title())
@@ -90,6 +90,7 @@ public final class ScoreJson {
                 .put("hint", test.hint().map(ScoreJson::bounded))
                 .put("trace", test.trace().map(ScoreJson::bounded))
                 .putTexts("needs", test.needs());
+        return test.statement().isEmpty() ? json : json.put("statement", test.statement().map(ScoreJson::bounded));
     }
 
     private static String bounded(String text) {

@@ -70,7 +70,8 @@ final class ScoreReader {
                 maybeNumber(test, "line"),
                 maybe(test, "hint"),
                 maybe(test, "trace"),
-                test.getAsJsonArray("needs").asList().stream().map(JsonElement::getAsString).toList());
+                test.getAsJsonArray("needs").asList().stream().map(JsonElement::getAsString).toList(),
+                maybe(test, "statement"));
     }
 
     private static <T> List<T> all(JsonObject json, String name, Function<JsonObject, T> reader) {

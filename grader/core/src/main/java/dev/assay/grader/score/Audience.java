@@ -3,9 +3,9 @@ package dev.assay.grader.score;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.LabManifest.Feedback;
 import dev.assay.grader.score.Scorecard.TestScore;
+import dev.assay.grader.trace.FailedRun;
 import dev.assay.grader.trace.TraceFile;
 import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
@@ -16,16 +16,17 @@ public enum Audience {
     /** Sees of each failed hidden test what the lab's author allows. */
     STUDENT,
     /** Sees everything. */
-    INSTRUCTOR;
+    INSTRUCTOR,
+    /** A student who also sees the values, the line and the drawing of hidden failures, but no seeds. */
+    STUDENT_FULL;
 
     /**
      * The scorecard as this audience may see it. Points, statuses, titles and needs are the same for everybody.
      *
      * @param whole a scorecard for instructors
      * @param lab the lab's manifest, which says what students may see
-     * @param sentences what the lab's tests can say about broken rules
      */
-    public Scorecard of(Scorecard whole, LabManifest lab, RuleSentences sentences) {
+    public Scorecard of(Scorecard whole, LabManifest lab) {
         if (this == INSTRUCTOR) {
             return whole;
         }
@@ -37,19 +38,21 @@ public enum Audience {
                 whole.score(),
                 whole.max(),
                 whole.parts(),
-                whole.tests().stream().map(test -> forStudent(test, lab, sentences)).toList(),
+                whole.tests().stream().map(test -> forStudent(test, lab)).toList(),
                 whole.diagnostics(),
                 whole.refusals());
     }
 
-    /** The same where the lab's tests are not at hand: a student reads no sentence about a hidden one. */
-    public Scorecard of(Scorecard whole, LabManifest lab) {
-        return of(whole, lab, RuleSentences.none());
+    /** @deprecated the same as {@link #of(Scorecard, LabManifest)} */
+    @Deprecated
+    public Scorecard of(Scorecard whole, LabManifest lab, RuleSentences unused) {
+        return of(whole, lab);
     }
 
     /**
      * The recordings that this audience may see. Students get those of public tests: what a server sends, saves and
-     * remarks is computed from what happens to it, which in a hidden test is hidden.
+     * remarks is computed from what happens to it, which in a hidden test is hidden. With full feedback they also get
+     * those of hidden tests, without the seed and the index of the schedule.
      *
      * @param card the scorecard of this audience
      * @param all all recordings by the ids of their tests
@@ -61,14 +64,26 @@ public enum Audience {
         SortedMap<String, TraceFile> traces = new TreeMap<>();
         for (TestScore test : card.tests()) {
             TraceFile trace = all.get(test.id());
-            if (trace != null && test.trace().isPresent() && !test.isHidden()) {
-                traces.put(test.id(), trace);
+            if (trace != null && test.trace().isPresent() && (!test.isHidden() || this == STUDENT_FULL)) {
+                traces.put(test.id(), test.isHidden() ? withoutSeed(trace) : trace);
             }
         }
         return Collections.unmodifiableSortedMap(traces);
     }
 
-    private static TestScore forStudent(TestScore test, LabManifest lab, RuleSentences sentences) {
+    private static TraceFile withoutSeed(TraceFile trace) {
+        FailedRun run = trace.run();
+        FailedRun.Verdict verdict = run.verdict();
+        return new TraceFile(trace.lab(), trace.test(), new FailedRun(
+                new FailedRun.Verdict(verdict.rule(), verdict.message(), 0, verdict.event(), verdict.history()),
+                run.lanes(),
+                run.messages(),
+                run.events(),
+                run.omitted(),
+                Optional.empty()));
+    }
+
+    private TestScore forStudent(TestScore test, LabManifest lab) {
         boolean tellsOfItself = switch (test.status()) {
             case FAILED, SPENT -> true;
             case PASSED, SKIPPED, UNGRADED -> false;
@@ -82,9 +97,11 @@ public enum Audience {
         boolean seesHint = level.compareTo(Feedback.HINT) >= 0;
         // Rules about how a submission is built are judged without any input: a place in the sources tells nothing.
         boolean isAboutDesign = lab.design().stream().anyMatch(rule -> rule.test().equals(Optional.of(test.id())));
-        boolean seesPlace = seesRule && isAboutDesign;
-        // Of a stretch goal that was missed only the hint is shown, so nobody has to look for its sentence.
-        Optional<String> told = test.max() == 0 ? Optional.empty() : test.message();
+        boolean seesValues = this == STUDENT_FULL
+                && lab.test(test.id()).filter(stated -> !lab.guidance().isClosed(stated)).isPresent();
+        boolean seesPlace = seesValues || seesRule && isAboutDesign;
+        // Of a stretch goal that was missed only the hint is shown.
+        Optional<String> statement = seesRule && test.max() > 0 ? test.statement() : Optional.empty();
         return new TestScore(
                 test.id(),
                 test.part(),
@@ -96,11 +113,11 @@ public enum Audience {
                 test.schedules(),
                 OptionalInt.empty(),
                 seesRule ? test.rule() : Optional.empty(),
-                seesPlace ? test.message() : seesRule ? told.flatMap(sentences::general) : Optional.empty(),
+                seesPlace ? test.message() : statement,
                 seesPlace ? test.file() : Optional.empty(),
                 seesPlace ? test.line() : OptionalInt.empty(),
                 seesHint ? test.hint() : Optional.empty(),
-                Optional.empty(),
+                seesValues ? test.trace() : Optional.empty(),
                 test.needs());
     }
 }

@@ -147,6 +147,7 @@ public record Scorecard(
      * @param hint help from the lab's author; only if it has failed
      * @param trace where the recording of the failure lies, relative to score.json
      * @param needs ids of the tests that it needs
+     * @param statement what students read in place of the message if the test is hidden: fixed text without values
      */
     public record TestScore(
             String id,
@@ -164,7 +165,19 @@ public record Scorecard(
             OptionalInt line,
             Optional<String> hint,
             Optional<String> trace,
-            List<String> needs) {
+            List<String> needs,
+            Optional<String> statement) {
+        /** A result without a statement. */
+        public TestScore(
+                String id, String part, String title, boolean isHidden, TestStatus status, int score, int max,
+                int schedules, OptionalInt schedule, Optional<String> rule, Optional<String> message,
+                Optional<String> file, OptionalInt line, Optional<String> hint, Optional<String> trace,
+                List<String> needs) {
+            this(
+                    id, part, title, isHidden, status, score, max, schedules, schedule, rule, message, file, line,
+                    hint, trace, needs, Optional.empty());
+        }
+
         /** Copies the list. */
         public TestScore {
             needs = List.copyOf(needs);

@@ -144,10 +144,20 @@ public final class Scorer {
                         : present(outcome.message()),
                 present(outcome.file()),
                 outcome.line() == 0 ? OptionalInt.empty() : OptionalInt.of(outcome.line()),
-                // A test's hint is about its rule; whoever is out of fuel has another problem.
-                outcome.status() == Outcome.Status.FAILED ? present(test.hint()) : Optional.empty(),
+                hint(test, outcome),
                 outcome.trace().map(run -> TRACES + test.id() + ".json"),
-                test.needs());
+                test.needs(),
+                isHidden(test) ? present(outcome.statement()) : Optional.empty());
+    }
+
+    /** The most specific advice: the violation's own, then the broken rule's, then the test's. */
+    private Optional<String> hint(LabManifest.Test test, Outcome outcome) {
+        // A test's hint is about its rule, which says nothing about code that ran out of fuel.
+        return outcome.status() == Outcome.Status.FAILED
+                ? present(outcome.hint())
+                        .or(() -> lab.guidance().hint(outcome.rule()))
+                        .or(() -> present(test.hint()))
+                : Optional.empty();
     }
 
     private TestScore ungraded(LabManifest.Test test) {

@@ -56,13 +56,15 @@ public final class ManifestCheck {
                     () -> differences.add("%s: test \"%s\" (%s) is missing".formatted(
                             place, test.id(), test.method())));
         }
-        List<String> ids = discovery.tests().stream().map(LabManifest.Test::id).toList();
-        for (LabManifest.Test test : manifest.tests()) {
+        List<String> ids = manifest.withDeclaredTests(discovery.tests()).declaredTests().stream()
+                .map(LabManifest.Test::id)
+                .toList();
+        for (LabManifest.Test test : manifest.declaredTests()) {
             if (!ids.contains(test.id())) {
                 differences.add("%s: there is no test \"%s\" (%s)".formatted(place, test.id(), test.method()));
             }
         }
-        List<String> stated = manifest.tests().stream().map(LabManifest.Test::id).toList();
+        List<String> stated = manifest.declaredTests().stream().map(LabManifest.Test::id).toList();
         if (differences.isEmpty() && !stated.equals(ids)) {
             differences.add("%s: its tests stand in another order than they run in, %s".formatted(place, ids));
         }
@@ -101,7 +103,7 @@ public final class ManifestCheck {
         if (!discovery.problems().isEmpty()) {
             throw new InvalidLab(discovery.problems());
         }
-        LabManifest whole = head.withTests(discovery.tests());
+        LabManifest whole = head.withDeclaredTests(discovery.tests());
         List<String> problems = whole.problems("labs/%s/lab.json".formatted(labId));
         if (!problems.isEmpty()) {
             throw new InvalidLab(problems);

@@ -5,6 +5,7 @@ import dev.assay.grader.PreparedSolution;
 import dev.assay.grader.SolutionExaminer;
 import dev.assay.grader.SolutionResult;
 import dev.assay.grader.examine.ExaminationRequest;
+import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.verify.SolutionReader.Solutions;
 import dev.assay.grader.verify.VerifyReport.Role;
@@ -111,10 +112,23 @@ final class SolutionCheck {
                 results.merge(candidate, result, (earlier, later) -> earlier.holds() ? later : earlier);
                 problems.forEach(problem -> findings.problems.add(where + problem));
                 if (candidate.role() == Role.FLAWED) {
+                    marked.outcomes().stream()
+                            .filter(this::lacksStatement)
+                            .findFirst()
+                            .ifPresent(one -> findings.advice.add(
+                                    "%s: fails %s without a statement for students; use Violation.of or Require for: %s"
+                                            .formatted(candidate.place(), one.testId(), one.message())));
                     Set<String> failed = KnownSolution.notPassed(marked.outcomes());
                     killers.computeIfAbsent(candidate.name(), name -> new TreeSet<>(failed)).retainAll(failed);
                 }
             }
         }
+    }
+
+    /** A design rule's finding needs none: students read it whole. */
+    private boolean lacksStatement(Outcome outcome) {
+        return outcome.status() == Outcome.Status.FAILED
+                && (outcome.statement().isEmpty() || outcome.statement().contains("…"))
+                && lab.manifest().design().stream().noneMatch(rule -> rule.test().equals(Optional.of(outcome.testId())));
     }
 }

@@ -85,6 +85,13 @@ public final class Verifier {
         Optional<DiscoveredTests> discovery = discover(lab, findings);
         Solutions solutions = read(checkout, lab, options, findings);
         SolutionExaminer examiner = new SolutionExaminer(installation, lab, compiler, exam::examine);
+        if (options.stressRuns() > 0) {
+            String line = new StressCheck(lab, examiner, exam, options).check(solutions.chosen(), findings, progress);
+            return new VerifyReport(
+                    manifest.id(), manifest.title(), List.of(), Optional.empty(), Optional.empty(), findings.uncaught,
+                    findings.problems, findings.troubles, (System.nanoTime() - begin) / 1_000_000, Optional.of(line),
+                    findings.advice);
+        }
         SortedMap<String, byte[]> reference = solutions.reference().map(examiner::classes).orElseGet(TreeMap::new);
 
         SolutionCheck check = new SolutionCheck(lab, solutions, examiner, reference, options, findings);
@@ -103,13 +110,16 @@ public final class Verifier {
         if (options.seedFactor() == 1 && options.only().isEmpty() && lab.overrides().isEmpty()) {
             tests.idleTests(discovery.map(DiscoveredTests::keeps).orElse(Map.of()), matrix);
         }
+        if (options.only().isEmpty() || options.only().contains(Role.SKELETON.word())) {
+            findings.advice.addAll(UntestedClasses.find(lab, solutions, examiner, options.atOnce()));
+        }
         Optional<VerifyReport.MutantCounts> mutants = options.isMutants() && isProven(results)
                 ? solutions.reference().map(sources -> new MutantCheck(lab, checkout, options.onlyMutants(), findings)
                         .check(sources, examiner, reference, progress))
                 : Optional.empty();
         return new VerifyReport(
                 manifest.id(), manifest.title(), results, matrix, mutants, findings.uncaught, findings.problems,
-                findings.troubles, (System.nanoTime() - begin) / 1_000_000);
+                findings.troubles, (System.nanoTime() - begin) / 1_000_000, Optional.empty(), findings.advice);
     }
 
     private Optional<DiscoveredTests> discover(Lab lab, VerifyFindings findings) {

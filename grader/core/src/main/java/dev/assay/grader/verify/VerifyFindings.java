@@ -11,4 +11,7 @@ final class VerifyFindings {
     final List<String> troubles = new ArrayList<>();
     /** Flawed solutions that only tests would catch which an instructor has switched off. */
     final List<String> uncaught = new ArrayList<>();
+
+    /** What makes a lab harder for students than it has to be. Packs written for earlier versions may have it. */
+    final List<String> advice = new ArrayList<>();
 }

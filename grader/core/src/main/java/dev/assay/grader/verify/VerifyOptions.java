@@ -14,10 +14,18 @@ import java.util.List;
  *     to correct solutions (does any schedule fail them?), so with more than 1 flawed ones are left out
  * @param atOnce how many examinations run at the same time, at least 1
  * @param only names of the solutions to examine, for an author who works on them; empty for all
+ * @param stressRuns how many runs of the stress tests each solution gets, in place of the tests with points; 0 for none
  */
 public record VerifyOptions(
         boolean isMatrix, boolean isMutants, List<String> onlyMutants, List<Long> rootSeeds, int seedFactor, int atOnce,
-        List<String> only) {
+        List<String> only, int stressRuns) {
+    /** Options without stress runs. */
+    public VerifyOptions(
+            boolean isMatrix, boolean isMutants, List<String> onlyMutants, List<Long> rootSeeds, int seedFactor,
+            int atOnce, List<String> only) {
+        this(isMatrix, isMutants, onlyMutants, rootSeeds, seedFactor, atOnce, only, 0);
+    }
+
     /**
      * Every flawed solution against the test that it names, standard seeds, and an examination a processor.
      */
@@ -39,21 +47,26 @@ public record VerifyOptions(
 
     /** The same, with every flawed solution against every test. */
     public VerifyOptions withMatrix() {
-        return new VerifyOptions(true, isMutants, onlyMutants, rootSeeds, seedFactor, atOnce, only);
+        return new VerifyOptions(true, isMutants, onlyMutants, rootSeeds, seedFactor, atOnce, only, stressRuns);
     }
 
     /** The same, with those mutants of the reference whose line contains one of these texts; without any, all. */
     public VerifyOptions withMutants(List<String> texts) {
-        return new VerifyOptions(isMatrix, true, texts, rootSeeds, seedFactor, atOnce, only);
+        return new VerifyOptions(isMatrix, true, texts, rootSeeds, seedFactor, atOnce, only, stressRuns);
     }
 
     /** The same with other schedules. */
     public VerifyOptions withSeeds(List<Long> otherRootSeeds, int otherFactor) {
-        return new VerifyOptions(isMatrix, isMutants, onlyMutants, otherRootSeeds, otherFactor, atOnce, only);
+        return new VerifyOptions(isMatrix, isMutants, onlyMutants, otherRootSeeds, otherFactor, atOnce, only, stressRuns);
     }
 
     /** The same with only these solutions. */
     public VerifyOptions withOnly(List<String> names) {
-        return new VerifyOptions(isMatrix, isMutants, onlyMutants, rootSeeds, seedFactor, atOnce, names);
+        return new VerifyOptions(isMatrix, isMutants, onlyMutants, rootSeeds, seedFactor, atOnce, names, stressRuns);
+    }
+
+    /** The same with so many stress runs for each solution, in place of the tests with points. */
+    public VerifyOptions withStress(int runs) {
+        return new VerifyOptions(isMatrix, isMutants, onlyMutants, rootSeeds, seedFactor, atOnce, only, runs);
     }
 }

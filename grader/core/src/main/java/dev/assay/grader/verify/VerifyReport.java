@@ -16,6 +16,8 @@ import java.util.Optional;
  * @param problems what does not hold, a sentence or more each; empty if the lab is sound
  * @param troubles what could not be found out, through no fault of the lab's
  * @param wallMillis how long it took
+ * @param stress how many flawed solutions students can find by themselves, if that was asked
+ * @param advice what the author could improve; it does not fail the lab
  */
 public record VerifyReport(
         String labId,
@@ -26,7 +28,19 @@ public record VerifyReport(
         List<String> uncaught,
         List<String> problems,
         List<String> troubles,
-        long wallMillis) {
+        long wallMillis,
+        Optional<String> stress,
+        List<String> advice) {
+    /** A report without stress runs and advice. */
+    public VerifyReport(
+            String labId, String labTitle, List<Result> results, Optional<KillMatrix> matrix,
+            Optional<MutantCounts> mutants, List<String> uncaught, List<String> problems, List<String> troubles,
+            long wallMillis) {
+        this(
+                labId, labTitle, results, matrix, mutants, uncaught, problems, troubles, wallMillis, Optional.empty(),
+                List.of());
+    }
+
 
     /** Copies the lists. */
     public VerifyReport {
@@ -34,6 +48,7 @@ public record VerifyReport(
         uncaught = List.copyOf(uncaught);
         problems = List.copyOf(problems);
         troubles = List.copyOf(troubles);
+        advice = List.copyOf(advice);
     }
 
     /** What a solution is for. */
@@ -93,11 +108,13 @@ public record VerifyReport(
             }
         }
         mutants.ifPresent(counts -> text.append("  %-10s %s\n".formatted("mutants", summary(counts))));
+        stress.ifPresent(line -> text.append("  %-10s %s\n".formatted("stress", line)));
         if (!uncaught.isEmpty()) {
             text.append("  %-10s %d by no test that is left: %s\n".formatted(
                     "not caught", uncaught.size(), String.join(", ", uncaught)));
         }
         matrix.ifPresent(table -> text.append('\n').append(table.text().indent(2)));
+        list(text, "advice:", advice);
         list(text, "does not hold:", problems);
         list(text, "could not be found out:", troubles);
         text.append("  %s in %s s\n".formatted(

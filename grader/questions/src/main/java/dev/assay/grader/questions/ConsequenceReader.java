@@ -5,30 +5,19 @@ import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.LabManifest.Feedback;
 import dev.assay.grader.questions.Consequence.Form;
-import dev.assay.grader.score.RuleSentences;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Turns failures into sentences for a sheet of questions. Public tests are quoted. Of hidden ones only the words of the
- * lab's author are told, without the values, which student code could have chosen to give hidden input away; servers are
- * numbered anew. Where little is left of a sentence, the test's title stands for it.
+ * Turns failures into sentences for a sheet of questions. Public tests are quoted. Of hidden ones only the statement is
+ * told, which has no values. Where there is none, or it is too long, the test's title stands for it.
  */
 final class ConsequenceReader {
     private static final int MOST_CHARS = 180;
     private static final int MOST_CHARS_QUOTED = 280;
-    private static final int MOST_CHARS_OF_NAMES = 30;
-    private static final int LEAST_LETTERS = 14;
-    private static final int MOST_VALUES = 2;
-    private static final String VALUE = "…";
-    private static final String WRONG_RESULT = " with a wrong result: ";
+    private static final String NUMBER = "#";
     private static final Pattern EXCEPTION = Pattern.compile(" threw |\\.java:");
     private static final Pattern EXCEPTION_OF_JAVA =
             Pattern.compile(" threw (?:java\\.\\w+\\.)?(\\w{1,40}Exception)\\b");
@@ -42,26 +31,12 @@ final class ConsequenceReader {
             Pattern.compile("(?:\\. They begin to differ at |; the sizes must be and are ).*");
     /** How a test says that bad input was taken; the kinds of exceptions are no more than noise in a question. */
     private static final Pattern REFUSAL = Pattern.compile(" must be refused with \\S+, but .*");
-    /** Perhaps sentences that set the scene, and then the name of a thing: {@code The reply to a stranger}. */
-    private static final Pattern NOUN_PHRASE =
-            Pattern.compile("(?:.*[.] )?(The|An?|What|Whether|How)( [^.…]+(?:…[^.…]+)?)");
-    /** A clause whose point is the value that was taken out: {@code the guest is told ….} */
-    private static final Pattern POINTLESS = Pattern.compile(
-            "(?:\\b(?:told|returned|returns|is|are|was|be|gave|gives|says|said|answers|answered|with|got|has|because"
-                    + "|of|for|still|hold|to)|:|… and) …(?:[.,;]|$)|(?:\\banswer|, and) … ");
     private static final Pattern FAULT = Pattern.compile("(?<=\\.) \\([^()]+\\)$");
     private static final Pattern SENTENCE_END = Pattern.compile("(?<=[.!?])\\s+(?=\\p{Lu})");
-    private static final Pattern SERVER = Pattern.compile("([A-Za-z]{1,2})(\\d{1,2})");
-    /** A value that names nothing but servers: {@code itself and for S1}. */
-    private static final Pattern SERVERS = Pattern.compile("(?:(?:[A-Za-z]{1,2}\\d{1,2}|itself|and|for|or),? ?)+");
-
     private final LabManifest lab;
-    private final RuleSentences sentences;
-    private final Map<String, Optional<String>> general = new HashMap<>();
 
-    ConsequenceReader(LabManifest lab, RuleSentences sentences) {
+    ConsequenceReader(LabManifest lab) {
         this.lab = lab;
-        this.sentences = sentences;
     }
 
     /** What a failure says; empty if the test has run out of fuel, or has not failed. */
@@ -82,12 +57,11 @@ final class ConsequenceReader {
                     ? " (%s)".formatted(type.group(1))
                     : "")));
         }
-        Optional<String> form = general.computeIfAbsent(failure.message(), sentences::general);
-        String shape = told(form.filter(text -> !text.startsWith(VALUE)).orElse(failure.message()));
+        Optional<String> statement = Optional.of(failure.statement()).filter(text -> !text.isEmpty());
+        String shape = told(statement.orElse(failure.message()));
         // The fault that a test has tried does not make it another consequence.
-        String id = FAULT.matcher(subject(shape).orElse(shape)).replaceFirst("").replaceAll("\\d+", VALUE);
-        Optional<String> words =
-                (isHidden ? form.map(text -> named(text, failure.message())) : Optional.of(failure.message()))
+        String id = FAULT.matcher(subject(shape).orElse(shape)).replaceFirst("").replaceAll("\\d+", NUMBER);
+        Optional<String> words = (isHidden ? statement : Optional.of(failure.message()))
                 .map(text -> told(FAULT.matcher(text).replaceFirst("")))
                 .map(text -> WHERE_THEY_DIFFER.matcher(text).replaceFirst("."))
                 .map(text -> isHidden ? REFUSAL.matcher(text).replaceFirst(" is not refused as it should be.") : text)
@@ -96,10 +70,10 @@ final class ConsequenceReader {
         if (words.filter(ConsequenceReader::isTelling).isPresent()) {
             return Optional.of(new Consequence(id, failure.rule(), words.get(), failure.testId(), Form.BRIEF));
         }
-        if (words.filter(text -> !isHidden && text.length() <= MOST_CHARS_QUOTED).isPresent()) {
+        if (words.filter(text -> text.length() <= MOST_CHARS_QUOTED).isPresent()) {
             return Optional.of(new Consequence(id, failure.rule(), words.get(), failure.testId(), Form.LONG));
         }
-        return Optional.of(title(failure, words.flatMap(ConsequenceReader::wrongResult).orElse("")));
+        return Optional.of(title(failure));
     }
 
     /** Words of a test as one of four answers; those of a public one after its id, by which its source is found. */
@@ -117,7 +91,7 @@ final class ConsequenceReader {
         String test = outcome.testId();
         return new Consequence(
                 Consequence.titleId(test), outcome.rule(), "The test %s fails%s.".formatted(testName(test), how), test,
-                isHidden(test) && !how.startsWith(WRONG_RESULT) ? Form.BARE_TITLE : Form.TITLE);
+                isHidden(test) ? Form.BARE_TITLE : Form.TITLE);
     }
 
     boolean isHidden(String testId) {
@@ -140,23 +114,9 @@ final class ConsequenceReader {
         return comparison.matches() ? Optional.of(comparison.group(1)) : Optional.empty();
     }
 
-    /** How a test fails, by a comparison without its values; empty unless what they are values of can stand alone. */
-    private static Optional<String> wrongResult(String sentence) {
-        return subject(sentence)
-                .filter(ConsequenceReader::isTelling)
-                .map(NOUN_PHRASE::matcher)
-                .filter(Matcher::matches)
-                .map(subject -> WRONG_RESULT + subject.group(1).toLowerCase(Locale.ROOT) + subject.group(2));
-    }
-
-    /** Whether words can be read at a glance, and say something without the values that they lack. */
+    /** Whether words can be read at a glance. */
     private static boolean isTelling(String words) {
-        return words.length() <= MOST_CHARS
-                && (!words.contains(VALUE) || words.chars().filter(Character::isLetter).count() >= LEAST_LETTERS)
-                && words.chars().filter(c -> c == VALUE.charAt(0)).count() <= MOST_VALUES
-                && !words.startsWith(VALUE)
-                && !DUMP.matcher(words).find()
-                && !POINTLESS.matcher(words).find();
+        return words.length() <= MOST_CHARS && !DUMP.matcher(words).find();
     }
 
     /** Without the questions that tests ask to help; those give the answer away. */
@@ -165,36 +125,5 @@ final class ConsequenceReader {
                 .filter(part -> !part.endsWith("?"))
                 .collect(Collectors.joining(" "));
         return told.isEmpty() ? sentence : told;
-    }
-
-    /** The general sentence with names of servers: the first that is named is S1, whatever it was called. */
-    private static String named(String general, String sentence) {
-        List<String> words = List.of(general.split(VALUE, -1));
-        Matcher values = Pattern.compile(
-                        words.stream().map(Pattern::quote).collect(Collectors.joining("(.*?)")), Pattern.DOTALL)
-                .matcher(sentence);
-        if (!values.matches()) {
-            return general;
-        }
-        List<String> known = new ArrayList<>();
-        String named = words.getFirst();
-        for (int value = 1; value < words.size(); value++) {
-            // The words before it can end with a server's letter.
-            String letter = words.get(value - 1).endsWith("S") ? "S" : "";
-            String whole = letter + values.group(value);
-            String name = whole.length() <= MOST_CHARS_OF_NAMES && SERVERS.matcher(whole).matches()
-                    ? SERVER.matcher(whole).replaceAll(server -> server.group(1) + number(server.group(), known))
-                            .substring(letter.length())
-                    : VALUE;
-            named += name + words.get(value);
-        }
-        return named;
-    }
-
-    private static int number(String server, List<String> known) {
-        if (!known.contains(server)) {
-            known.add(server);
-        }
-        return known.indexOf(server) + 1;
     }
 }

@@ -13,7 +13,6 @@ import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.mutate.Mutant;
 import dev.assay.grader.mutate.Mutants;
-import dev.assay.grader.score.RuleSentences;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,7 +33,6 @@ public final class Questioner implements AutoCloseable {
     private final Examiner examiner;
     private final SolutionExaminer solutions;
     private final Background<SortedMap<String, byte[]>> reference;
-    private final RuleSentences sentences;
     private final Optional<SubmittedSources> skeleton;
 
     /**
@@ -49,7 +47,6 @@ public final class Questioner implements AutoCloseable {
         this.solutions = new SolutionExaminer(
                 program, lab, compiler, request -> examiner.examine(request, ExaminationProgress.NONE));
         this.reference = new Background<>(solutions::reference);
-        this.sentences = RuleSentences.of(lab, program);
         this.skeleton = skeleton(program, lab.manifest().id());
     }
 
@@ -113,7 +110,7 @@ public final class Questioner implements AutoCloseable {
                 throw new NothingToAsk("nothing can be asked: it passes no test");
             }
             List<Question> questions = new SheetMaker(
-                            manifest, new ConsequenceReader(manifest, sentences), runs, tests, draw, atOnce)
+                            manifest, new ConsequenceReader(manifest), runs, tests, draw, atOnce)
                     .questions(new ChangeWords(submission), changes.result(), suspects, count);
             if (questions.isEmpty()) {
                 throw new NothingToAsk("nothing can be asked: no line of it can be changed so that a test notices");

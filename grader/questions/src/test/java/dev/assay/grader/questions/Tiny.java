@@ -5,7 +5,6 @@ import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.mutate.Mutant;
-import dev.assay.grader.score.RuleSentences;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -34,7 +33,7 @@ final class Tiny {
     private Tiny() {}
 
     static ConsequenceReader reader() {
-        return new ConsequenceReader(LAB, RuleSentences.none());
+        return new ConsequenceReader(LAB);
     }
 
     static Mutant without(String file, String line) {

@@ -136,7 +136,9 @@ final class Examination {
                         one.line(),
                         testContext.schedule(),
                         schedulesRun,
-                        Fuel.spent()))
+                        Fuel.spent(),
+                        one.statement(),
+                        one.hint()))
                 .orElseGet(() -> new Finished(
                         test.id(), Finished.Status.PASSED, "", "", "", 0, -1, schedulesRun, Fuel.spent()));
     }

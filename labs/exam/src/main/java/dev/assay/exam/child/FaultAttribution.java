@@ -88,7 +88,8 @@ final class FaultAttribution implements Judge {
         }
         return switch (thrown) {
             case Violation violation ->
-                Optional.of(Verdict.of(Verdict.Kind.FAILED, violation.rule(), violation.sentence()));
+                Optional.of(Verdict.of(Verdict.Kind.FAILED, violation.rule(), violation.sentence())
+                        .stating(violation.statement(), violation.hint()));
             case Exhausted exhausted -> Optional.of(spent(exhausted.kind(), "", 0)); // of an earlier test's fuel
             // Trusted code neither recurses nor hoards; a lab's own verification would have shown it.
             case StackOverflowError overflow -> Optional.of(spent(Exhausted.Kind.DEPTH, overflow));
@@ -125,14 +126,17 @@ final class FaultAttribution implements Judge {
     private static Verdict gave(Throwable thrown) {
         Matcher returned = RETURNED.matcher(
                 thrown instanceof NullPointerException && thrown.getMessage() != null ? thrown.getMessage() : "");
-        return Verdict.of(
-                Verdict.Kind.FAILED,
-                API,
+        return withoutValues(
                 returned.find()
                         ? "%s() gives null, which its contract does not allow here.".formatted(returned.group(1))
                         : ("The test cannot go on with what your code gave (%s): something is null, empty, or of"
                                         + " another kind than its contract promises.")
-                                .formatted(thrown.getClass().getSimpleName()));
+                                .formatted(Blame.kind(thrown)));
+    }
+
+    /** The verdict on a misuse whose message depends on no input. */
+    private static Verdict withoutValues(String message) {
+        return Verdict.of(Verdict.Kind.FAILED, API, message).stating(message, "");
     }
 
     static boolean isStudents(Class<?> type) {
@@ -187,12 +191,8 @@ final class FaultAttribution implements Judge {
      * cannot be said where; but a test that calls ports itself expects them to fail.
      */
     private static Verdict escaped(RuntimeException failure) {
-        return Verdict.of(
-                Verdict.Kind.FAILED,
-                API,
-                ("Your code lets %s escape, the failure of a port. Calls of ports do fail; what then is your code's"
-                                + " decision.")
-                        .formatted(failure.getClass().getSimpleName()));
+        return withoutValues("Your code lets %s escape. Calls of ports can fail, and your code has to handle that."
+                .formatted(Blame.kind(failure)));
     }
 
     private static Verdict threw(Throwable thrown, Optional<StackTraceElement> frame) {
@@ -206,7 +206,9 @@ final class FaultAttribution implements Judge {
                 API,
                 "Your code threw " + thrown.getClass().getName() + place + said + ".",
                 file,
-                line);
+                line,
+                "Your code threw " + Blame.kind(thrown) + ".",
+                "");
     }
 
     private static Verdict spent(Exhausted.Kind kind, Throwable thrown) {
@@ -227,29 +229,26 @@ final class FaultAttribution implements Judge {
     }
 
     private static Verdict spent(Exhausted.Kind kind, String file, int line) {
-        if (kind == Exhausted.Kind.DEADLOCK) {
-            String at = file.isEmpty() ? "" : line == 0 ? " at " + file : " at " + file + ":" + line;
-            return new Verdict(
-                    Verdict.Kind.FAILED,
-                    kind.name(),
-                    ("Your code waits%s, and nobody can wake it: while it waits, nothing else runs that could call"
-                                    + " notify. Let the handler return, and go on when a message or a timer comes.")
-                            .formatted(at),
-                    file,
-                    line);
-        }
-        String where = file.isEmpty() ? "" : line == 0 ? ", at last at " + file : ", at last at " + file + ":" + line;
+        String place = file.isEmpty() ? "" : line == 0 ? " at " + file : " at " + file + ":" + line;
+        boolean isDeadlock = kind == Exhausted.Kind.DEADLOCK;
         String message = switch (kind) {
-            case FUEL -> ("Your code used up its budget of computation%s: many times what the test needs. "
-                    + "Look for a loop that does not end.").formatted(where);
-            case MEMORY -> ("Your code used up its memory%s: %d MB for one run. All that it ever makes counts, what it"
-                    + " has dropped again too. Look for a collection or a text that only grows, and for objects or"
-                    + " texts that are made anew in a loop.").formatted(where, Fuel.DEFAULT_BYTES >> 20);
-            case DEADLOCK -> throw new IllegalStateException("not spent");
-            case DEPTH -> "Your code called itself too deeply%s. Look for a recursion that does not end."
-                    .formatted(where);
+            case FUEL -> "Your code used up its budget of computation%s: many times what the test needs. "
+                    + "Look for a loop that does not end.";
+            case MEMORY -> "Your code used up its memory%s: " + (Fuel.DEFAULT_BYTES >> 20) + " MB for one run. Every"
+                    + " allocation counts, even if it is dropped later. Look for a collection or a text that only"
+                    + " grows, and for objects or texts that are created in a loop.";
+            case DEADLOCK -> "Your code waits%s, and nobody can wake it: while it waits, nothing else runs that could"
+                    + " call notify. Let the handler return, and go on when a message or a timer comes.";
+            case DEPTH -> "Your code called itself too deeply%s. Look for a recursion that does not end.";
         };
-        return new Verdict(Verdict.Kind.SPENT, kind.name(), message, file, line);
+        return new Verdict(
+                isDeadlock ? Verdict.Kind.FAILED : Verdict.Kind.SPENT,
+                kind.name(),
+                message.formatted(isDeadlock || place.isEmpty() ? place : ", at last" + place),
+                file,
+                line,
+                message.formatted(""),
+                "");
     }
 
     private static String file(StackTraceElement frame) {

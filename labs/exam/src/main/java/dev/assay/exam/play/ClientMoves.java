@@ -1,5 +1,6 @@
 package dev.assay.exam.play;
 
+import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.play.Controls;
 import dev.assay.simulator.play.ImpossibleMove;
 import dev.assay.simulator.play.Move;
@@ -7,15 +8,36 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /** The moves that a playground adds: what clients can ask, and what can be checked when the trouble is over. */
 public final class ClientMoves {
-    private record Offer(BooleanSupplier isPossible, Consumer<Controls> action) {}
+    private record Offer(BooleanSupplier isPossible, Runnable action) {}
 
     private final Map<String, Offer> offers = new LinkedHashMap<>();
 
     ClientMoves() {}
+
+    /** Moves for a stress test, which makes them with {@link #askAtRandom} and {@link #runChecks}. */
+    public static ClientMoves unattended() {
+        return new ClientMoves();
+    }
+
+    /** Starts one of the requests that are possible now, all equally likely; does nothing if none is. */
+    public void askAtRandom(RandomStream random) {
+        List<String> requests = possible().stream().filter(move -> move.startsWith("ask ")).toList();
+        if (!requests.isEmpty()) {
+            offers.get(requests.get(random.nextInt(requests.size()))).action().run();
+        }
+    }
+
+    /** Runs all checks in the order in which they were added. End the faults first. */
+    public void runChecks() {
+        offers.forEach((move, offer) -> {
+            if (move.startsWith("check ")) {
+                offer.action().run();
+            }
+        });
+    }
 
     /** Adds a request that is always possible, see {@link #request(String, BooleanSupplier, Runnable)}. */
     public void request(String name, Runnable begin) {
@@ -31,7 +53,7 @@ public final class ClientMoves {
      * @throws IllegalArgumentException if the name is taken, or has other characters
      */
     public void request(String name, BooleanSupplier isPossible, Runnable begin) {
-        add("ask " + name, new Offer(isPossible, controls -> controls.request(begin)));
+        add("ask " + name, new Offer(isPossible, begin));
     }
 
     /**
@@ -41,7 +63,7 @@ public final class ClientMoves {
      * @throws IllegalArgumentException as for a request
      */
     public void check(String name, Runnable test) {
-        add("check " + name, new Offer(() -> true, controls -> controls.withoutTrouble(test)));
+        add("check " + name, new Offer(() -> true, test));
     }
 
     private void add(String move, Offer offer) {
@@ -61,6 +83,10 @@ public final class ClientMoves {
         if (offer == null || !offer.isPossible().getAsBoolean()) {
             throw new ImpossibleMove("\"%s\" is not offered at this step.".formatted(move.object()));
         }
-        offer.action().accept(controls);
+        if (move.verb().equals("ask")) {
+            controls.request(offer.action());
+        } else {
+            controls.withoutTrouble(offer.action());
+        }
     }
 }

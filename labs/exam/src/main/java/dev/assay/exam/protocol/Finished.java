@@ -12,6 +12,8 @@ package dev.assay.exam.protocol;
  * @param schedule the index of the schedule that failed, counted from 0; -1 if there is none
  * @param schedulesRun how many schedules were begun
  * @param fuelSpent how much fuel student code has spent
+ * @param statement the message as fixed text without values; empty if there is none
+ * @param hint advice for this particular failure; empty if there is none
  */
 public record Finished(
         String testId,
@@ -22,8 +24,17 @@ public record Finished(
         int line,
         int schedule,
         int schedulesRun,
-        long fuelSpent)
+        long fuelSpent,
+        String statement,
+        String hint)
         implements Frame {
+    /** A result without a statement and a hint. */
+    public Finished(
+            String testId, Status status, String rule, String message, String file, int line, int schedule,
+            int schedulesRun, long fuelSpent) {
+        this(testId, status, rule, message, file, line, schedule, schedulesRun, fuelSpent, "", "");
+    }
+
 
     /** How a test can end. */
     public enum Status {
@@ -39,7 +50,8 @@ public record Finished(
 
     /** The same verdict with another sentence about it. */
     public Finished saying(String other) {
-        return new Finished(testId, status, rule, other, file, line, schedule, schedulesRun, fuelSpent);
+        return new Finished(
+                testId, status, rule, other, file, line, schedule, schedulesRun, fuelSpent, statement, hint);
     }
 
     /** The same test, passed. */

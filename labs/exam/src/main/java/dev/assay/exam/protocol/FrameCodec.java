@@ -120,7 +120,9 @@ public final class FrameCodec {
                 .count(finished.line())
                 .count(finished.schedule())
                 .count(finished.schedulesRun())
-                .number(finished.fuelSpent());
+                .number(finished.fuelSpent())
+                .text(finished.statement(), MOST_MESSAGE_CHARS)
+                .text(finished.hint(), MOST_MESSAGE_CHARS);
     }
 
     private static void discovered(FrameWriter sink, Discovered discovered) {
@@ -231,7 +233,9 @@ public final class FrameCodec {
                 source.count(),
                 source.count(),
                 source.count(),
-                source.number());
+                source.number(),
+                source.text(MOST_MESSAGE_CHARS),
+                source.text(MOST_MESSAGE_CHARS));
     }
 
     private static Discovered discovered(FrameReader source) throws MalformedFrame {

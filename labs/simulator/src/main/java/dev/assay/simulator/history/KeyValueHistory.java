@@ -72,10 +72,13 @@ public final class KeyValueHistory {
         byKey.forEach((key, history) -> {
             if (!Linearizability.holds(VALUE, history)) {
                 List<Operation<Request, Answer>> contradiction = Linearizability.contradiction(VALUE, history);
-                throw new Violation(
-                        rule,
-                        sentence(key, contradiction),
-                        HistoryExcerpt.around(contradiction, history).stream()
+                throw Violation.of(
+                                rule,
+                                "The clients' answers are not linearizable: no order of the operations on one key"
+                                        + " explains them all. A read was stale, or a write was lost, applied twice"
+                                        + " or wrongly refused.",
+                                sentence(key, contradiction))
+                        .withHistory(HistoryExcerpt.around(contradiction, history).stream()
                                 .map(operation -> shown(key, operation, contradiction.contains(operation)))
                                 .toList());
             }

@@ -44,8 +44,10 @@ public final class Client {
         public Optional<R> answer() {
             return tries.stream().filter(Request::isAnswered).findFirst().map(request -> {
                 if (request.result() == null) {
-                    throw new Violation(
-                            "API", "A request (" + request.what() + ") gives null; its contract promises an answer.");
+                    throw Violation.of(
+                    "API",
+                    "A request returned null; its contract promises an answer.",
+                    "A request (" + request.what() + ") gives null; its contract promises an answer.");
                 }
                 return request.result();
             });

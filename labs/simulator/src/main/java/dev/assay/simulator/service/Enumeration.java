@@ -20,8 +20,9 @@ public final class Enumeration implements Chooser {
             options.add(count);
         } else if (options.get(position) != count) {
             // Only what is examined can differ: the same choices went before.
-            throw new Violation(
+            throw Violation.of(
                     "deterministic",
+                    "Your code behaved differently when the same requests were repeated in the same order.",
                     "The same requests in the same order went differently the second time: choice " + position + " had "
                             + options.get(position) + " options, and has " + count + " now.");
         }

@@ -180,7 +180,7 @@ public final class Explorer {
         try {
             scenario.run(world);
         } catch (Violation violation) {
-            throw violation.saying(violation.sentence() + " (" + what + ")");
+            throw violation.during(Fault.kinds(world.injectedFaults()), what);
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.assay.simulator.service;
 
+import dev.assay.simulator.FixedText;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -58,6 +60,23 @@ public sealed interface Fault {
      */
     record PauseFor(Supplier<Request<?>> other, long mostMillis) implements Fault {}
 
+    /** Its kind as fixed text, without the call that it strikes; empty for {@link None}. */
+    default String kind() {
+        return switch (this) {
+            case None _ -> "";
+            case CrashBefore _ -> "a crash before a call";
+            case CrashAfter _ -> "a crash after a call";
+            case LostRequest _ -> "a lost request";
+            case LostReply _ -> "a lost reply";
+            case LateEffect _ -> "a call that takes effect after its timeout";
+            case Dropped _ -> "a dropped message";
+            case Damaged _ -> "damaged data";
+            case Refused _ -> "a refused call";
+            case Pause _ -> "a long pause";
+            case PauseFor _ -> "a pause while another request runs";
+        };
+    }
+
     /**
      * It in words.
      *
@@ -82,5 +101,17 @@ public sealed interface Fault {
             case Pause pause -> "the process stands still for " + pause.millis() + " ms before call " + what;
             case PauseFor pause -> "the process stands still before call " + what + ", while another request runs";
         };
+    }
+
+    /** The distinct kinds of these faults as fixed text, in alphabetical order; empty if there is no fault. */
+    static String kinds(Collection<Fault> faults) {
+        return faults.stream()
+                .map(Fault::kind)
+                .filter(kind -> !kind.isEmpty())
+                .distinct()
+                .sorted()
+                .reduce((some, next) -> FixedText.of(some, ", ", next))
+                .map(list -> FixedText.of("injected faults: ", list))
+                .orElse("");
     }
 }

@@ -134,9 +134,10 @@ final class Locks implements Monitors.Locks {
     void requireNobodyWaits() {
         for (World.Task task : everybodyWaiting) {
             if (task.isAlive()) {
-                throw new Violation(
-                        "deadlock",
-                        task.inWords()
+                throw Violation.of(
+                            "deadlock",
+                            "Deadlock: your code waits for a lock that is never released, or is never notified.",
+                            task.inWords()
                                 + " waits for a lock that is never given back, or to be notified.");
             }
         }

@@ -1,6 +1,8 @@
 package dev.assay.simulator.service;
 
 import dev.assay.kit.port.Unavailable;
+import dev.assay.simulator.Blame;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Violation;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +70,13 @@ public final class Request<R> {
      */
     public R result() {
         if (state != State.ANSWERED) {
-            throw new Violation("answer", "A request (" + what + ") should have an answer by now; " + switch (state) {
+            String statement = switch (state) {
+                case RUNNING -> "A request did not finish in time.";
+                case LOST -> "A request got no answer, because its process died.";
+                default -> FixedText.of("A request that had to succeed failed with ", Blame.kind(failure), ".");
+            };
+            throw Violation.of("answer", statement, "A request (" + what + ") should have an answer by now; "
+                    + switch (state) {
                 case RUNNING -> "it still runs.";
                 case LOST -> "its process has died.";
                 default -> "it has failed with " + failure.getClass().getSimpleName() + ".";

@@ -52,8 +52,9 @@ final class RowLocks {
             throw new Transaction.Cut(); // a statement that came late, and whose sender has gone: nobody waits for it
         }
         if (lock.owner.task() == task) {
-            throw new Violation(
+            throw Violation.of(
                     "deadlock",
+                    "Deadlock: a request waits for a row that its own open transaction has locked.",
                     task.inWords() + " waits for itself: the row '" + key
                             + "' is locked by a transaction of the same request.");
         }

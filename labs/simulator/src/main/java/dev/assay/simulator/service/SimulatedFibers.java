@@ -27,9 +27,11 @@ public final class SimulatedFibers implements Fibers {
             public void atRest() {
                 for (World.Task task : everybodyWaiting) {
                     if (task.isAlive()) {
-                        throw new Violation(
-                                "deadlock",
-                                task.inWords() + " waits for a promise that nobody keeps, or for a lock that is never "
+                        throw Violation.of(
+                            "deadlock",
+                            "Deadlock: your code waits for a promise that is never completed, or for a lock that is"
+                                    + " never released.",
+                            task.inWords() + " waits for a promise that nobody keeps, or for a lock that is never "
                                         + "given back.");
                     }
                 }

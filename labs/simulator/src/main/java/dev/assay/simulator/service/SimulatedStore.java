@@ -71,8 +71,10 @@ public final class SimulatedStore implements Store {
             @Override
             public void ended(World.Task task) {
                 if (open.stream().anyMatch(transaction -> transaction.task() == task)) {
-                    throw new Violation(
+                    throw Violation.of(
                             "API",
+                            "A request ended with a transaction still open and holding its locks. Close every"
+                                    + " transaction, best with try-with-resources.",
                             task.inWords() + " has ended, and a transaction that it began is still open and holds its "
                                     + "locks. Close it, best with try-with-resources.");
                 }
@@ -82,9 +84,10 @@ public final class SimulatedStore implements Store {
             public void atRest() {
                 for (Transaction transaction : open) {
                     if (transaction.waitsFor() != null) {
-                        throw new Violation(
-                                "deadlock",
-                                transaction.task().inWords() + " waits for the row '" + transaction.waitsFor()
+                        throw Violation.of(
+                            "deadlock",
+                            "Deadlock: a transaction waits for a row lock that is never released.",
+                            transaction.task().inWords() + " waits for the row '" + transaction.waitsFor()
                                         + "', which is never given back.");
                     }
                 }

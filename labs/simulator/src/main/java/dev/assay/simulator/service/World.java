@@ -3,6 +3,7 @@ package dev.assay.simulator.service;
 import dev.assay.kit.port.PortException;
 import dev.assay.kit.port.TxAborted;
 import dev.assay.simulator.Blame;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Lease;
 import dev.assay.simulator.Mix;
 import dev.assay.simulator.Schedule;
@@ -78,6 +79,7 @@ public final class World {
     private final Locks locks = new Locks(this);
     private final PriorityQueue<Step> queue = new PriorityQueue<>();
     private final List<PortCall> calls = new ArrayList<>();
+    private final List<Fault> injected = new ArrayList<>();
     private final List<Watcher> watchers = new ArrayList<>();
     private final Trial trial;
     private final int number;
@@ -177,6 +179,11 @@ public final class World {
         return List.copyOf(calls);
     }
 
+    /** The faults that have struck so far, in their order; see {@link Fault#kinds}. */
+    public List<Fault> injectedFaults() {
+        return List.copyOf(injected);
+    }
+
     /** Has this done after so long. */
     public void after(long millis, Runnable action) {
         afterNanos(millis * NANOS_PER_MILLI, action);
@@ -243,7 +250,10 @@ public final class World {
                 }
                 step(chosen());
                 if (++steps > MOST_STEPS) {
-                    throw new Violation("livelock", "After " + MOST_STEPS + " steps the service has not come to rest.");
+                    throw Violation.of(
+                            "livelock",
+                            "The service keeps making calls and never becomes idle.",
+                            "After " + MOST_STEPS + " steps the service has not come to rest.");
                 }
             }
         } finally {
@@ -329,7 +339,10 @@ public final class World {
             end = ending;
             return;
         } catch (Throwable thrown) {
-            end = new Violation("API", "A request to " + task.name() + " (" + request.what() + ") threw "
+            end = Violation.of(
+                    "API",
+                    FixedText.of("Your code threw ", Blame.kind(thrown), " while it served a request."),
+                    "A request to " + task.name() + " (" + request.what() + ") threw "
                     + Blame.describe(thrown, setup.studentPackage()) + ".");
             return;
         }
@@ -417,6 +430,9 @@ public final class World {
         calls.add(call);
         int message = chronicle.calls(task, call);
         Fault fault = faultAt(task, port, call, timeoutMillis);
+        if (!(fault instanceof Fault.None)) {
+            injected.add(fault);
+        }
         pauseBefore(task, fault);
         return new RoundTrip<>(
                         this,

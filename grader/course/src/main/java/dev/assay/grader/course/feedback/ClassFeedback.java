@@ -6,7 +6,6 @@ import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.gradebook.Mark;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.publish.Bundle;
-import dev.assay.grader.score.RuleSentences;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -48,7 +47,7 @@ public record ClassFeedback(
      * @throws UnusableDataException if no platform has named anything in it
      */
     public static ClassFeedback of(
-            ClassStore store, LabManifest lab, RuleSentences sentences, List<Mark> marks, Optional<Path> submissions)
+            ClassStore store, LabManifest lab, List<Mark> marks, Optional<Path> submissions)
             throws IOException, UnusableDataException {
         Optional<PlatformNames> names = Optional.empty();
         if (submissions.isPresent()) {
@@ -59,7 +58,7 @@ public record ClassFeedback(
                         .formatted(submissions.get()));
             }
         }
-        FeedbackWriter writer = new FeedbackWriter(store, lab, sentences);
+        FeedbackWriter writer = new FeedbackWriter(store, lab);
         Packages all = new Packages(names);
         marks.forEach(mark -> writer.write(mark).ifPresentOrElse(all::add, () -> all.silent.add(mark.student())));
         return all.feedback();

@@ -12,7 +12,6 @@ import dev.assay.grader.report.ScoreJson;
 import dev.assay.grader.report.html.HtmlReport;
 import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.Points;
-import dev.assay.grader.score.RuleSentences;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.trace.TraceFile;
@@ -30,20 +29,18 @@ import java.util.SortedMap;
 final class FeedbackWriter {
     private final ClassStore store;
     private final LabManifest lab;
-    private final RuleSentences sentences;
     private final Recordings recordings;
 
-    FeedbackWriter(ClassStore store, LabManifest lab, RuleSentences sentences) {
+    FeedbackWriter(ClassStore store, LabManifest lab) {
         this.store = store;
         this.lab = lab;
-        this.sentences = sentences;
         this.recordings = new Recordings(store);
     }
 
     /** What belongs to a mark; empty if nothing was handed in. */
     Optional<StudentFeedback> write(Mark mark) {
         return mark.filed(store).map(filed -> {
-            Scorecard told = Audience.STUDENT.of(ScoreJson.read(filed.scoreJson()), lab, sentences);
+            Scorecard told = Audience.STUDENT.of(ScoreJson.read(filed.scoreJson()), lab);
             SortedMap<String, TraceFile> traces = Audience.STUDENT.of(told, recordings.of(filed.key()));
             Scorecard card = withRecordingsOf(told, traces.keySet());
             List<SourceFile> sources =

@@ -23,7 +23,6 @@ import dev.assay.grader.lab.LabManifest.Visibility;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.report.ScoreJson;
 import dev.assay.grader.score.GradeInputs;
-import dev.assay.grader.score.RuleSentences;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
@@ -113,7 +112,7 @@ class ClassFeedbackTest {
 
     private ClassFeedback feedback(Optional<Path> submissions) throws IOException, UnusableDataException {
         List<Mark> marks = new Gradebook(Policy.LENIENT).marks(store.students(), Map.of(LAB, store.attempts(LAB)));
-        return ClassFeedback.of(store, MANIFEST, RuleSentences.none(), marks, submissions);
+        return ClassFeedback.of(store, MANIFEST,  marks, submissions);
     }
 
     private static String text(SortedMap<String, Bundle.Item> files, String path) {

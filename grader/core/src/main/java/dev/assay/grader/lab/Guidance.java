@@ -1,0 +1,53 @@
+package dev.assay.grader.lab;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a lab offers students for finding their bugs, beyond the public tests.
+ *
+ * @param rules rules in the order from causes to symptoms
+ * @param closed ids of the parts whose expected values are the answers; no feedback level or package reveals them
+ * @param stress the tests of {@code assay stress}: public, without points, and never part of a grade
+ */
+public record Guidance(List<Rule> rules, List<String> closed, List<LabManifest.Test> stress) {
+    /** That of a lab which states none. */
+    public static final Guidance NONE = new Guidance(List.of(), List.of(), List.of());
+
+    /** The part that stress tests declare. It is not among the parts of lab.json. */
+    public static final LabManifest.Part STRESS = new LabManifest.Part("STRESS", "Stress", 0);
+
+    /** Copies the lists. */
+    public Guidance {
+        rules = List.copyOf(rules);
+        closed = List.copyOf(closed);
+        stress = List.copyOf(stress);
+    }
+
+    /**
+     * A rule that tests can report.
+     *
+     * @param id the rule's name in violations
+     * @param hint replaces the test's hint when this rule is broken; empty to keep the test's
+     */
+    public record Rule(String id, String hint) {}
+
+    /** The hint for a broken rule, if the lab has one. */
+    public Optional<String> hint(String rule) {
+        return rules.stream()
+                .filter(one -> one.id().equals(rule) && !one.hint().isEmpty())
+                .map(Rule::hint)
+                .findFirst();
+    }
+
+    /** How far a broken rule is from the cause of a failure, from 0; rules that are not listed are farthest. */
+    public int distance(String rule) {
+        return (int) rules.stream().takeWhile(one -> !one.id().equals(rule)).count();
+    }
+
+    /** Whether a hidden test's values stay hidden at every feedback level, and the test out of every package. */
+    public boolean isClosed(LabManifest.Test test) {
+        return test.isHidden()
+                && (closed.contains(test.part()) || test.feedback().compareTo(LabManifest.Feedback.HINT) < 0);
+    }
+}

@@ -1,0 +1,130 @@
+package dev.assay.grader.verify;
+
+import dev.assay.grader.Parallel;
+import dev.assay.grader.PreparedSolution;
+import dev.assay.grader.SolutionExaminer;
+import dev.assay.grader.SolutionResult;
+import dev.assay.grader.StressSearch;
+import dev.assay.grader.examine.ExaminationRequest;
+import dev.assay.grader.examine.ExaminationResult;
+import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.verify.VerifyReport.Role;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Measures which flawed solutions a student would discover with {@code check} and {@code stress}, and checks that the
+ * search reports nothing on correct ones.
+ */
+final class StressCheck {
+    private final Lab lab;
+    private final SolutionExaminer examiner;
+    private final Verifier.Exam exam;
+    private final VerifyOptions options;
+
+    StressCheck(Lab lab, SolutionExaminer examiner, Verifier.Exam exam, VerifyOptions options) {
+        this.lab = lab;
+        this.examiner = examiner;
+        this.exam = exam;
+        this.options = options;
+    }
+
+    /** What a student would learn of a solution; both fields are empty if nothing is found. */
+    private record Found(Optional<String> failure, Optional<String> trouble) {
+        static final Found NOTHING = new Found(Optional.empty(), Optional.empty());
+    }
+
+    /** Examines the solutions, adds what does not hold to the findings, and returns the line for the report. */
+    String check(List<KnownSolution> solutions, VerifyFindings findings, VerifyProgress progress) {
+        List<KnownSolution> searched =
+                solutions.stream().filter(one -> one.role() != Role.SKELETON).toList();
+        int runsAtOnce = Math.max(1, options.atOnce() / Math.max(1, searched.size()));
+        AtomicInteger done = new AtomicInteger();
+        List<Found> results = Parallel.map(searched, options.atOnce(), one -> {
+            Found found = search(one, runsAtOnce);
+            synchronized (done) {
+                progress.examined("stress of " + one.shown(), done.incrementAndGet(), searched.size());
+            }
+            return found;
+        });
+        List<String> missed = new ArrayList<>();
+        int flawed = 0;
+        for (int i = 0; i < searched.size(); i++) {
+            KnownSolution one = searched.get(i);
+            Found found = results.get(i);
+            found.trouble().ifPresent(why -> findings.troubles.add(one.place() + ": " + why));
+            if (one.role() != Role.FLAWED) {
+                found.failure()
+                        .ifPresent(what -> findings.problems.add(one.place() + ": is correct, yet fails " + what));
+                continue;
+            }
+            flawed++;
+            if (found.failure().isEmpty()) {
+                missed.add(one.name());
+            }
+        }
+        int exposed = flawed - missed.size();
+        return "%d of %d flawed solutions (%d %%) fail a public test or one of %d stress runs%s"
+                .formatted(
+                        exposed,
+                        flawed,
+                        100 * exposed / Math.max(1, flawed),
+                        options.stressRuns(),
+                        missed.isEmpty() ? "" : "; not exposed: " + String.join(", ", missed));
+    }
+
+    private Found search(KnownSolution solution, int runsAtOnce) {
+        PreparedSolution prepared = examiner.prepare(solution.submission());
+        if (!(prepared instanceof PreparedSolution.Fit fit)) {
+            return new Found(Optional.empty(), Optional.of(((SolutionResult.Unfit) prepared).why()));
+        }
+        ExaminationRequest stress = ExaminationRequest.of(lab.withStressTests(), fit.admitted());
+        if (solution.role() == Role.FLAWED) {
+            Found inPublic = found("", exam.examine(ExaminationRequest.of(lab.withPublicTests(), fit.admitted())));
+            if (!inPublic.equals(Found.NOTHING)) {
+                return inPublic;
+            }
+        }
+        return new StressSearch(options.rootSeeds().equals(VerifyOptions.QUICK.rootSeeds())
+                                ? StressSearch.DEFAULT_SEED
+                                : options.rootSeeds().getFirst(),
+                        options.stressRuns(),
+                        runsAtOnce)
+                .search(stress, this::untilFailure, passed -> {})
+                .map(stop -> found("stress run %d: ".formatted(stop.run()), stop.result()))
+                .orElse(Found.NOTHING);
+    }
+
+    /** Each test needs the one before it, so that none runs after the first failure. */
+    private ExaminationResult untilFailure(ExaminationRequest request) {
+        List<LabManifest.Test> chained = new ArrayList<>();
+        for (LabManifest.Test test : request.tests()) {
+            chained.add(chained.isEmpty() ? test : test.withNeeds(List.of(chained.getLast().id())));
+        }
+        return exam.examine(request.withTests(chained));
+    }
+
+    private static Found found(String where, ExaminationResult result) {
+        return switch (result) {
+            case ExaminationResult.Trouble trouble ->
+                new Found(Optional.empty(), Optional.of(where + trouble.message()));
+            case ExaminationResult.Outcomes all ->
+                new Found(
+                        all.outcomes().stream()
+                                .filter(outcome -> !outcome.hasPassed())
+                                .findFirst()
+                                .map(StressCheck::line)
+                                .map(where::concat),
+                        Optional.empty());
+        };
+    }
+
+    private static String line(Outcome outcome) {
+        return "%s (schedule %d): %s %s"
+                .formatted(outcome.testId(), outcome.schedule(), outcome.rule(), outcome.message());
+    }
+}
