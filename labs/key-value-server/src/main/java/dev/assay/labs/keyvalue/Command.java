@@ -5,7 +5,7 @@ package dev.assay.labs.keyvalue;
  *
  * @param client a name that no other client has
  * @param number which command of this client it is: larger than those of all its commands before; numbers may be left
- *     out
+ *     out, and the first can be any {@code long}, including 0 and negative numbers
  * @param text what is to be done
  */
 public record Command(String client, long number, String text) {}

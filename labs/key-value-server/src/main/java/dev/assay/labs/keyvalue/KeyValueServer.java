@@ -3,7 +3,8 @@ package dev.assay.labs.keyvalue;
 import dev.assay.kit.port.Versioned;
 
 /**
- * A store of texts by key, in memory. It works on one call at a time, and never crashes.
+ * A store of texts by key, in memory. It works on one call at a time, and never crashes. Any text can be a key
+ * or a value, including the empty one.
  *
  * <p>A client has the same interface as the way to the server. There a call can be lost, or its answer, or it arrives
  * up to a second late, when the client has given up and asked again. Then it throws {@link

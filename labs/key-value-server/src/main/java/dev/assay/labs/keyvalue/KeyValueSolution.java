@@ -12,8 +12,9 @@ public interface KeyValueSolution {
     KeyValueServer server();
 
     /**
-     * A client of the store, which asks again until it has an answer. Between two tries it waits 10 to 1,000 ms. If no
-     * call is lost, each of its methods calls the server once.
+     * A client of the store, which retries until it has an answer, however long that takes. Between two tries it sleeps
+     * 10 to 1,000 ms. After a timeout it has already waited 200 ms, so it may skip the sleep; the 200 ms do not count
+     * towards the upper limit. If no call is lost, each of its methods calls the server once.
      *
      * @param server the way to the server; perhaps not yours
      */

@@ -6,8 +6,8 @@ package dev.assay.labs.keyvalue;
  */
 public interface Lock {
     /**
-     * Waits until the lock is this client's. While it waits it calls the store at most 60 times a second, reads and
-     * writes together, and it takes a free lock within a second.
+     * Waits until the lock is this client's, however long that takes. While it waits it calls the store at most 60
+     * times a second, reads and writes together, and it takes a free lock within a second.
      */
     void acquire();
 

@@ -1,34 +1,35 @@
 package dev.assay.labs.keyvalue.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
+import dev.assay.exam.Submission;
 import dev.assay.kit.port.KeyValues;
 import dev.assay.kit.port.PutResult;
 import dev.assay.kit.port.Versioned;
 import dev.assay.labs.keyvalue.KeyValueSolution;
 import dev.assay.labs.keyvalue.testbed.KeyValueSystem;
+import dev.assay.labs.keyvalue.testbed.Trouble;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Explorer;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
-import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.World;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Clerks of the submission, on the reference's server. */
 @Part(id = "B", title = "The clerk")
 final class Clerk {
-    private static final int OUTAGE_MILLIS = 10_000;
-    /** One try each 10 ms, and some that were under way. */
-    private static final int MOST_TRIES_IN_OUTAGE = 1_050;
+    /** Longer than the deadlines and retry limits that clients commonly have. */
+    static final long OUTAGE_MILLIS = 62_000;
+
+    static final List<Fault> OUTAGES = List.of(new Fault.Refused(), new Fault.LostRequest());
 
     private static KeyValueSystem system(KeyValueSolution solution, World world, Schedule schedule) {
-        return new KeyValueSystem(world, schedule, Losses.reference(), solution);
+        return new KeyValueSystem(world, schedule, Submission.reference(KeyValueSolution.class), solution);
     }
 
     @Test
@@ -40,26 +41,28 @@ final class Clerk {
             KeyValueSystem.Client other = system.client("b");
             system.client("a").begin("reads and writes", client -> {
                 KeyValues store = client.store();
-                result("The first write", PutResult.DONE, store.put("k", "one", 0));
-                found("after one write", new Versioned<>(1, "one"), store.get("k"));
+                result("The result of the first write of a key", PutResult.DONE, store.put("k", "one", 0));
+                found("The result of a read after the client's own write", new Versioned<>(1, "one"), store.get("k"));
                 client.machine().time().sleep(100);
-                found("after another client's write", new Versioned<>(2, "two"), store.get("k"));
-                result("A write over version 1 of 2", PutResult.REFUSED, store.put("k", "three", 1));
-                result("A write over version 2 of 2", PutResult.DONE, store.put("k", "three", 2));
+                found("The result of a read after another client's write", new Versioned<>(2, "two"), store.get("k"));
+                result("The result of a write over an old version", PutResult.REFUSED, store.put("k", "three", 1));
+                result("The result of a write over the current version", PutResult.DONE, store.put("k", "three", 2));
             });
             system.world().after(90, () -> other.begin("another client's write", client ->
-                    result("Another client's write", PutResult.DONE, client.store().put("k", "two", 1))));
+                    result("The result of another client's write", PutResult.DONE, client.store().put("k", "two", 1))));
             system.await(5_000);
-            Expect.equal("calls", "The number of calls for six operations", 6, system.world().calls().size());
+            Require.that("calls", system.world().calls().size() == 6,
+                    "No call was lost, but the clerks did not call the server exactly once for each operation.",
+                    "Six operations make " + system.world().calls().size() + " calls, although none was lost.");
         });
     }
 
     private static void result(String what, PutResult expected, PutResult actual) {
-        Expect.equal("put", what, expected, actual);
+        Require.equal("put", what, expected, actual);
     }
 
-    private static void found(String when, Versioned<String> expected, Versioned<String> actual) {
-        Expect.equal("get", "The value of k " + when, expected, actual);
+    private static void found(String what, Versioned<String> expected, Versioned<String> actual) {
+        Require.equal("get", what, expected, actual);
     }
 
     @Test
@@ -69,15 +72,15 @@ final class Clerk {
             keeps = "It meets each loss by itself, so a student reads which call it was; B5 meets them by chance.")
     void everyLoss(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new Explorer(KeyValueSystem.setup(solution, schedule))
-                .everyCall(Losses.ALL, world -> {
+                .everyCall(Trouble.LOSSES, world -> {
                     KeyValueSystem system = system(solution, world, schedule);
                     system.client("a").begin("three writes, each read and tried again", client -> {
                         for (int version = 0; version < 3; version++) {
                             client.store().put("k", "value " + version, version);
-                            found("after " + (version + 1) + " writes",
+                            found("The result of a read after the client's own write",
                                     new Versioned<>(version + 1, "value " + version), client.store().get("k"));
                             PutResult late = client.store().put("k", "late", version);
-                            Expect.that("put", late != PutResult.DONE, "A write over an old version gives DONE.");
+                            Require.that("put", late != PutResult.DONE, "A write over an old version returned DONE.");
                         }
                     });
                     system.await(5_000);
@@ -89,7 +92,7 @@ final class Clerk {
             hint = "DONE and REFUSED are promises. A value that looks like yours may be another client's.")
     void maybe(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            for (Fault fault : Losses.ALL) {
+            for (Fault fault : Trouble.LOSSES) {
                 for (boolean isAlone : List.of(true, false)) {
                     Faults first = call -> call.instance().equals("a") && call.index() == 0 ? fault : Faults.NONE;
                     World.Setup setup = KeyValueSystem.setup(solution, schedule).withFaults(first);
@@ -98,7 +101,8 @@ final class Clerk {
                         KeyValueSystem.Client other = system.client("b");
                         system.client("a").begin("a write, and one more", client -> {
                             client.store().put("k", "same", 0);
-                            result("A write that meets no loss", PutResult.DONE, client.store().put("k", "next", 1));
+                            result("The result of the next write, which met no fault,", PutResult.DONE,
+                                    client.store().put("k", "next", 1));
                         });
                         if (!isAlone) {
                             system.world().after(5, () -> other.begin("another client's write of the same value",
@@ -112,48 +116,40 @@ final class Clerk {
     }
 
     @Test
-    @Check(id = "B4", title = "The server is not there for ten seconds", points = 4,
-            hint = "Between two tries a clerk waits 10 to 1,000 ms, however long it takes.")
+    @Check(id = "B4", title = "The server is unreachable for a minute", points = 4,
+            hint = "Neither get nor put may give up. Both sleep 10 to 1,000 ms between two tries.")
     void outage(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            Stream.of(new Fault.Refused(), new Fault.LostRequest())
-                    .forEach(fault -> Explorer.tryOne(schedule, () -> writesAfterOutage(solution, schedule, fault)));
-            pauses(solution, schedule, "a read", store -> store.get("k"));
-            pauses(solution, schedule, "a write", store -> store.put("k", "one", 0));
+            for (Fault fault : OUTAGES) {
+                duringOutage(solution, schedule, fault, store -> result(
+                        "The result of a write that began during an outage", PutResult.DONE, store.put("k", "one", 0)));
+                duringOutage(solution, schedule, fault, store -> found(
+                        "The result of a read that began during an outage", new Versioned<>(0, ""), store.get("k")));
+            }
         });
     }
 
-    private static void writesAfterOutage(KeyValueSolution solution, Schedule schedule, Fault fault) {
-        World[] made = new World[1];
-        Faults outage = call -> made[0].nowMillis() < OUTAGE_MILLIS ? fault : Faults.NONE;
-        made[0] = new World(KeyValueSystem.setup(solution, schedule)
-                .withLatency(Latency.millis(1, 2))
-                .withFaults(outage));
-        KeyValueSystem system = system(solution, made[0], schedule);
-        system.client("a").begin("a write while the server is away", client ->
-                result("A write that reaches the server once", PutResult.DONE,
-                        client.store().put("k", "one", 0)));
-        system.await(OUTAGE_MILLIS + 2_500);
-        int tries = system.world().calls().size();
-        Expect.that("tries", tries <= MOST_TRIES_IN_OUTAGE,
-                "In " + OUTAGE_MILLIS + " ms the clerk has asked " + tries + " times.");
-    }
-
-    private static void pauses(KeyValueSolution solution, Schedule schedule, String what, Consumer<KeyValues> call) {
+    private static void duringOutage(
+            KeyValueSolution solution, Schedule schedule, Fault fault, Consumer<KeyValues> operation) {
         Explorer.tryOne(schedule, () -> {
-            RetryPauses pauses = new RetryPauses(KeyValueSystem.setup(solution, schedule));
-            system(solution, pauses.world(), schedule).client("a")
-                    .begin(what + " while the server is away", client -> call.accept(client.store()));
-            pauses.requireWithinBounds();
+            World world = Trouble.outage(KeyValueSystem.setup(solution, schedule), fault, OUTAGE_MILLIS);
+            KeyValueSystem system = system(solution, world, schedule).checkingRetries();
+            system.client("a").begin("an operation during an outage", client -> {
+                operation.accept(client.store());
+                Require.that("gives up", world.nowMillis() >= OUTAGE_MILLIS,
+                        "A clerk returned while the server was still unreachable, without an answer from it.");
+            });
+            system.await(OUTAGE_MILLIS + 2_500);
         });
     }
 
     @Test
     @Check(id = "B5", title = "Five clients, two keys, and one call in five is lost", points = 8, schedules = 40,
-            hint = "Every answer must fit one order of all operations.")
+            hint = "Every answer must fit one order of all operations.",
+            keeps = "Only here do many clerks meet while several calls of one operation are lost.")
     void chaos(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule ->
-                Explorer.seeds(schedule, KeyValueSystem.setup(solution, schedule), 200, Losses.ALL, world -> {
+                Explorer.seeds(schedule, KeyValueSystem.setup(solution, schedule), 200, Trouble.LOSSES, world -> {
                     KeyValueSystem system = system(solution, world, schedule);
                     for (int one = 0; one < 5; one++) {
                         system.client("abcde".substring(one, one + 1)).begin("twenty reads and writes", client -> {

@@ -1,90 +1,110 @@
 package dev.assay.labs.keyvalue.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
-import dev.assay.exam.Footprint;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.keyvalue.Command;
 import dev.assay.labs.keyvalue.CommandServer;
 import dev.assay.labs.keyvalue.KeyValueSolution;
 import dev.assay.labs.keyvalue.testbed.CommandSystem;
+import dev.assay.labs.keyvalue.testbed.Inputs;
 import dev.assay.labs.keyvalue.testbed.KeyValueSystem;
+import dev.assay.labs.keyvalue.testbed.MemoryGrowth;
+import dev.assay.labs.keyvalue.testbed.Trouble;
 import dev.assay.simulator.service.Explorer;
+import dev.assay.simulator.service.Fault;
+import dev.assay.simulator.service.World;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /** Commands that take effect at most once. */
 @Part(id = "D", title = "At most once")
 final class Commands {
-    private static final long MOST_NEW_SLOTS = 200;
-
     @Test
-    @Check(id = "D1", title = "Numbers 1, 2, 2, 1, 3 of one client, 1 of another, 3 and 9 of the first", points = 6,
-            hint = "Each client has numbers of its own; they grow, and some may be left out.")
+    @Check(id = "D1", title = "New, repeated and old command numbers of several clients", points = 6,
+            hint = "Each client has its own numbers. They grow, can have gaps, and can begin with any long, even 0.")
     void numbers(KeyValueSolution solution) {
         List<String> executed = new ArrayList<>();
         CommandServer server = solution.onceOnly(text -> {
             executed.add(text);
             return "answer " + executed.size();
         });
-        answer(server, new Command("a", 1, "same"), "answer 1");
-        answer(server, new Command("a", 2, "same"), "answer 2");
-        answer(server, new Command("a", 2, "same"), "answer 2");
-        server.execute(new Command("a", 1, "same"));
-        Expect.equal("once", "The number of executed commands after 1, 2, 2 and 1 have arrived", 2, executed.size());
-        answer(server, new Command("a", 3, "third"), "answer 3");
-        answer(server, new Command("b", 1, "other"), "answer 4");
-        answer(server, new Command("a", 3, "third"), "answer 3");
-        answer(server, new Command("b", 1, "other"), "answer 4");
-        answer(server, new Command("a", 9, "ninth"), "answer 5");
-        Expect.equal("once", "What was executed", List.of("same", "same", "third", "other", "ninth"), executed);
+        executes(server, executed, new Command("a", 1, "same"));
+        String second = executes(server, executed, new Command("a", 2, "same"));
+        repeats(server, executed, new Command("a", 2, "same"), second);
+        ignores(server, executed, new Command("a", 1, "same"));
+        String third = executes(server, executed, new Command("a", 3, "third"));
+        String other = executes(server, executed, new Command("b", 1, "other"));
+        repeats(server, executed, new Command("a", 3, "third"), third);
+        repeats(server, executed, new Command("b", 1, "other"), other);
+        executes(server, executed, new Command("a", 9, "ninth"));
+        ignores(server, executed, new Command("a", 5, "never sent before"));
+        Inputs.TEXTS.forEach(name -> executes(server, executed, new Command("c" + name, 1, "first")));
+        for (long first : Inputs.FIRST_NUMBERS) {
+            Command command = new Command("from " + first, first, "first");
+            repeats(server, executed, command, executes(server, executed, command));
+            executes(server, executed, new Command(command.client(), first + 1, "second"));
+            executes(server, executed, new Command(command.client(), Long.MAX_VALUE, "last"));
+            ignores(server, executed, command);
+        }
     }
 
-    private static void answer(CommandServer server, Command command, String expected) {
-        Expect.equal("answer", "The answer to number " + command.number() + " of client " + command.client(), expected,
-                server.execute(command));
+    private static String executes(CommandServer server, List<String> executed, Command command) {
+        int before = executed.size();
+        String answer = server.execute(command);
+        Require.that("once", executed.subList(before, executed.size()).equals(List.of(command.text())),
+                "A command was not executed exactly once, although it was its client's first command or had a larger "
+                        + "number than all its earlier ones.",
+                "For the new " + command + " the server executes " + executed.subList(before, executed.size()) + ".");
+        Require.equal("answer", "The answer to a new command", "The answer to " + command, "answer " + executed.size(),
+                answer);
+        return answer;
+    }
+
+    private static String ignores(CommandServer server, List<String> executed, Command command) {
+        int before = executed.size();
+        String answer = server.execute(command);
+        Require.that("once", executed.size() == before,
+                "A command was executed although its client had already sent one with the same or a larger number.",
+                command + " is executed, although this number or a larger one has arrived before.");
+        return answer;
+    }
+
+    private static void repeats(CommandServer server, List<String> executed, Command command, String answer) {
+        Require.equal("answer", "The answer to a repetition of a client's latest command",
+                "The answer to the repeated " + command, answer, ignores(server, executed, command));
     }
 
     @Test
     @Check(id = "D2", title = "A thousand commands of one client leave one answer", points = 3,
             hint = "A client that sends its next command has the answer to the one before.")
     void memory(KeyValueSolution solution) {
-        CommandServer server = solution.onceOnly(text -> "done: " + text);
-        long number = 1;
-        for (; number <= 10; number++) {
-            server.execute(new Command("a", number, "text " + number));
-        }
-        OptionalLong few = Footprint.slots(server);
-        for (; number <= 1_010; number++) {
-            server.execute(new Command("a", number, "text " + number));
-        }
-        OptionalLong many = Footprint.slots(server);
-        Expect.that("memory", many.orElse(0) - few.orElse(0) <= MOST_NEW_SLOTS,
-                "After 1,000 more commands of one client the server keeps " + (many.orElse(0) - few.orElse(0))
-                        + " values more than before.");
+        MemoryGrowth.requireBounded(solution.onceOnly(text -> "done: " + text), 1_000);
     }
 
     @Test
-    @Check(id = "D3", title = "Two clients append to one text; each call in turn is lost, late or unanswered",
+    @Check(id = "D3", title = "Each call of two sessions in turn is lost, late or unanswered; then a long outage",
             points = 7,
             hint = "The same command has the same number, however often it is sent. No two clients have one name."
-                    + " Between two tries a session waits 10 to 1,000 ms.")
+                    + " A session never gives up, and sleeps 10 to 1,000 ms between two tries.")
     void everyLoss(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            new Explorer(KeyValueSystem.setup(solution, schedule)).everyCall(Losses.ALL, world -> {
+            new Explorer(KeyValueSystem.setup(solution, schedule)).everyCall(Trouble.LOSSES, world -> {
                 CommandSystem system = new CommandSystem(world, schedule, solution, 0);
                 system.begin("a", 3);
                 system.begin("b", 3);
                 system.await(10_000);
             });
-            Explorer.tryOne(schedule, () -> {
-                RetryPauses pauses = new RetryPauses(KeyValueSystem.setup(solution, schedule));
-                new CommandSystem(pauses.world(), schedule, solution, 0).begin("a", 1);
-                pauses.requireWithinBounds();
-            });
+            for (Fault fault : Clerk.OUTAGES) {
+                Explorer.tryOne(schedule, () -> {
+                    World world = Trouble.outage(KeyValueSystem.setup(solution, schedule), fault, Clerk.OUTAGE_MILLIS);
+                    CommandSystem system = new CommandSystem(world, schedule, solution, 0).checkingRetries();
+                    system.client("a").appendTwice();
+                    system.await(Clerk.OUTAGE_MILLIS + 2_500);
+                });
+            }
         });
     }
 
@@ -95,7 +115,7 @@ final class Commands {
             keeps = "Only here do commands arrive long after their answer, while others are on their way.")
     void chaos(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule ->
-                Explorer.seeds(schedule, KeyValueSystem.setup(solution, schedule), 200, Losses.ALL, world -> {
+                Explorer.seeds(schedule, KeyValueSystem.setup(solution, schedule), 200, Trouble.LOSSES, world -> {
                     CommandSystem system = new CommandSystem(world, schedule, solution, 250);
                     for (String name : List.of("a", "b", "c", "d")) {
                         system.begin(name, 8);

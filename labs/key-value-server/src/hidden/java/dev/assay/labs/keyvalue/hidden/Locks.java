@@ -1,13 +1,15 @@
 package dev.assay.labs.keyvalue.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
+import dev.assay.exam.Submission;
 import dev.assay.labs.keyvalue.KeyValueSolution;
 import dev.assay.labs.keyvalue.Lock;
 import dev.assay.labs.keyvalue.testbed.KeyValueSystem;
 import dev.assay.labs.keyvalue.testbed.LockHolder;
+import dev.assay.labs.keyvalue.testbed.LockScenarios;
+import dev.assay.labs.keyvalue.testbed.Trouble;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Explorer;
 import dev.assay.simulator.service.Fault;
@@ -19,11 +21,9 @@ import org.junit.jupiter.api.Test;
 /** Locks of the submission, on the reference's server and clerk. */
 @Part(id = "C", title = "The lock")
 final class Locks {
-    /** 60 a second, for ten seconds. */
-    private static final int MOST_CALLS = 600;
-
     private static KeyValueSystem system(World world, Schedule schedule) {
-        return new KeyValueSystem(world, schedule, Losses.reference(), Losses.reference());
+        KeyValueSolution reference = Submission.reference(KeyValueSolution.class);
+        return new KeyValueSystem(world, schedule, reference, reference);
     }
 
     /** A client that takes a lock some times, for so long each. */
@@ -43,7 +43,7 @@ final class Locks {
             hint = "Another name is another lock. After a lost answer the client itself may be the holder.")
     void twoLocks(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new Explorer(KeyValueSystem.setup(solution, schedule))
-                .everyCall(Losses.ALL, world -> {
+                .everyCall(Trouble.LOSSES, world -> {
                     KeyValueSystem system = system(world, schedule);
                     for (String name : List.of("a", "b")) {
                         KeyValueSystem.Client one = system.client(name);
@@ -67,7 +67,7 @@ final class Locks {
     void everyLoss(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (long millis : List.of(30L, 170L)) {
-                new Explorer(KeyValueSystem.setup(solution, schedule)).everyCall(Losses.ALL, world -> {
+                new Explorer(KeyValueSystem.setup(solution, schedule)).everyCall(Trouble.LOSSES, world -> {
                     KeyValueSystem system = system(world, schedule);
                     LockHolder holder = new LockHolder("door");
                     rounds(system, solution, holder, "a", 3, millis);
@@ -124,7 +124,7 @@ final class Locks {
             keeps = "More than two clients meet, and several calls of one operation are lost.")
     void chaos(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule ->
-                Explorer.seeds(schedule, KeyValueSystem.setup(solution, schedule), 150, Losses.ALL, world -> {
+                Explorer.seeds(schedule, KeyValueSystem.setup(solution, schedule), 150, Trouble.LOSSES, world -> {
                     KeyValueSystem system = system(world, schedule);
                     LockHolder holder = new LockHolder("door");
                     for (String name : List.of("a", "b", "c", "d")) {
@@ -135,23 +135,14 @@ final class Locks {
     }
 
     @Test
-    @Check(id = "C5", title = "A client waits ten seconds for a lock", points = 5,
+    @Check(id = "C5", title = "A client waits for a lock for ten seconds, and for a minute", points = 5,
             hint = "Sleep between two questions: at most 60 a second, and no more than a second.")
     void waiting(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            for (long heldMillis : List.of(9_000L, 9_700L)) {
+            for (long heldMillis : List.of(9_000L, 9_700L, 62_000L)) {
                 World.Setup near = KeyValueSystem.setup(solution, schedule).withLatency(Latency.millis(1, 2));
-                KeyValueSystem system = system(new World(near), schedule);
-                LockHolder holder = new LockHolder("door");
-                rounds(system, solution, holder, "a", 1, heldMillis);
-                system.world().runFor(500);
-                rounds(system, solution, holder, "b", 1, 0);
-                system.await(heldMillis - 500 + 1_100);
-                long calls = system.world().calls().stream()
-                        .filter(call -> call.instance().equals("b"))
-                        .count();
-                Expect.that("patience", calls <= MOST_CALLS,
-                        "In " + heldMillis + " ms of waiting the client asks the store " + calls + " times.");
+                Explorer.tryOne(schedule,
+                        () -> LockScenarios.longWait(system(new World(near), schedule), solution, heldMillis));
             }
         });
     }
@@ -161,20 +152,7 @@ final class Locks {
             hint = "Giving back waits for nobody. If the key has another version than yours, it is done.")
     void keeps(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new Explorer(KeyValueSystem.setup(solution, schedule))
-                .everyCallOf(call -> call.instance().equals("a"), Losses.ALL, world -> {
-                    KeyValueSystem system = system(world, schedule);
-                    LockHolder holder = new LockHolder("door");
-                    KeyValueSystem.Client other = system.client("b");
-                    Lock othersLock = other.lock(solution, "door");
-                    KeyValueSystem.Client one = system.client("a");
-                    Lock lock = one.lock(solution, "door");
-                    one.begin("takes the lock and gives it back", client -> {
-                        holder.take(lock, client);
-                        other.begin("takes the lock and keeps it", next -> holder.take(othersLock, next));
-                        client.machine().time().sleep(50);
-                        holder.release(lock, client);
-                    });
-                    system.await(6_000);
-                }));
+                .everyCallOf(call -> call.instance().equals("a"), Trouble.LOSSES,
+                        world -> LockScenarios.handOver(system(world, schedule), solution, 6_000)));
     }
 }

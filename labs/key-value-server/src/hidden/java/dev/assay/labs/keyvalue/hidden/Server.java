@@ -1,28 +1,32 @@
 package dev.assay.labs.keyvalue.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
-import dev.assay.exam.Footprint;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.kit.port.Versioned;
 import dev.assay.labs.keyvalue.KeyValueServer;
 import dev.assay.labs.keyvalue.KeyValueSolution;
-import java.util.OptionalLong;
+import dev.assay.labs.keyvalue.testbed.Inputs;
+import dev.assay.labs.keyvalue.testbed.MemoryGrowth;
 import org.junit.jupiter.api.Test;
 
 /** The server, called directly. */
 @Part(id = "A", title = "The server")
 final class Server {
-    /** A key costs an entry, a text and a version, however it is kept. */
-    private static final long MOST_NEW_SLOTS = 200;
-
     private static void put(KeyValueServer server, String key, String value, long version, boolean isWritten) {
-        Expect.equal("put", "put(\"" + key + "\", \"" + value + "\", " + version + ")", isWritten,
-                server.put(key, value, version));
+        Require.that("put", server.put(key, value, version) == isWritten,
+                isWritten
+                        ? "The server refused a write that named the key's current version."
+                        : "The server accepted a write that did not name the key's current version.",
+                "put(\"" + key + "\", \"" + value + "\", " + version + ") must return " + isWritten + ".");
     }
 
     private static void get(KeyValueServer server, String key, long version, String value) {
-        Expect.equal("get", "get(\"" + key + "\")", new Versioned<>(version, value), server.get(key));
+        Require.equal("get",
+                version == 0
+                        ? "The result of get for a key without a successful write"
+                        : "The version or value that get returned after a series of writes",
+                "get(\"" + key + "\")", new Versioned<>(version, value), server.get(key));
     }
 
     @Test
@@ -32,6 +36,7 @@ final class Server {
     void versions(KeyValueSolution solution) {
         KeyValueServer server = solution.server();
         put(server, "k", "early", 1, false);
+        put(server, "k", "negative", -1, false);
         get(server, "k", 0, "");
         put(server, "k", "one", 0, true);
         get(server, "k", 1, "one");
@@ -44,12 +49,19 @@ final class Server {
         get(server, "k", 3, "");
         put(server, "k", "four", 3, true);
         put(server, "k", "four", 3, false);
+        put(server, "k", "huge", (1L << 32) + 4, false);
+        put(server, "k", "negative", -1, false);
         get(server, "k", 4, "four");
+        long version = 4;
+        for (String value : Inputs.TEXTS) {
+            put(server, "k", value, version++, true);
+            get(server, "k", version, value);
+        }
     }
 
     @Test
     @Check(id = "A2", title = "Two keys have two versions and two values", points = 2,
-            hint = "A write of one key leaves all others as they are.")
+            hint = "A write of one key leaves all others as they are. Keys are equal only if String.equals says so.")
     void keys(KeyValueSolution solution) {
         KeyValueServer server = solution.server();
         put(server, "left", "one", 0, true);
@@ -58,25 +70,14 @@ final class Server {
         put(server, "right", "uno", 0, true);
         get(server, "left", 2, "two");
         get(server, "right", 1, "uno");
+        Inputs.TEXTS.forEach(key -> put(server, key, "of " + key, 0, true));
+        Inputs.TEXTS.forEach(key -> get(server, key, 1, "of " + key));
     }
 
     @Test
     @Check(id = "A3", title = "A thousand writes leave one value", points = 2,
             hint = "With versions the server need not remember who has written what.")
     void memory(KeyValueSolution solution) {
-        KeyValueServer server = solution.server();
-        int writes = 0;
-        for (; writes < 10; writes++) {
-            put(server, "k", "value " + writes, writes, true);
-        }
-        OptionalLong few = Footprint.slots(server);
-        for (; writes < 1_010; writes++) {
-            put(server, "k", "value " + writes, writes, true);
-            put(server, "k", "late " + writes, writes, false);
-        }
-        OptionalLong many = Footprint.slots(server);
-        Expect.that("memory", many.orElse(0) - few.orElse(0) <= MOST_NEW_SLOTS,
-                "After 1,000 more writes of one key the server keeps " + (many.orElse(0) - few.orElse(0))
-                        + " values more than before.");
+        MemoryGrowth.requireBounded(solution.server(), 1_000);
     }
 }
