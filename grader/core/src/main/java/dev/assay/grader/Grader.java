@@ -90,6 +90,11 @@ public final class Grader implements AutoCloseable {
         caches.makeMissing();
     }
 
+    /** Whether {@link #prepareStarts} has anything to make. */
+    public boolean lacksFastStarts() {
+        return caches.hasMissing();
+    }
+
     /** Is told where a submission has come to, on the thread that grades it. */
     public interface Watcher extends ExaminationProgress {
         /** Nobody looks. */

@@ -88,7 +88,8 @@ public final class TestContext {
     static TestContext onClassPath() {
         return new TestContext(
                 TestContext.class.getClassLoader(),
-                Optional.empty(),
+                // Open tests run on the student's own classes where a grade uses the reference's.
+                Optional.of(TestContext.class.getClassLoader()),
                 Long.getLong(SEED_PROPERTY, ExaminationOrder.STANDARD_ROOT_SEED),
                 Integer.getInteger(FACTOR_PROPERTY, 1),
                 Optional.empty(),
@@ -104,8 +105,8 @@ public final class TestContext {
     /** A new instance of the reference solution. */
     <S> S reference(Class<S> type) {
         return construct(type, reference.orElseThrow(() -> new IllegalStateException(
-                "there is no reference solution here: an IDE has none, and the grader has none if the reference does "
-                        + "not compile or is refused")));
+                "there is no reference solution here: the grader has none if the reference does not compile or is "
+                        + "refused")));
     }
 
     /** A new instance of another lab's solution, if its classes have come with the submission's. */

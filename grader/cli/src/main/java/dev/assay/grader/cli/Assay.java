@@ -54,7 +54,7 @@ public final class Assay {
         // A person who presses Ctrl-C, and a supervisor that ends us, end what we have started too.
         Runtime.getRuntime()
                 .addShutdownHook(Thread.ofPlatform().unstarted(
-                        () -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly)));
+                        () -> BackgroundPreparation.otherDescendants().forEach(ProcessHandle::destroyForcibly)));
         CommandLine all = ofThisProcess(terminal);
         int exitCode = all.execute(arguments);
         // A PrintStream hides failed writes until it is asked.

@@ -6,6 +6,7 @@ import dev.assay.grader.Grader.Graded;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestStatus;
@@ -29,8 +30,8 @@ import picocli.CommandLine.Spec;
         name = "check",
         sortOptions = false,
         description = {
-            "Runs a lab's public tests on your project, in the sandbox that grades it. This is no grade: it has no "
-                    + "points, and the hidden tests ask more.",
+            "Runs a lab's public tests, and your own tests in src/test/java, on your project, in the sandbox that "
+                    + "grades it. This is no grade: points that it shows are for practice.",
             "Without LAB, the project's pom.xml says which lab it is (<assay.lab>); without PATH, it is this folder."
         },
         exitCodeListHeading = "%nExit codes:%n",
@@ -84,6 +85,15 @@ final class CheckCommand implements Callable<Integer> {
                     + " (default: ${DEFAULT-VALUE}).")
     private Path out;
 
+    @Option(names = "--test", paramLabel = "ID", description = "Run only this test. May be given several times.")
+    private List<String> onlyTests = List.of();
+
+    @Option(
+            names = "--no-own-tests",
+            description = "Do not run the project's own tests. They are not restricted as submissions are, so use this "
+                    + "for a project that you do not trust.")
+    private boolean noOwnTests;
+
     @Option(names = "--watch", description = "Check again whenever a source is saved, until Ctrl-C.")
     private boolean watch;
 
@@ -103,7 +113,7 @@ final class CheckCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         Installation program = packs.on(installation.get());
         LabAndPath named = LabAndPath.named(first, second, program.labFolders(), spec);
-        Subject subject = new Subject(named.lab(), named.path(), on.of(named.lab(), program.labFolders()));
+        Subject subject = new Subject(chosen(named.lab()), named.path(), on.of(named.lab(), program.labFolders()));
         subject.earlier().ifPresent(own -> terminal.say("running on your %s in %s; a grade runs on the given one"
                 .formatted(own.lab().manifest().id(), own.path())));
         if (watch) {
@@ -125,6 +135,24 @@ final class CheckCommand implements Callable<Integer> {
         } finally {
             line.clear();
         }
+    }
+
+    /** The lab with the tests that --test names, whatever they need; with all its tests if none is named. */
+    private Lab chosen(Lab lab) {
+        if (onlyTests.isEmpty()) {
+            return lab;
+        }
+        List<String> ids = lab.manifest().tests().stream().map(LabManifest.Test::id).toList();
+        for (String id : onlyTests) {
+            if (!ids.contains(id)) {
+                throw usage("--test: there is no test %s; the tests are %s".formatted(id, String.join(", ", ids)));
+            }
+        }
+        List<LabManifest.Test> tests = lab.manifest().tests().stream()
+                .filter(test -> onlyTests.contains(test.id()))
+                .map(LabManifest.Test::withoutNeeds)
+                .toList();
+        return new Lab(lab.manifest().withTests(tests).withPublicTests(), lab.folder());
     }
 
     private ParameterException usage(String message) {
@@ -160,11 +188,19 @@ final class CheckCommand implements Callable<Integer> {
     /** When all is said: who has checked once, will check again. */
     private void prepareStarts(Grader grader, Installation program, Subject subject, ProgressLine line) {
         try {
+            String labId = subject.lab().manifest().id();
+            // In a checkout a grading makes the grader's own cache, which needs more of the program.
+            boolean isStudents = !subject.path().startsWith("git:") && !program.hasHiddenTests();
+            if (isStudents && BackgroundPreparation.isWanted()) {
+                Path project = Path.of(subject.path());
+                if (grader.lacksFastStarts() || OwnStart.isMissing(program, labId, project)) {
+                    BackgroundPreparation.start(program.cache(), labId, project);
+                }
+                return;
+            }
             line.show("preparing the next check, which will be faster; Ctrl-C skips this");
             grader.prepareStarts();
-            // In a checkout a grading makes it, which needs more of the program.
-            if (!subject.path().startsWith("git:") && !program.hasHiddenTests()) {
-                String labId = subject.lab().manifest().id();
+            if (isStudents) {
                 OwnStart.prepare(program, "check", labId, Path.of(subject.path()), line::announce);
             }
         } catch (IOException e) {

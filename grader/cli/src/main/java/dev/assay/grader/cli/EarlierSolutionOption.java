@@ -29,8 +29,8 @@ final class EarlierSolutionOption {
         }
         Lab earlier = EarlierSolution.labBeneath(lab, labs).orElseThrow(() -> new ParameterException(
                 spec.commandLine(),
-                ("--on: %s builds on no lab that is here; where a lab builds on another, an instructor allows this "
-                        + "with `assay publish students --allow-own`").formatted(lab.manifest().id())));
+                ("--on is not available for %s in this project. If the lab builds on an earlier one, your instructor "
+                        + "can enable it with `assay publish students --allow-own`").formatted(lab.manifest().id())));
         return Optional.of(new EarlierSolution(earlier, path));
     }
 }

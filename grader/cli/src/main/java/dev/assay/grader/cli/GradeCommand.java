@@ -17,6 +17,7 @@ import dev.assay.grader.report.RunJson;
 import dev.assay.grader.report.RunReport;
 import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.score.Audience;
+import dev.assay.grader.score.FeedbackLevel;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.trace.TraceFile;
 import java.io.IOException;
@@ -129,7 +130,22 @@ final class GradeCommand implements Callable<Integer> {
             defaultValue = "student",
             description = "Who reads the results: students see of hidden tests only what the lab allows, "
                     + "instructors see everything (student or instructor; default: ${DEFAULT-VALUE}).")
-    private Audience audience;
+    private Reader reader;
+
+    @Mixin
+    private final FeedbackOption feedback = new FeedbackOption();
+
+    @Option(
+            names = "--after-due-date",
+            description = "With --feedback full and --formats gradescope: Gradescope shows the full feedback only after "
+                    + "the due date, and all other output has the standard feedback.")
+    private boolean afterDueDate;
+
+    /** The values of {@code --audience}. */
+    private enum Reader {
+        STUDENT,
+        INSTRUCTOR
+    }
 
     @Option(
             names = "--public",
@@ -172,6 +188,7 @@ final class GradeCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         checkPoints();
         checkLevel();
+        Audience audience = audience();
         Optional<Classroom50.Call> classroom50 = classroom50();
         if (publicTests && course.hasOverrides()) {
             throw usage("--overrides are about points, and public tests have none; leave one of the options out");
@@ -219,8 +236,10 @@ final class GradeCommand implements Callable<Integer> {
                 Scorecard card = audience.of(whole, lab.manifest());
                 SortedMap<String, TraceFile> traces = audience.of(card, all);
                 TraceFiles.write(folder, traces);
+                Optional<ReportContent> later =
+                        afterDueDate ? Optional.of(full(whole, lab, sources, all)) : Optional.empty();
                 ReportContent content =
-                        new ReportContent(card, sources, traces, audience, sourceRoot(), classroom50);
+                        new ReportContent(card, sources, traces, audience, sourceRoot(), classroom50, later);
                 List<Path> written = write(folder, content);
                 terminal.out().print(TerminalCard.render(card, terminal.style().of(path, out.toString())));
                 terminal.out().flush();
@@ -229,6 +248,24 @@ final class GradeCommand implements Callable<Integer> {
                 yield exitCode(card);
             }
         };
+    }
+
+    private Audience audience() {
+        boolean isFull = feedback.level() == FeedbackLevel.FULL;
+        if (afterDueDate && (!isFull || !formats.contains(ReportFormat.GRADESCOPE) || reader == Reader.INSTRUCTOR)) {
+            throw usage("--after-due-date needs --feedback full and --formats gradescope, for students");
+        }
+        if (reader == Reader.INSTRUCTOR) {
+            return Audience.INSTRUCTOR;
+        }
+        return afterDueDate ? Audience.STUDENT : feedback.level().audience();
+    }
+
+    private static ReportContent full(
+            Scorecard whole, Lab lab, List<SourceFile> sources, SortedMap<String, TraceFile> traces) {
+        Audience audience = Audience.STUDENT_FULL;
+        Scorecard card = audience.of(whole, lab.manifest());
+        return new ReportContent(card, sources, audience.of(card, traces), audience, "", Optional.empty());
     }
 
     private Optional<Classroom50.Call> classroom50() {

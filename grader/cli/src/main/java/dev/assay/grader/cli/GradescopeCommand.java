@@ -7,6 +7,7 @@ import dev.assay.grader.publish.platform.JavaRuntime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -66,6 +67,15 @@ final class GradescopeCommand implements Callable<Integer> {
             description = "The JDK 25 for Linux whose runtime is included (default: the one that runs Assay).")
     private Path jdk;
 
+    @Mixin
+    private final FeedbackOption feedback = new FeedbackOption();
+
+    @Option(
+            names = "--after-due-date",
+            description = "With --feedback full: show it only after the due date. Until then Gradescope also hides the "
+                    + "total score from students who fail a hidden test.")
+    private boolean afterDueDate;
+
     GradescopeCommand(Terminal terminal, Supplier<Installation> installation) {
         this.terminal = terminal;
         this.installation = installation;
@@ -74,6 +84,13 @@ final class GradescopeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        List<String> gradeOptions = new ArrayList<>(feedback.gradeOptions());
+        if (afterDueDate) {
+            if (gradeOptions.isEmpty()) {
+                throw new ParameterException(spec.commandLine(), "--after-due-date needs --feedback full");
+            }
+            gradeOptions.add("--after-due-date");
+        }
         OutputFolder.asked(spec, out);
         Installation program = packs.on(installation.get());
         LabFolders labFolders = program.labFolders();
@@ -89,7 +106,7 @@ final class GradescopeCommand implements Callable<Integer> {
         }
         for (String id : LabNames.meant(labFolders, labIds)) {
             Path zip = out.resolve("gradescope-%s.zip".formatted(id));
-            new GradescopePackage(program, java).of(labFolders.lab(id)).writeZip(zip, "");
+            new GradescopePackage(program, java).of(labFolders.lab(id), gradeOptions).writeZip(zip, "");
             terminal.out().println("%s (%.1f MB)".formatted(zip, Files.size(zip) / MEGABYTE));
         }
         return ExitCode.HOLDS;

@@ -3,7 +3,6 @@ package dev.assay.grader.cli;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.lab.LabManifest;
-import dev.assay.grader.lab.LabManifest.Visibility;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
@@ -41,7 +40,7 @@ final class LabsCommand implements Callable<Integer> {
     }
 
     private void print(LabManifest lab) {
-        long open = lab.tests().stream().filter(test -> test.visibility() == Visibility.PUBLIC).count();
+        long open = lab.tests().stream().filter(test -> !test.isHidden()).count();
         terminal.out().println("%s  %s (version %s): %d public and %d hidden tests".formatted(
                 lab.id(), lab.title(), lab.version(), open, lab.tests().size() - open));
         for (LabManifest.Part part : lab.parts()) {

@@ -28,7 +28,7 @@ final class OwnStart {
             List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED");
 
     /** Set by the launcher, which is the only one that uses the cache. */
-    private static final String LAUNCHED = "assay.launched";
+    static final String LAUNCHED = "assay.launched";
 
     private OwnStart() {}
 
@@ -41,6 +41,17 @@ final class OwnStart {
      * @param announce told, in a sentence, when it has to be made
      */
     static void prepare(Installation installation, String command, String labId, Path path, Consumer<String> announce) {
+        use(AotCaches.in(installation.cache(), announce), installation, command, labId, path);
+    }
+
+    /** Whether {@link #prepare} has anything to make for checks. */
+    static boolean isMissing(Installation installation, String labId, Path path) {
+        AotCaches caches = AotCaches.postponedIn(installation.cache(), text -> {});
+        use(caches, installation, "check", labId, path);
+        return caches.hasMissing();
+    }
+
+    private static void use(AotCaches caches, Installation installation, String command, String labId, Path path) {
         Path cache = installation.cache();
         String stated = System.getProperty("assay.cache", "");
         boolean isLookedFor = System.getProperty(LAUNCHED) != null
@@ -49,24 +60,25 @@ final class OwnStart {
             return;
         }
         List<String> flags = new ArrayList<>(FLAGS);
-        flags.add("-Dassay.home=" + installation.home());
         if (!stated.isEmpty()) {
             flags.add("-Dassay.cache=" + stated);
         }
+        flags.add("-Dassay.jars=" + installation.jars());
         installation.root().ifPresent(root -> flags.add("-Dassay.root=" + root));
         List<Path> classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(Path::of)
                 .toList();
         JvmStart start = new JvmStart(flags, classPath, Main.class.getName());
-        AotCaches.in(cache, announce).use("grader", start, rehearsal(command, labId, path));
+        caches.use("grader", start, rehearsal(installation.home(), command, labId, path));
     }
 
-    private static TrainingRun rehearsal(String command, String labId, Path path) {
+    private static TrainingRun rehearsal(Path home, String command, String labId, Path path) {
         return process -> {
             Path out = Files.createTempDirectory("assay-rehearsal");
             try {
-                String words =
-                        "%s\n%s\n%s\n--out\n%s\n".formatted(command, labId, path.toAbsolutePath().normalize(), out);
+                String words = "%s\n%s\n%s\n%s\n--out\n%s\n%s".formatted(
+                        home, command, labId, path.toAbsolutePath().normalize(), out,
+                        command.equals("check") ? "--no-own-tests\n" : "");
                 process.getOutputStream().write(words.getBytes(StandardCharsets.UTF_8));
                 process.getOutputStream().close();
                 process.getInputStream().transferTo(OutputStream.nullOutputStream());
@@ -79,7 +91,10 @@ final class OwnStart {
         };
     }
 
-    /** The grader as it is started for a rehearsal: with its arguments on standard input, a line each. */
+    /**
+     * The grader as it is started for a rehearsal: with its home and then its arguments on standard input, a line
+     * each. The home is no flag, so that all packages of one program share the cache.
+     */
     static final class Main {
         private Main() {}
 
@@ -90,7 +105,9 @@ final class OwnStart {
                     new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
                 arguments = in.lines().toList();
             }
-            int exitCode = Assay.ofThisProcess(Terminal.ofThisProcess()).execute(arguments.toArray(String[]::new));
+            System.setProperty("assay.home", arguments.getFirst());
+            int exitCode = Assay.ofThisProcess(Terminal.ofThisProcess())
+                    .execute(arguments.stream().skip(1).toArray(String[]::new));
             // A verdict is one whatever it says.
             System.exit(exitCode == ExitCode.DOES_NOT_HOLD || exitCode == ExitCode.UNGRADABLE ? 0 : exitCode);
         }

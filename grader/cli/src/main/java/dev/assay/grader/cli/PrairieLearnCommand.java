@@ -53,6 +53,9 @@ final class PrairieLearnCommand implements Callable<Integer> {
                     "The course's folder: serverFilesCourse/assay and questions/assay-LAB are written, the rest stays.")
     private Path out;
 
+    @Mixin
+    private final FeedbackOption feedback = new FeedbackOption();
+
     PrairieLearnCommand(Terminal terminal, Supplier<Installation> installation) {
         this.terminal = terminal;
         this.installation = installation;
@@ -65,7 +68,7 @@ final class PrairieLearnCommand implements Callable<Integer> {
         Installation program = packs.on(installation.get());
         LabFolders labFolders = program.labFolders();
         List<Lab> labs = LabNames.meant(labFolders, labIds).stream().map(labFolders::lab).toList();
-        new PrairieLearnCourse(program).write(labs, out);
+        new PrairieLearnCourse(program).write(labs, out, feedback.gradeOptions());
         terminal.out().println(out.resolve("serverFilesCourse").resolve("assay"));
         labs.forEach(lab -> terminal.out().println(out.resolve("questions").resolve("assay-" + lab.manifest().id())));
         return ExitCode.HOLDS;

@@ -32,7 +32,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Writes what students get: for each lab a folder, and the same as a zip.",
             "In it are the skeleton, the public tests, the contract, the handout, and an Assay that runs them: with "
-                    + "a JDK 25, students unpack it and type ./assay check. Hidden tests and solutions are not in it.",
+                    + "a JDK 25, students unpack it and type ./assay check. Solutions are not in it, nor by default "
+                    + "hidden tests.",
             "One exception: raft-key-value has the solution of raft-log, compiled. Hand it out after that lab is due."
         },
         exitCodeListHeading = "%nExit codes:%n",
@@ -78,6 +79,15 @@ final class StudentsCommand implements Callable<Integer> {
                     + "its public tests on their own solution of that (assay check --on), for no points.")
     private boolean allowsOwn;
 
+    @Option(
+            names = "--open-tests",
+            description = "Include the graded tests, except those whose expected value is the answer. `assay check` then "
+                    + "shows points for practice. Grade with a course key, so that the real schedules differ.")
+    private boolean openTests;
+
+    @Option(names = "--no-stress", description = "Leave out the tests of `assay stress`.")
+    private boolean noStress;
+
     StudentsCommand(Terminal terminal, Supplier<Installation> installation) {
         this.terminal = terminal;
         this.installation = installation;
@@ -101,7 +111,8 @@ final class StudentsCommand implements Callable<Integer> {
                     spec.commandLine(), "--allow-own: none of these labs builds on another one; leave it out");
         }
         for (String id : meant) {
-            Bundle project = new StudentPackage(program, labFolders.lab(id)).bundle();
+            StudentPackage.Contents contents = new StudentPackage.Contents(openTests, !noStress);
+            Bundle project = new StudentPackage(program, labFolders.lab(id), contents).bundle();
             if (earlier.containsKey(id)) {
                 new ProgramFiles(project, StudentPackage.HOME + "/").addPublic(earlier.get(id));
             }
@@ -112,6 +123,10 @@ final class StudentsCommand implements Callable<Integer> {
             Path zip = zip(id);
             project.writeZip(zip, id);
             terminal.out().println("%s (%.1f MB) and %s".formatted(zip, Files.size(zip) / MEGABYTE, folder));
+        }
+        if (openTests) {
+            terminal.say("students now have the graded tests; grade with --course-key, or the real grade uses the very "
+                    + "schedules that they practise on");
         }
         return ExitCode.HOLDS;
     }

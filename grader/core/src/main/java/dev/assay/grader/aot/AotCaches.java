@@ -116,6 +116,11 @@ public final class AotCaches {
         return make(stem, cache);
     }
 
+    /** Whether {@link #makeMissing} has anything to make. */
+    public synchronized boolean hasMissing() {
+        return !missing.isEmpty();
+    }
+
     /** Makes what has been asked for and was not there, each in some seconds; for later starts of this process, too. */
     public synchronized void makeMissing() throws IOException {
         for (Map.Entry<String, Missing> one : missing.entrySet()) {

@@ -117,6 +117,16 @@ public final class Compiler implements AutoCloseable {
         return compile(submission, contract, Map.of());
     }
 
+    /**
+     * Compiles a student's own tests, which may be in any package.
+     *
+     * @param classPath the jars that tests may use
+     * @param program the classes that they test
+     */
+    public Compiled compileTests(SubmittedSources tests, List<Path> classPath, Compiled.Classes program) {
+        return compile(tests, new Contract(classPath, "", "", ""), program.bytes());
+    }
+
     /** The same for some files of a program, whose other classes are compiled already: these, by binary name. */
     synchronized Compiled compile(SubmittedSources submission, Contract contract, Map<String, byte[]> compiled) {
         CompilerProtocol.Order order = new CompilerProtocol.Order(

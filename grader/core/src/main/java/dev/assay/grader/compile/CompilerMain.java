@@ -115,7 +115,7 @@ final class CompilerMain {
             return errors(found);
         }
         Attempt all = attempt(order);
-        Set<String> leftOut = new TreeSet<>(all.spare());
+        Set<String> leftOut = new TreeSet<>(order.studentPackage().isEmpty() ? Set.of() : all.spare());
         boolean areToBlame = all.answer().diagnostics().stream()
                 .anyMatch(one -> one.severity() == Diagnostic.Severity.ERROR && leftOut.contains(one.file()));
         return areToBlame
@@ -228,6 +228,9 @@ final class CompilerMain {
             return List.of(Diagnostic.error(path, tooDeep.getAsInt(),
                     "an expression or statement that is nested more than %d deep; divide it"
                             .formatted(Nesting.MOST_TREES)));
+        }
+        if (studentPackage.isEmpty()) {
+            return flaws; // a student's own tests may be in any package
         }
         ModuleTree module = unit.getModule();
         if (module != null) {

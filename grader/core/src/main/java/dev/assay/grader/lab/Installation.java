@@ -64,14 +64,23 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
         return root.filter(folder -> Files.exists(folder.resolve("pom.xml")));
     }
 
+    /**
+     * The folder with lib/ and box/: the home, unless the system property {@code assay.jars} names a copy. All of a
+     * student's packages run from one copy, because start-up caches are valid for one path only.
+     */
+    public Path jars() {
+        String copy = System.getProperty("assay.jars", "");
+        return copy.isBlank() ? home : Path.of(copy);
+    }
+
     /** Jars of the parent process, in alphabetical order. */
     public List<Path> lib() {
-        return jars(home.resolve("lib"));
+        return jars(jars().resolve("lib"));
     }
 
     /** Jars of the child that examines a submission, in alphabetical order, without those of the lab. */
     public List<Path> childJars() {
-        return jars(home.resolve("box"));
+        return jars(jars().resolve("box"));
     }
 
     /** The folder with the program's own built labs. */

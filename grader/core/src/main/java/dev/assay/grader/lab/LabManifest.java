@@ -3,6 +3,7 @@ package dev.assay.grader.lab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -177,6 +178,15 @@ public record LabManifest(
             return visibility == Visibility.HIDDEN;
         }
 
+        /** Whether it has points and is in the students' project all the same. */
+        public boolean isOpen() {
+            return visibility == Visibility.OPEN;
+        }
+
+        private Test opened() {
+            return new Test(id, part, title, Visibility.OPEN, points, schedules, hint, feedback, needs, method);
+        }
+
         /** The same test, which needs others. */
         public Test withNeeds(List<String> others) {
             return new Test(id, part, title, visibility, points, schedules, hint, feedback, others, method);
@@ -201,8 +211,10 @@ public record LabManifest(
     public enum Visibility {
         /** In the skeleton, runs in the student's IDE. */
         PUBLIC,
-        /** Is never published. */
-        HIDDEN;
+        /** Is published only where the instructor opens it. */
+        HIDDEN,
+        /** A test with points that the instructor has put into the students' project, for practice. */
+        OPEN;
 
         /** As written in lab.json and score.json. */
         public String word() {
@@ -282,6 +294,11 @@ public record LabManifest(
                 byStress.get(false), design, new Guidance(guidance.rules(), guidance.closed(), byStress.get(true)));
     }
 
+    /** This manifest without its stress tests. */
+    public LabManifest withoutStressTests() {
+        return withDeclaredTests(tests);
+    }
+
     /** This manifest with its stress tests in place of all others. There are no points in it. */
     public LabManifest withStressTests() {
         return new LabManifest(
@@ -289,10 +306,10 @@ public record LabManifest(
                 List.of(Guidance.STRESS), guidance.stress(), List.of(), guidance);
     }
 
-    /** This manifest with its public tests only, and the parts that they are in. There are no points in it. */
+    /** This manifest with the tests that students have, and the parts that they are in. Only open tests have points. */
     public LabManifest withPublicTests() {
         List<Test> open = tests.stream()
-                .filter(test -> test.visibility() == Visibility.PUBLIC)
+                .filter(test -> !test.isHidden())
                 .map(test -> new Test(
                         test.id(), test.part(), test.title(), test.visibility(), test.points(), test.schedules(),
                         test.hint(), test.feedback(),
@@ -300,11 +317,14 @@ public record LabManifest(
                 .toList();
         List<Part> theirs = parts.stream()
                 .filter(part -> open.stream().anyMatch(test -> test.part().equals(part.id())))
-                .map(part -> new Part(part.id(), part.title(), 0))
+                .map(part -> new Part(
+                        part.id(),
+                        part.title(),
+                        open.stream().filter(test -> test.part().equals(part.id())).mapToInt(Test::points).sum()))
                 .toList();
         return new LabManifest(
                 id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, theirs,
-                open, design.stream().filter(rule -> rule.test().isEmpty()).toList(), guidance);
+                open, designForStudents(), guidance);
     }
 
     /**
@@ -317,7 +337,18 @@ public record LabManifest(
                 .toList();
         return new LabManifest(
                 id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, told,
-                design.stream().filter(rule -> rule.test().isEmpty()).toList(), guidance);
+                designForStudents(), guidance);
+    }
+
+    private List<DesignRule> designForStudents() {
+        return design.stream()
+                .filter(rule -> rule.test().isEmpty() || test(rule.test().get()).filter(Test::isOpen).isPresent())
+                .toList();
+    }
+
+    /** This manifest with these hidden tests {@linkplain Visibility#OPEN opened}. */
+    public LabManifest opening(Collection<Test> opened) {
+        return withTests(tests.stream().map(test -> opened.contains(test) ? test.opened() : test).toList());
     }
 
     /**

@@ -7,27 +7,46 @@ import dev.assay.grader.score.Scorecard.TestStatus;
 import java.util.List;
 import java.util.Optional;
 
-/** What to do after a grade or a check: failures are in the order of the lab, which is the order to work in. */
+/** What to do after a grade or a check. */
 public final class Advice {
     private static final int MOST_ID_CHARS = 100;
 
     private Advice() {}
 
-    /** A sentence that says where to go on; none where no test has failed. */
+    /** One to three sentences that say where to go on; none where no test has failed. */
     public static Optional<String> of(Scorecard card) {
-        List<TestScore> failed = card.tests().stream()
-                .filter(test -> test.hasFailed() && !test.isStretchGoal())
-                .toList();
-        if (failed.isEmpty()) {
-            return Optional.empty();
-        }
-        String first = PrintableText.line(failed.getFirst().id(), MOST_ID_CHARS);
-        if (failed.size() > 1) {
-            return Optional.of("Start with %s: what fails after it is often only its consequence.".formatted(first));
+        return start(card).map(test -> where(card, test) + (test.isHidden() ? " " + forHidden(test) : ""));
+    }
+
+    /** The failure to fix first. Scorecards of earlier versions mark none; there it is the first. */
+    static Optional<TestScore> start(Scorecard card) {
+        List<TestScore> failed = failed(card);
+        return failed.stream().filter(TestScore::startHere).findFirst().or(() -> failed.stream().findFirst());
+    }
+
+    /** How to find the cause of a failure that a student cannot run. */
+    static String forHidden(TestScore test) {
+        return ("%s is a hidden test, so `./assay check` does not run it. To reproduce the failure, run"
+                        + " `./assay stress` if your project has it, or write a test for this situation"
+                        + " (docs/writing-tests.md).")
+                .formatted(id(test));
+    }
+
+    private static List<TestScore> failed(Scorecard card) {
+        return card.tests().stream().filter(test -> test.hasFailed() && !test.isStretchGoal()).toList();
+    }
+
+    private static String where(Scorecard card, TestScore start) {
+        if (failed(card).size() > 1) {
+            return "Start with %s: the other failures are often only its consequences.".formatted(id(start));
         }
         boolean somethingWaits = card.tests().stream()
                 .anyMatch(test -> test.status() == TestStatus.SKIPPED && !test.isStretchGoal());
-        return Optional.of((somethingWaits ? "Start with %s: what was not run waits for it." : "Only %s has failed.")
-                .formatted(first));
+        return (somethingWaits ? "Start with %s: what was not run waits for it." : "Only %s has failed.")
+                .formatted(id(start));
+    }
+
+    private static String id(TestScore test) {
+        return PrintableText.line(test.id(), MOST_ID_CHARS);
     }
 }

@@ -48,7 +48,7 @@ public final class FeedbackText {
         }
         List<TestScore> failed =
                 card.tests().stream().filter(test -> test.hasFailed() && !test.isStretchGoal()).toList();
-        failed.stream().findFirst().ifPresent(first -> first(first, failed));
+        Advice.start(card).ifPresent(first -> first(first, failed));
         line("");
         paragraph(page + " has the whole report; open it in a browser.");
     }
@@ -57,7 +57,7 @@ public final class FeedbackText {
         List<Finding> errors =
                 Finding.of(card).stream().filter(one -> one.level() == Finding.Level.ERROR).toList();
         line("");
-        paragraph("No test has run. Mend this first:");
+        paragraph("No test has run. Fix this first:");
         for (Finding one : errors.subList(0, Math.min(errors.size(), MOST_FINDINGS))) {
             String place = one.file().isEmpty()
                     ? ""
@@ -75,13 +75,13 @@ public final class FeedbackText {
 
     private void first(TestScore first, List<TestScore> failed) {
         line("");
-        paragraph("Begin with %s: %s".formatted(Sentences.line(first.id()), Sentences.line(first.title())));
+        paragraph("Start with %s: %s".formatted(Sentences.line(first.id()), Sentences.line(first.title())));
         indented(Sentences.verdict(first));
         first.file().ifPresent(file -> indented(
                 "at " + Sentences.line(file) + (first.line().isPresent() ? ":" + first.line().getAsInt() : "")));
         first.hint().ifPresent(hint -> indented("Hint: " + Sentences.lines(hint)));
         if (failed.size() > 1) {
-            paragraph("%d more %s failed; what fails later is often only a consequence.".formatted(
+            paragraph("%d more %s failed, often only as a consequence.".formatted(
                     failed.size() - 1, failed.size() == 2 ? "test has" : "tests have"));
         }
         line("");
@@ -93,7 +93,7 @@ public final class FeedbackText {
             indented("./assay check");
             open.get().trace().ifPresent(trace -> steps(CHECKED + trace));
         } else {
-            paragraph("Only hidden tests have failed, and students do not have those.");
+            paragraph(Advice.forHidden(first));
             failed.stream().flatMap(test -> test.trace().stream()).findFirst().ifPresent(trace -> {
                 paragraph("One is recorded beside this text. Copy the recording to the same place in your project's "
                         + "folder, and this tells it step by step:");

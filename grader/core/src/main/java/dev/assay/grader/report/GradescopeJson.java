@@ -19,12 +19,14 @@ import java.util.stream.Collectors;
 final class GradescopeJson {
     private static final String TEXT = "text";
 
+    private final ReportContent content;
     private final Scorecard card;
     private final String visibility;
     private final Map<String, Integer> partNumbers = new HashMap<>();
     private final Map<String, Integer> testNumbers = new HashMap<>();
 
     private GradescopeJson(ReportContent content) {
+        this.content = content;
         card = content.card();
         visibility = content.audience() == Audience.INSTRUCTOR ? "hidden" : "visible";
     }
@@ -35,6 +37,8 @@ final class GradescopeJson {
 
     private byte[] write() {
         card.parts().forEach(part -> partNumbers.put(part.id(), partNumbers.size() + 1));
+        List<Json> tests = new ArrayList<>(card.tests().stream().map(this::test).toList());
+        content.afterDueDate().ifPresent(full -> tests.addAll(afterDueDate(full)));
         return new Json()
                 .put("score", BigDecimal.valueOf(card.score(), 2))
                 .put("output", output())
@@ -49,8 +53,19 @@ final class GradescopeJson {
                                 .put("submission", card.submission().digest())
                                 .put("lab", card.lab().digest())
                                 .put("grader", card.grader().version())))
-                .put("tests", card.tests(), this::test)
+                .put("tests", tests, test -> test)
                 .bytes();
+    }
+
+    /** One more entry, without points, for each hidden failure. */
+    private static List<Json> afterDueDate(ReportContent full) {
+        return full.card().tests().stream()
+                .filter(test -> test.isHidden() && test.hasFailed() && !test.isStretchGoal())
+                .map(test -> new Json()
+                        .put("name", Sentences.name(test) + " (details)")
+                        .put("output", Sentences.whole(test) + Sentences.steps(full, test))
+                        .put("visibility", "after_due_date"))
+                .toList();
     }
 
     private String output() {
@@ -58,6 +73,7 @@ final class GradescopeJson {
         lines.add("%s: %s".formatted(Sentences.line(card.lab().title()), Sentences.total(card)));
         if (card.status() == Scorecard.Status.GRADED) {
             lines.add(Sentences.passed(card));
+            Advice.of(card).ifPresent(lines::add);
         }
         // Failed tests speak for themselves below.
         Finding.of(card).stream().limit(card.diagnostics().size() + card.refusals().size()).forEach(finding -> {
@@ -82,7 +98,7 @@ final class GradescopeJson {
         if (test.status() == TestStatus.PASSED || !test.isStretchGoal()) {
             json.put("status", test.status() == TestStatus.PASSED ? "passed" : "failed");
         }
-        return json.put("output", Sentences.whole(test))
+        return json.put("output", Sentences.whole(test) + Sentences.steps(content, test))
                 .putTexts("tags", List.of(
                         "part:" + Sentences.line(test.part()),
                         test.isHidden() ? "hidden" : "public",

@@ -33,8 +33,8 @@ final class PrairieLearn {
                 .put("gradable", true)
                 .put("score", share(card))
                 .put("message", Sentences.passed(card))
-                .put("output", "")
-                .put("tests", tests, test -> test(card, test))
+                .put("output", Advice.start(card).filter(TestScore::isHidden).flatMap(test -> Advice.of(card)).orElse(""))
+                .put("tests", tests, test -> test(content, test))
                 .bytes();
     }
 
@@ -51,8 +51,8 @@ final class PrairieLearn {
                         .divide(BigDecimal.valueOf(card.max()), SCORE_DIGITS, RoundingMode.DOWN);
     }
 
-    private static Json test(Scorecard card, TestScore test) {
-        String part = card.parts().stream()
+    private static Json test(ReportContent content, TestScore test) {
+        String part = content.card().parts().stream()
                 .filter(one -> one.id().equals(test.part()))
                 .findFirst()
                 .map(Scorecard.PartScore::title)
@@ -63,6 +63,6 @@ final class PrairieLearn {
                 .put("points", BigDecimal.valueOf(test.score(), 2))
                 .put("max_points", BigDecimal.valueOf(test.max(), 2))
                 .put("message", Sentences.verdict(test))
-                .put("output", String.join("\n", Sentences.details(test)));
+                .put("output", String.join("\n", Sentences.details(test)) + Sentences.steps(content, test));
     }
 }

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param sourceRoot what stands before the path of a source in the repository that it is in: {@code src/main/java/},
  *     with a slash at the end, or empty
  * @param classroom50 what Classroom 50 has told us; empty outside of it
+ * @param afterDueDate what Gradescope additionally shows once the due date has passed; no other format reads it
  */
 public record ReportContent(
         Scorecard card,
@@ -25,7 +26,15 @@ public record ReportContent(
         Map<String, TraceFile> traces,
         Audience audience,
         String sourceRoot,
-        Optional<Classroom50.Call> classroom50) {
+        Optional<Classroom50.Call> classroom50,
+        Optional<ReportContent> afterDueDate) {
+    /** Content that is the same before and after the due date. */
+    public ReportContent(
+            Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces, Audience audience,
+            String sourceRoot, Optional<Classroom50.Call> classroom50) {
+        this(card, sources, traces, audience, sourceRoot, classroom50, Optional.empty());
+    }
+
     /** Copies the collections. */
     public ReportContent {
         sources = List.copyOf(sources);

@@ -90,7 +90,8 @@ public final class ScoreJson {
                 .put("hint", test.hint().map(ScoreJson::bounded))
                 .put("trace", test.trace().map(ScoreJson::bounded))
                 .putTexts("needs", test.needs());
-        return test.statement().isEmpty() ? json : json.put("statement", test.statement().map(ScoreJson::bounded));
+        test.statement().ifPresent(statement -> json.put("statement", bounded(statement)));
+        return test.startHere() ? json.put("startHere", true) : json;
     }
 
     private static String bounded(String text) {

@@ -71,7 +71,8 @@ final class ScoreReader {
                 maybe(test, "hint"),
                 maybe(test, "trace"),
                 test.getAsJsonArray("needs").asList().stream().map(JsonElement::getAsString).toList(),
-                maybe(test, "statement"));
+                maybe(test, "statement"),
+                test.has("startHere") && test.get("startHere").getAsBoolean());
     }
 
     private static <T> List<T> all(JsonObject json, String name, Function<JsonObject, T> reader) {

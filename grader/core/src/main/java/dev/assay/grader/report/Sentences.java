@@ -1,9 +1,11 @@
 package dev.assay.grader.report;
 
 import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
+import dev.assay.grader.trace.TraceFile;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,10 +15,11 @@ import java.util.List;
  */
 final class Sentences {
     /** What a hidden test says that may say nothing. */
-    static final String NO_MORE = "A hidden test. The lab says no more about it.";
+    static final String NO_MORE = "This hidden test failed. Its title and hint say what it requires.";
 
     private static final int MOST_LINE_CHARS = 300;
     private static final int MOST_CHARS = 2_000;
+    private static final int MAX_STEPS_CHARS = 6_000;
     /** What is invisible is spelled out and grows by that; a text of nothing else is cut once more. */
     private static final int MOST_GROWTH = 2;
 
@@ -108,6 +111,16 @@ final class Sentences {
         test.hint().ifPresent(hint -> details.add("Hint: " + lines(hint)));
         test.trace().ifPresent(trace -> details.add("Recording: " + line(trace)));
         return details;
+    }
+
+    /** The steps of a hidden failure as text, for platforms that show no other files; empty if there are none. */
+    static String steps(ReportContent content, TestScore test) {
+        TraceFile trace = content.traces().get(test.id());
+        if (trace == null || !test.isHidden() || content.audience() != Audience.STUDENT_FULL) {
+            return "";
+        }
+        String steps = TraceText.render(trace.run(), TerminalCard.Style.DEFAULT);
+        return "\n\n" + (steps.length() <= MAX_STEPS_CHARS ? steps : cut(steps, MAX_STEPS_CHARS) + "...");
     }
 
     /** Verdict and details, a line each. */

@@ -1,6 +1,7 @@
 package dev.assay.grader.report;
 
 import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.score.Points;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.PartScore;
@@ -69,6 +70,15 @@ public final class TerminalCard {
                     word(program),
                     word(results + "/" + trace),
                     subject.equals(HERE) ? "" : " " + word(subject),
+                    on.isEmpty() ? "" : " --on " + word(on));
+        }
+
+        /** The command that runs one public test again. */
+        private String checkOf(String testId) {
+            return "%s check%s --test %s%s".formatted(
+                    word(program),
+                    subject.equals(HERE) ? "" : " " + word(subject),
+                    word(testId),
                     on.isEmpty() ? "" : " --on " + word(on));
         }
 
@@ -199,7 +209,8 @@ public final class TerminalCard {
     private void failure(TestScore test, Map<String, String> firstWithMessage) {
         line("");
         String mark = test.status() == TestStatus.SPENT ? (style.isPlain() ? "!" : "◌") : (style.isPlain() ? "x" : "✗");
-        String worth = test.max() == 0 ? "" : "%s / %s".formatted(points(test.score()), points(test.max()));
+        String worth = test.max() == 0 ? "" : "%s%s / %s".formatted(
+                test.isHidden() ? "hidden  " : "", points(test.score()), points(test.max()));
         String head = safe(test.id()) + "  " + safe(test.title());
         String cut = Cells.cut(head, width - 3 - Cells.width(worth), ellipsis());
         String gap = worth.isEmpty() ? "" : " ".repeat(width - 2 - Cells.width(cut) - Cells.width(worth));
@@ -223,6 +234,10 @@ public final class TerminalCard {
         test.trace().ifPresent(trace -> line(" ".repeat(INDENT)
                 + paint(Colour.CYAN, Cells.padEnd(test.isHidden() ? "steps" : "again", LABEL))
                 + safe(test.isHidden() ? style.stepsOf(trace) : style.replayOf(trace))));
+        // A test that simulates nothing has no recording. A stress run is repeated by its search.
+        if (test.trace().isEmpty() && !test.isHidden() && !test.part().equals(Guidance.STRESS.id())) {
+            line(" ".repeat(INDENT) + paint(Colour.CYAN, Cells.padEnd("again", LABEL)) + safe(style.checkOf(test.id())));
+        }
     }
 
     /** A text under a test, with a word before it: beside its first line if it is short, else on a line of its own. */
@@ -298,8 +313,8 @@ public final class TerminalCard {
         refusals();
         line("");
         String sentence = card.refusals().isEmpty()
-                ? "No test has run. Mend what stands above, and try again."
-                : "It compiles, but uses what a submission may not use, so no test has run. Mend what stands above, "
+                ? "No test has run. Fix the problems above,  and try again."
+                : "It compiles, but uses what a submission may not use, so no test has run. Fix the problems above,  "
                         + "and try again.";
         Cells.wrap(sentence, width).forEach(this::line);
     }

@@ -118,6 +118,8 @@ public enum Audience {
                 seesPlace ? test.line() : OptionalInt.empty(),
                 seesHint ? test.hint() : Optional.empty(),
                 seesValues ? test.trace() : Optional.empty(),
-                test.needs());
+                test.needs(),
+                Optional.empty(),
+                test.startHere());
     }
 }

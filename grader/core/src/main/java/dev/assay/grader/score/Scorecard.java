@@ -148,6 +148,7 @@ public record Scorecard(
      * @param trace where the recording of the failure lies, relative to score.json
      * @param needs ids of the tests that it needs
      * @param statement what students read in place of the message if the test is hidden: fixed text without values
+     * @param startHere whether it is the failure that is closest to the cause; true of at most one test
      */
     public record TestScore(
             String id,
@@ -166,7 +167,8 @@ public record Scorecard(
             Optional<String> hint,
             Optional<String> trace,
             List<String> needs,
-            Optional<String> statement) {
+            Optional<String> statement,
+            boolean startHere) {
         /** A result without a statement. */
         public TestScore(
                 String id, String part, String title, boolean isHidden, TestStatus status, int score, int max,
@@ -175,7 +177,14 @@ public record Scorecard(
                 List<String> needs) {
             this(
                     id, part, title, isHidden, status, score, max, schedules, schedule, rule, message, file, line,
-                    hint, trace, needs, Optional.empty());
+                    hint, trace, needs, Optional.empty(), false);
+        }
+
+        /** The same result with or without the place of its recording. */
+        public TestScore withTrace(Optional<String> other) {
+            return new TestScore(
+                    id, part, title, isHidden, status, score, max, schedules, schedule, rule, message, file, line,
+                    hint, other, needs, statement, startHere);
         }
 
         /** Copies the list. */

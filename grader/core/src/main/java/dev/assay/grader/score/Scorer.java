@@ -11,6 +11,7 @@ import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
 import dev.assay.grader.trace.TraceFile;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -45,9 +46,10 @@ public final class Scorer {
      * @param warnings what the compiler said about it
      */
     public Scorecard graded(SubmittedSources submission, List<Diagnostic> warnings, ExaminationResult.Outcomes outcomes) {
+        Optional<String> start = closestToCause(outcomes);
         List<TestScore> tests = lab.tests().stream()
                 .map(test -> outcomes.of(test.id())
-                        .map(outcome -> tested(test, outcome))
+                        .map(outcome -> tested(test, outcome, start.equals(Optional.of(test.id()))))
                         .orElseGet(() -> ungraded(test)))
                 .toList();
         return scorecard(Optional.of(submission), Scorecard.Status.GRADED, tests, warnings, List.of());
@@ -126,7 +128,17 @@ public final class Scorer {
                         .toList());
     }
 
-    private TestScore tested(LabManifest.Test test, Outcome outcome) {
+    /** Of the failures whose rule is closest to the cause, the first; public tests come first in every lab. */
+    private Optional<String> closestToCause(ExaminationResult.Outcomes outcomes) {
+        return lab.tests().stream()
+                .filter(test -> test.points() > 0 || !test.isHidden())
+                .flatMap(test -> outcomes.of(test.id()).stream())
+                .filter(outcome -> !outcome.hasPassed() && outcome.status() != Outcome.Status.SKIPPED)
+                .min(Comparator.comparingInt(outcome -> lab.guidance().distance(outcome.rule())))
+                .map(Outcome::testId);
+    }
+
+    private TestScore tested(LabManifest.Test test, Outcome outcome, boolean startHere) {
         boolean hasPassed = outcome.hasPassed();
         return new TestScore(
                 test.id(),
@@ -147,7 +159,8 @@ public final class Scorer {
                 hint(test, outcome),
                 outcome.trace().map(run -> TRACES + test.id() + ".json"),
                 test.needs(),
-                isHidden(test) ? present(outcome.statement()) : Optional.empty());
+                isHidden(test) ? present(outcome.statement()) : Optional.empty(),
+                startHere);
     }
 
     /** The most specific advice: the violation's own, then the broken rule's, then the test's. */

@@ -1,6 +1,7 @@
 package dev.assay.grader.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.score.SampleOutcomes;
@@ -29,9 +30,16 @@ class AdviceTest {
     @DisplayName("is told to begin with the first of several failures, and that a single one is all there is")
     void whereToStart() {
         assertEquals(Optional.empty(), after());
-        assertEquals(Optional.of("Only B1 has failed."), after("B1"));
+        assertEquals(Optional.of("Only P1 has failed."), after("P1"));
         assertEquals(
-                Optional.of("Start with A2: what fails after it is often only its consequence."), after("A2", "B1"));
+                Optional.of("Start with P1: the other failures are often only its consequences."), after("P1", "B1"));
+    }
+
+    @Test
+    @DisplayName("is told that a test is hidden, and how to reproduce its failure")
+    void hidden() {
+        String advice = after("B1").orElseThrow();
+        assertTrue(advice.startsWith("Only B1 has failed. B1 is a hidden test") && advice.contains("assay stress"));
     }
 
     @Test
@@ -44,6 +52,7 @@ class AdviceTest {
                         List.of(),
                         SampleOutcomes.outcomes(
                                 SampleOutcomes.passed("P1"), failed("A1"), Outcome.skipped("A2", "A1"),
-                                SampleOutcomes.passed("B1"), SampleOutcomes.passed("B2")))));
+                                SampleOutcomes.passed("B1"), SampleOutcomes.passed("B2"))))
+                        .map(advice -> advice.substring(0, advice.indexOf(" A1 is a hidden"))));
     }
 }

@@ -51,7 +51,8 @@ class PlatformFormatsTest {
         JsonObject json = json(ReportFormat.GRADESCOPE, GRADED);
         assertEquals(new BigDecimal("10.00"), json.get("score").getAsBigDecimal());
         assertEquals(
-                "Sample lab: 10 / 100\n2 of 6 tests passed.\n\nWrong.:3: Wrong.\n\nWrong.",
+                "Sample lab: 10 / 100\n2 of 6 tests passed.\n"
+                        + "Start with P2: the other failures are often only its consequences.\n\nWrong.:3: Wrong.\n\nWrong.",
                 json.get("output").getAsString());
         JsonObject failed = tests(json).get(2);
         assertEquals("2.1", failed.get("number").getAsString());

@@ -73,7 +73,8 @@ class ScoreJsonTest {
                               "line": 12,
                               "hint": "Hint of A1.",
                               "trace": null,
-                              "needs": []
+                              "needs": [],
+                              "startHere": true
                             },
                         """),
                 json);

@@ -41,18 +41,18 @@ class TerminalCardTest {
             A  First steps   ░░░░░░░░░░░░░░░░░░░░░░░░░░░░░░  0 / 60
             B  A longer way  ░░░░░░░░░░░░░░░░░░░░░░░░░░░░░░  0 / 40
 
-            ✗ A1  Takes a step                                    0 / 35
+            ✗ A1  Takes a step                            hidden  0 / 35
                 M1    S0 voted for S1 in term 4, and then for S2 in the
                       same term 4.
                 at    sample/Solution.java:12
                 run   schedule 3 of 10 was the first to fail
                 hint  Hint of A1.
 
-            ◌ B1  Walks far                                       0 / 37
+            ◌ B1  Walks far                               hidden  0 / 37
                 FUEL  Spent.
                 run   schedule 42 of 100 was the first to fail
 
-            ✗ B2  Walks farther                                    0 / 3
+            ✗ B2  Walks farther                            hidden  0 / 3
                 M9    A secret value: 4711.
                 hint  Hint of B2.
 
@@ -61,8 +61,11 @@ class TerminalCardTest {
 
             1 of 5 tests passed.
 
-            Start with A1: what fails after it is often only its
-            consequence.
+            Start with A1: the other failures are often only its
+            consequences. A1 is a hidden test, so `./assay check` does
+            not run it. To reproduce the failure, run `./assay stress`
+            if your project has it, or write a test for this situation
+            (docs/writing-tests.md).
             """, card);
     }
 

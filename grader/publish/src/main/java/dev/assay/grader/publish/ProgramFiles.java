@@ -3,6 +3,7 @@ package dev.assay.grader.publish;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,11 +84,21 @@ public record ProgramFiles(Bundle bundle, String prefix) {
      * @throws InvalidLab if hidden tests have got among the public ones
      */
     public void addPublic(Lab lab) throws IOException {
-        bundle.add(folder(lab) + "lab.json", lab.manifest().forStudents().json());
-        for (Path jar : List.of(lab.contractJar(), lab.publicJar())) {
-            refuseHidden(lab, jar);
-            bundle.add(folder(lab) + jar.getFileName(), Files.readAllBytes(jar));
-        }
+        addPublic(lab, lab.manifest(), Files.readAllBytes(lab.publicJar()));
+    }
+
+    /**
+     * The same with tests that the instructor has chosen.
+     *
+     * @param manifest the lab's manifest with that choice
+     * @param tests the jar of those tests, in place of the lab's public.jar
+     */
+    public void addPublic(Lab lab, LabManifest manifest, byte[] tests) throws IOException {
+        refuseHidden(lab, lab.contractJar());
+        refuseHidden(lab, lab.publicJar());
+        bundle.add(folder(lab) + "lab.json", manifest.forStudents().json());
+        bundle.add(folder(lab) + lab.contractJar().getFileName(), Files.readAllBytes(lab.contractJar()));
+        bundle.add(folder(lab) + lab.publicJar().getFileName(), tests);
     }
 
     private String folder(Lab lab) {

@@ -22,6 +22,8 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.platform.commons.annotation.Testable;
+import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Runs the tests of an order in their order, each with fresh classes of the submission and fresh fuel. */
 final class Examination {
@@ -94,9 +96,11 @@ final class Examination {
 
     private TestResult run(ExaminationOrder.Test test, SubmissionClassLoader parent) {
         FaultAttribution attribution = new FaultAttribution(test);
-        SolutionLoader submission = new SolutionLoader(SolutionLoader.SUBMISSION, order.submission(), parent);
+        SolutionLoader submission = new SolutionLoader(
+                SolutionLoader.SUBMISSION, order.submission(), test.isOwn() ? parent.forOwnTests() : parent);
         Optional<ClassLoader> reference = order.reference().isEmpty()
-                ? Optional.empty()
+                // Students have no reference: their open tests run on their own classes throughout.
+                ? Optional.<ClassLoader>of(submission).filter(own -> !test.isHidden())
                 : Optional.of(new SolutionLoader(SolutionLoader.REFERENCE, order.reference(), parent));
         TestContext fresh =
                 TestContext.inChild(submission, reference, order.rootSeedOf(test), order.seedFactor(), attribution);
@@ -107,7 +111,7 @@ final class Examination {
         Submission.begin(testContext);
         long budget = ofTests.next();
         Fuel.refill(budget);
-        Optional<Verdict> around = initialized(submission, attribution).or(() -> around(test, attribution));
+        Optional<Verdict> around = initialized(submission, attribution).or(() -> around(test, submission, attribution));
         // A failure that came first stays one, even if shrinking it has used up the fuel; and a test in which student
         // code has swallowed the error that told it to stop has not passed.
         Optional<Verdict> verdict = testContext.verdict()
@@ -189,10 +193,12 @@ final class Examination {
     }
 
     /** Runs the test, and judges what went wrong outside of its methods. */
-    private Optional<Verdict> around(ExaminationOrder.Test test, FaultAttribution attribution) {
+    private Optional<Verdict> around(ExaminationOrder.Test test, ClassLoader submission, FaultAttribution attribution) {
         try {
             Class<?> type = Class.forName(
-                    test.method().substring(0, test.method().indexOf('#')), false, Examination.class.getClassLoader());
+                    test.method().substring(0, test.method().indexOf('#')),
+                    false,
+                    test.isOwn() ? submission : Examination.class.getClassLoader());
             return tests.run(type, method(type, test)).map(attribution::judge);
         } catch (ClassNotFoundException | StringIndexOutOfBoundsException e) {
             return Optional.of(attribution.judge(missing(test)));
@@ -205,7 +211,10 @@ final class Examination {
         String name = test.method().substring(test.method().indexOf('#') + 1);
         for (Method method : type.getDeclaredMethods()) {
             Check check = method.getAnnotation(Check.class);
-            if (method.getName().equals(name) && check != null && check.id().equals(test.id())) {
+            boolean isMeant = test.isOwn()
+                    ? AnnotationSupport.isAnnotated(method, Testable.class)
+                    : check != null && check.id().equals(test.id());
+            if (method.getName().equals(name) && isMeant) {
                 return method;
             }
         }

@@ -78,7 +78,10 @@ final class FaultAttribution implements Judge {
             }
             cause = cause.getCause();
         }
-        return Verdict.of(Verdict.Kind.TROUBLE, "", describe(thrown));
+        // A student's own test that cannot run is the student's to fix, not the lab author's.
+        return test.isOwn()
+                ? Verdict.of(Verdict.Kind.FAILED, API, "The test could not run: " + describe(thrown))
+                : Verdict.of(Verdict.Kind.TROUBLE, "", describe(thrown));
     }
 
     /** The verdict on a throwable without its causes. If there is none, the class of the throwable can be trusted. */
@@ -94,6 +97,7 @@ final class FaultAttribution implements Judge {
             // Trusted code neither recurses nor hoards; a lab's own verification would have shown it.
             case StackOverflowError overflow -> Optional.of(spent(Exhausted.Kind.DEPTH, overflow));
             case OutOfMemoryError memory -> Optional.of(spent(Exhausted.Kind.MEMORY, memory));
+            case AssertionError failure when test.isOwn() -> Optional.of(ownAssertion(failure));
             case AssertionError failure when isThrownByTest(failure) -> Optional.of(asserted(failure));
             case PortException failure -> Optional.of(escaped(failure));
             case TxAborted failure -> Optional.of(escaped(failure));
@@ -173,6 +177,12 @@ final class FaultAttribution implements Judge {
     private static boolean isOurs(StackTraceElement frame) {
         String type = frame.getClassName();
         return OURS.contains(type.substring(0, Math.max(0, type.lastIndexOf('.'))));
+    }
+
+    private static Verdict ownAssertion(AssertionError failure) {
+        Verdict at = threw(failure, studentFrame(failure));
+        String message = failure.getMessage() == null ? "An assertion failed." : failure.getMessage();
+        return new Verdict(Verdict.Kind.FAILED, ASSERTION, message, at.file(), at.line());
     }
 
     private Verdict asserted(AssertionError failure) {

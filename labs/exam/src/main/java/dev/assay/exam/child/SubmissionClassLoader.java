@@ -28,6 +28,17 @@ final class SubmissionClassLoader extends ClassLoader {
         this.open = new HashSet<>(List.of(origin(Entry.class), origin(solutionType)));
     }
 
+    private SubmissionClassLoader(ClassLoader beyond) {
+        super("border", beyond);
+        this.beyond = beyond;
+        this.open = Set.of();
+    }
+
+    /** No border at all, for a student's own tests: they need the testbed and JUnit, and give no points. */
+    SubmissionClassLoader forOwnTests() {
+        return new SubmissionClassLoader(beyond);
+    }
+
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
         Class<?> found = beyond.loadClass(name);

@@ -47,6 +47,9 @@ public record ExaminationOrder(
     /** The root seed when nobody states another, in a child and in an IDE alike. */
     public static final long STANDARD_ROOT_SEED = 0x0A55A5EEDL;
 
+    /** What the ids of a student's own tests begin with. */
+    public static final String OWN_PREFIX = "own.";
+
     /** Copies the collections, not the class files. */
     public ExaminationOrder {
         tests = List.copyOf(tests);
@@ -125,6 +128,11 @@ public record ExaminationOrder(
         /** Copies the list. */
         public Test {
             needs = List.copyOf(needs);
+        }
+
+        /** Whether a student has written it. Its class then comes with those of the submission. */
+        public boolean isOwn() {
+            return id.startsWith(OWN_PREFIX);
         }
     }
 }

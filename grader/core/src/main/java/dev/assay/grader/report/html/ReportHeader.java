@@ -53,8 +53,8 @@ final class ReportHeader {
     private String summary() {
         if (card.status() == Scorecard.Status.UNGRADABLE) {
             return card.refusals().isEmpty()
-                    ? "No test has run. Mend what stands below, and try again."
-                    : "It compiles, but uses what a submission may not use, so no test has run. Mend what stands "
+                    ? "No test has run. Fix the problems below, and try again."
+                    : "It compiles, but uses what a submission may not use, so no test has run. Fix the problems "
                             + "below, and try again.";
         }
         List<TestScore> run = card.tests().stream()

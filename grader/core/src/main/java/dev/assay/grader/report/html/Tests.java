@@ -38,7 +38,7 @@ final class Tests {
                 .filter(test -> isToMend(test))
                 .map(this::failure)
                 .toList();
-        return section("to_mend", "To mend", cards);
+        return section("to_mend", "To fix", cards);
     }
 
     private static boolean isToMend(TestScore test) {
@@ -51,7 +51,8 @@ final class Tests {
         test.message().ifPresentOrElse(
                 message -> fact(body, test.rule().orElse("What"), Element.of("bdi", "said").lines(message)),
                 () -> fact(body, test.rule().orElse("What"),
-                        Element.of("span", "quiet").text("A hidden test. The lab says no more about it.")));
+                        Element.of("span", "quiet").text(
+                                "This hidden test failed. Its title and hint say what it requires.")));
         test.file().ifPresent(file -> fact(body, "Where", excerpt.of(file, test.line().orElse(0), 0)));
         test.schedule().ifPresent(schedule -> {
             if (test.schedules() > 1) {
@@ -60,6 +61,9 @@ final class Tests {
             }
         });
         test.hint().ifPresent(hint -> fact(body, "Hint", Element.of("span", "hint").lines(hint)));
+        if (test.isHidden()) {
+            fact(body, "Test", Element.of("span", "quiet").text("Hidden: it is not in the students' project."));
+        }
         Element article = Element.of("article", "failure " + status.style())
                 .with("id", Anchor.ofTest(test.id()))
                 .with("aria-labelledby", Anchor.ofTest(test.id()) + "_title")

@@ -5,7 +5,7 @@ import dev.assay.grader.lab.Lab;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.skeleton.Skeleton;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /**
  * A lab's autograder for Gradescope, to be uploaded as a zip. {@code setup.sh} runs once, when the platform builds its
@@ -25,6 +25,15 @@ public final class GradescopePackage {
 
     /** The files of the zip. Hidden tests are among them. */
     public Bundle of(Lab lab) throws IOException {
+        return of(lab, List.of());
+    }
+
+    /**
+     * The same with further options for {@code assay grade}.
+     *
+     * @param gradeOptions plain words, which the shell takes as they are
+     */
+    public Bundle of(Lab lab, List<String> gradeOptions) throws IOException {
         Bundle bundle = new Bundle();
         new BuiltProgram(installation).addTo(bundle, BuiltProgram.FOLDER).addWhole(lab);
         java.addTo(bundle, BuiltProgram.FOLDER + "jdk/");
@@ -36,7 +45,7 @@ public final class GradescopePackage {
         bundle.add("unfinished.json", PackageTemplate.text("gradescope-unfinished.json"));
         for (String script : new String[] {"setup.sh", "run_autograder"}) {
             String text = PackageTemplate.text("gradescope-" + script, lab.manifest());
-            bundle.addProgram(script, text.getBytes(StandardCharsets.UTF_8));
+            bundle.addProgram(script, PackageTemplate.script(text, gradeOptions));
         }
         return bundle;
     }

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.jsoup.nodes.Entities;
 
 /** The scripts and pages that lie beside these classes, with a lab's names filled in. */
@@ -33,5 +35,11 @@ final class PackageTemplate {
                 ? new Gson().toJson(lab.title()).replaceAll("^\"|\"$", "")
                 : Entities.escape(lab.title());
         return text(name).replace("@lab.id@", lab.id()).replace("@lab.title@", title);
+    }
+
+    /** A script whose call of {@code assay grade} gets these further options. */
+    static byte[] script(String text, List<String> gradeOptions) {
+        String options = gradeOptions.stream().map(option -> " " + option).collect(Collectors.joining());
+        return text.replace("@options@", options).getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -27,18 +27,27 @@ public final class PrairieLearnCourse {
      * Writes questions and grader into the course's folder, over those of an earlier time; what else is there stays.
      */
     public void write(List<Lab> labs, Path course) throws IOException {
-        Bundle bundle = of(labs);
+        write(labs, course, List.of());
+    }
+
+    /**
+     * The same with further options for {@code assay grade}.
+     *
+     * @param gradeOptions plain words, which the shell takes as they are
+     */
+    public void write(List<Lab> labs, Path course, List<String> gradeOptions) throws IOException {
+        Bundle bundle = of(labs, gradeOptions);
         BuiltProgram.forget(course.resolve(SHARED));
         bundle.writeFolder(course);
     }
 
     /** Hidden tests are among the files; students never see these folders. */
-    private Bundle of(List<Lab> labs) throws IOException {
+    private Bundle of(List<Lab> labs, List<String> gradeOptions) throws IOException {
         Bundle bundle = new Bundle();
         ProgramFiles program = new BuiltProgram(installation).addTo(bundle, SHARED);
         bundle.add(SHARED + "unfinished.json", PackageTemplate.text("prairielearn-unfinished.json"));
         bundle.addProgram(
-                SHARED + "grade.sh", PackageTemplate.text("prairielearn-grade.sh").getBytes(StandardCharsets.UTF_8));
+                SHARED + "grade.sh", PackageTemplate.script(PackageTemplate.text("prairielearn-grade.sh"), gradeOptions));
         for (Lab lab : labs) {
             String id = lab.manifest().id();
             String question = "questions/assay-%s/".formatted(id);

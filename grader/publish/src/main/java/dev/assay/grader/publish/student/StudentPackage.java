@@ -4,6 +4,7 @@ import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.SuppliedTests;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.ProgramFiles;
 import dev.assay.grader.skeleton.Skeleton;
@@ -12,8 +13,12 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * A lab as a student gets it: the skeleton with the public tests, what there is to read, and an Assay of its own, which
@@ -24,16 +29,47 @@ public final class StudentPackage {
     /** The folder of the program in a project. No other folder of ours has one, so it marks what we have written. */
     public static final String HOME = ".assay";
 
+    private static final String TESTS = "src/test/java/";
+    private static final String WRITING_TESTS = "docs/writing-tests.md";
+
+    private static final String WITHOUT_PLAYGROUND = """
+            RandomStream random = schedule.stream("input");
+                        int size = 1 + random.nextInt(20);
+                        // Build an input of this size, pass it to `solution`, and check the result with Require.""";
+    private static final String STRESS = "`./assay stress` searches for bugs that the tests miss, in about 30 seconds. ";
+    private static final String HIDDEN_TESTS =
+            "They are graded by hidden tests, which ask more than the tests here; these give no points.";
+    private static final String OPEN_TESTS = "`./assay check` runs the graded tests and shows their points. That is"
+            + " practice: the real grade uses other random schedules, and may include tests that you do not have.";
+
     private final Installation installation;
     private final Lab lab;
+    private final Contents contents;
+
+    /**
+     * What the instructor puts into a package besides the public tests.
+     *
+     * @param hasOpenTests whether the tests with points are in it, except closed ones
+     * @param hasStress whether the stress tests are in it
+     */
+    public record Contents(boolean hasOpenTests, boolean hasStress) {
+        /** Stress tests, and no tests with points. */
+        public static final Contents DEFAULT = new Contents(false, true);
+    }
 
     /**
      * @param installation the built program, with its checkout
      * @param lab one of its labs
      */
     public StudentPackage(Installation installation, Lab lab) {
+        this(installation, lab, Contents.DEFAULT);
+    }
+
+    /** The same with other contents. */
+    public StudentPackage(Installation installation, Lab lab, Contents contents) {
         this.installation = installation;
         this.lab = lab;
+        this.contents = contents;
     }
 
     /**
@@ -44,21 +80,52 @@ public final class StudentPackage {
      */
     public Bundle bundle() throws IOException {
         Bundle bundle = new Bundle();
+        PublishedTests tests = new PublishedTests(lab, contents);
         for (Map.Entry<String, String> file : new Skeleton(installation, lab.manifest().id()).files(HOME).entrySet()) {
-            if (!file.getKey().equals("README.md")) {
-                bundle.add(file.getKey(), file.getValue());
+            String path = file.getKey();
+            boolean isLeftOut = !contents.hasStress()
+                    && path.startsWith(TESTS)
+                    && !tests.hasSource(path.substring(TESTS.length()));
+            if (!path.equals("README.md") && !isLeftOut) {
+                bundle.add(path, file.getValue());
             }
         }
+        addOpenSources(bundle, tests);
         bundle.add("README.md", filled(resource("README.md.template")));
         bundle.add(".gitattributes", resource("gitattributes.template"));
-        bundle.addProgram("assay", launcher("assay", "\n"));
-        bundle.add("assay.cmd", launcher("assay.cmd", "\r\n"));
-        addPages(bundle);
         ProgramFiles program = new ProgramFiles(bundle, HOME + "/");
         program.addJars(installation);
-        program.addPublic(lab);
+        bundle.addProgram("assay", launcher("assay", "\n", bundle));
+        bundle.add("assay.cmd", launcher("assay.cmd", "\r\n", bundle));
+        addPages(bundle);
+        program.addPublic(lab, tests.manifest(), tests.jar());
+        bundle.add(
+                "%s/labs/%s/%s".formatted(HOME, lab.manifest().id(), SuppliedTests.FILE),
+                SuppliedTests.list(below(bundle, TESTS)));
         bundle.add(HOME + "/LICENSE", Files.readString(installation.checkout().resolve("LICENSE")));
         return bundle;
+    }
+
+    private void addOpenSources(Bundle bundle, PublishedTests tests) {
+        Path hidden = sources().resolve("labs/%s/src/hidden/java".formatted(lab.manifest().id()));
+        // An installed program has hidden tests in compiled form only.
+        if (contents.hasOpenTests() && Files.isDirectory(hidden)) {
+            new Bundle().addAll("", hidden).items().forEach((path, source) -> {
+                if (tests.hasSource(path) && !bundle.items().containsKey(TESTS + path)) {
+                    bundle.add(TESTS + path, source.bytes());
+                }
+            });
+        }
+    }
+
+    private static Map<String, String> below(Bundle bundle, String folder) {
+        Map<String, String> texts = new TreeMap<>();
+        bundle.items().forEach((path, item) -> {
+            if (path.startsWith(folder)) {
+                texts.put(path.substring(folder.length()), new String(item.bytes(), StandardCharsets.UTF_8));
+            }
+        });
+        return texts;
     }
 
     /** What there is to read lies as it does in the checkout, so that its links lead somewhere. */
@@ -67,6 +134,7 @@ public final class StudentPackage {
         for (String page : List.of("docs/reading-a-failure.md", "docs/what-you-may-use.md", "docs/explore.md")) {
             bundle.add(page, Files.readString(checkout.resolve(page)));
         }
+        bundle.add(WRITING_TESTS, writingTests(Files.readString(checkout.resolve(WRITING_TESTS)), bundle));
         if (hasHandout()) {
             bundle.add(handout(), Files.readString(sources().resolve(handout())));
             String figures = "handouts/figures/%s/".formatted(lab.manifest().id());
@@ -74,9 +142,31 @@ public final class StudentPackage {
                 bundle.addAll(figures, sources().resolve(figures));
             }
         }
-        for (Path contract : List.of(checkout.resolve("labs/kit"), sources().resolve("labs/" + lab.manifest().id()))) {
-            bundle.addAll("contract/", contract.resolve("src/main/java"));
-        }
+        bundle.addAll("contract/", sources().resolve("labs/%s/src/main/java".formatted(lab.manifest().id())));
+        List<Bundle.Item> users = bundle.items().entrySet().stream()
+                .filter(item -> item.getKey().startsWith("contract/") || item.getKey().startsWith("src/main/"))
+                .map(Map.Entry::getValue)
+                .toList();
+        Bundle kit = new Bundle().addAll("contract/", checkout.resolve("labs/kit/src/main/java"));
+        ContractSources.used(kit.items(), users).forEach((path, source) -> bundle.add(path, source.bytes()));
+    }
+
+    /** The page's example is for key-value-server; here it gets this lab's names. */
+    private String writingTests(String page, Bundle bundle) {
+        LabManifest manifest = lab.manifest();
+        String solution = manifest.solution().substring(manifest.solution().lastIndexOf('.') + 1);
+        boolean hasPlayground =
+                bundle.items().containsKey(TESTS + manifest.contract().replace('.', '/') + "/testbed/Plays.java");
+        String fitting = hasPlayground
+                ? page
+                : page.replaceAll("import .*\\.(ClientMoves|Plays);\n", "")
+                        .replace("Three random requests break no rule", "Say here what the test shows")
+                        .replaceFirst("(?s)ClientMoves clients = .*?checks the outcome", WITHOUT_PLAYGROUND);
+        return fitting.replace("dev.assay.labs.keyvalue.KeyValueSolution", manifest.solution())
+                .replace("dev.assay.labs.keyvalue", manifest.contract())
+                .replace("KeyValueSolution", solution)
+                .replace("package keyvalue", "package " + manifest.studentPackage())
+                .replace("java/keyvalue/", "java/" + manifest.studentPackage().replace('.', '/') + "/");
     }
 
     /** Where the lab was written, which need not be our checkout. */
@@ -93,14 +183,29 @@ public final class StudentPackage {
         return Files.exists(sources().resolve(handout()));
     }
 
-    private byte[] launcher(String name, String lineEnd) throws IOException {
+    private byte[] launcher(String name, String lineEnd, Bundle withJars) throws IOException {
         String text = Files.readString(installation.checkout().resolve(name));
-        return filled(Launcher.forStudents(name, text, lineEnd)).getBytes(StandardCharsets.UTF_8);
+        return filled(Launcher.forStudents(name, text, lineEnd))
+                .replace("@program.id@", programId(withJars))
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Is the same in packages that have the same jars. */
+    private static String programId(Bundle withJars) {
+        MessageDigest digest = DigestUtils.getSha256Digest();
+        withJars.items().forEach((path, item) -> {
+            if (path.startsWith(HOME + "/lib/") || path.startsWith(HOME + "/box/")) {
+                digest.update(item.bytes());
+            }
+        });
+        return HexFormat.of().formatHex(digest.digest(), 0, 8);
     }
 
     private String filled(String template) {
         LabManifest manifest = lab.manifest();
         return template.replace("@task@", hasHandout() ? "the task, [%1$s](%1$s), and ".formatted(handout()) : "")
+                .replace("@stress@", contents.hasStress() && !manifest.guidance().stress().isEmpty() ? STRESS : "")
+                .replace("@points@", contents.hasOpenTests() ? OPEN_TESTS : HIDDEN_TESTS)
                 .replace("@lab.id@", manifest.id())
                 .replace("@lab.title@", manifest.title())
                 .replace("@lab.package@", manifest.studentPackage().replace('.', '/'));

@@ -12,7 +12,7 @@ mkdir -p "$root/results"
 # Stays if there is no verdict: the submission is then not gradable, which costs no attempt.
 cp "$program/unfinished.json" "$results"
 
-set -- grade "$(cat "$root/tests/lab")" "$root/student/submission.zip" --formats prairielearn --out "$scratch"
+set -- grade "$(cat "$root/tests/lab")" "$root/student/submission.zip" --formats prairielearn --out "$scratch"@options@
 if [ -f "$program/course.key" ]; then
     # Everybody in this container can read it there; Assay takes a key only from a file that is ours alone.
     (umask 077 && cat "$program/course.key" > "$scratch/course.key")

@@ -1,0 +1,140 @@
+package dev.assay.grader;
+
+import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.grader.compile.Compiled;
+import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.SuppliedTests;
+import java.io.IOException;
+import java.lang.classfile.Annotation;
+import java.lang.classfile.AnnotationValue;
+import java.lang.classfile.AttributedElement;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.MethodModel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The tests that a student has added to a project. Only {@code check} and {@code replay} run them, never a grade.
+ *
+ * @param sources the student's own sources in {@code src/test/java}
+ * @param edited paths of the supplied tests that the student has changed; these changes are not used
+ */
+public record OwnTests(List<SourceFile> sources, List<String> edited) {
+    /** No tests of the student's own, and no edits. */
+    public static final OwnTests NONE = new OwnTests(List.of(), List.of());
+
+    /** The part in which they are reported. */
+    public static final LabManifest.Part PART = new LabManifest.Part("OWN", "Your own tests", 0);
+
+    private static final Set<String> TEST_ANNOTATIONS =
+            Set.of("Test", "RepeatedTest", "ParameterizedTest", "TestFactory", "Property", "Example");
+
+    /** Copies the lists. */
+    public OwnTests {
+        sources = List.copyOf(sources);
+        edited = List.copyOf(edited);
+    }
+
+    /** Those of a project folder; none for an archive or a git revision. */
+    public static OwnTests in(String project, Installation installation, Lab lab) throws IOException {
+        if (project.startsWith("git:") || !Files.isDirectory(Path.of(project, "src/test/java"))) {
+            return NONE;
+        }
+        SuppliedTests supplied = SuppliedTests.of(installation, lab).orElse(new SuppliedTests(Map.of()));
+        List<SourceFile> sources = new ArrayList<>();
+        List<String> edited = new ArrayList<>();
+        SuppliedTests.read(Path.of(project, "src/test/java")).forEach((path, text) -> {
+            if (supplied.isEdited(path, text)) {
+                edited.add(path);
+            } else if (!supplied.contains(path)) {
+                sources.add(SourceFile.of(path, text));
+            }
+        });
+        return new OwnTests(sources, edited);
+    }
+
+    /** Whether a test's id is that of a student's own test. */
+    public static boolean isOwn(String testId) {
+        return testId.startsWith(ExaminationOrder.OWN_PREFIX);
+    }
+
+    /** Compiles them against the student's program, the lab's testbed and JUnit. There must be a source. */
+    Compiled compile(Compiler compiler, Installation installation, Lab lab, Compiled.Classes program) {
+        List<Path> classPath = new ArrayList<>(installation.childJars());
+        classPath.add(lab.contractJar());
+        classPath.add(lab.publicJar());
+        return compiler.compileTests(SubmittedSources.of(sources, List.of()), classPath, program);
+    }
+
+    /** The enabled test methods of compiled tests, by class name and then in the order of the source. */
+    static List<LabManifest.Test> discover(Compiled.Classes compiled) {
+        List<LabManifest.Test> tests = new ArrayList<>();
+        Set<String> ids = new HashSet<>();
+        compiled.bytes().forEach((name, bytes) -> {
+            ClassModel type = ClassFile.of().parse(bytes);
+            for (MethodModel method : type.methods()) {
+                boolean isTest = TEST_ANNOTATIONS.stream()
+                        .anyMatch(simple -> annotation(method, simple).isPresent());
+                if (isTest
+                        && annotation(method, "Disabled").isEmpty()
+                        && annotation(type, "Disabled").isEmpty()) {
+                    tests.add(test(name, method, ids));
+                }
+            }
+        });
+        return tests;
+    }
+
+    private static LabManifest.Test test(String className, MethodModel method, Set<String> takenIds) {
+        String name = method.methodName().stringValue();
+        // Ids become file names, and traces allow only letters, digits and single separators in them.
+        String plain = name.replaceAll("[^A-Za-z0-9]+", "-").replaceFirst("(.{50}).*", "$1");
+        String stem = ExaminationOrder.OWN_PREFIX + plain.replaceAll("^-|-$", "").replaceFirst("^$", "test");
+        String id = stem;
+        for (int number = 2; !takenIds.add(id); number++) {
+            id = stem + number;
+        }
+        String title = value(method, "Check", "title")
+                .or(() -> value(method, "DisplayName", "value"))
+                .orElse(className.substring(className.lastIndexOf('.') + 1));
+        return new LabManifest.Test(
+                id,
+                PART.id(),
+                title,
+                LabManifest.Visibility.PUBLIC,
+                0,
+                value(method, "Check", "schedules").map(Integer::valueOf).orElse(1),
+                value(method, "Check", "hint").orElse(""),
+                LabManifest.Feedback.HINT,
+                List.of(),
+                className + "#" + name);
+    }
+
+    private static Optional<String> value(MethodModel method, String annotation, String element) {
+        return annotation(method, annotation).stream()
+                .flatMap(found -> found.elements().stream())
+                .filter(one -> one.name().equalsString(element) && one.value() instanceof AnnotationValue.OfConstant)
+                .map(one -> String.valueOf(((AnnotationValue.OfConstant) one.value()).resolvedValue()))
+                .findFirst();
+    }
+
+    private static Optional<Annotation> annotation(AttributedElement element, String simpleName) {
+        return element.findAttribute(Attributes.runtimeVisibleAnnotations()).stream()
+                .flatMap(all -> all.annotations().stream())
+                .filter(one -> one.className().stringValue().endsWith("/" + simpleName + ";"))
+                .findFirst();
+    }
+}

@@ -1,0 +1,60 @@
+package dev.assay.grader;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.examine.ExaminationRequest;
+import dev.assay.grader.examine.ExaminationResult;
+import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.SampleLab;
+import dev.assay.grader.score.SampleOutcomes;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Test;
+
+class StressSearchTest {
+    private static final ExaminationRequest REQUEST =
+            ExaminationRequest.of(new Lab(SampleLab.MANIFEST, Path.of("sample")), new TreeMap<>());
+
+    private static ExaminationResult failsRarely(ExaminationRequest request) {
+        return SampleOutcomes.outcomes(
+                request.rootSeed() % 20 == 0
+                        ? new Outcome("P1", Outcome.Status.FAILED, "M1", "Wrong.", "", 0, 0, 1, 5, "")
+                        : SampleOutcomes.passed("P1"));
+    }
+
+    private static List<Long> stop(long seed, int runs, int atOnce) {
+        StressSearch.Stop stop = new StressSearch(seed, runs, atOnce)
+                .search(REQUEST, StressSearchTest::failsRarely, passed -> {})
+                .orElseThrow();
+        return List.of((long) stop.run(), stop.request().rootSeed());
+    }
+
+    @Test
+    void theResultDependsOnTheSeedAloneNotOnThreadsOrFurtherRuns() {
+        List<Long> alone = stop(1, 500, 1);
+        assertEquals(alone, stop(1, 500, 8));
+        assertEquals(alone, stop(1, Math.toIntExact(alone.getFirst()), 3));
+        assertNotEquals(alone, stop(2, 500, 1));
+    }
+
+    @Test
+    void correctCodeGetsEveryRunUnderASeedOfItsOwn() {
+        Set<Long> seeds = ConcurrentHashMap.newKeySet();
+        assertTrue(new StressSearch(1, 50, 2)
+                .search(
+                        REQUEST,
+                        request -> {
+                            seeds.add(request.rootSeed());
+                            return SampleOutcomes.allPassed();
+                        },
+                        passed -> {})
+                .isEmpty());
+        assertEquals(50, seeds.size());
+    }
+}
