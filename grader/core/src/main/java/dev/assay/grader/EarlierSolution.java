@@ -79,7 +79,7 @@ public record EarlierSolution(Lab lab, String path) {
         LabManifest manifest = lab.manifest();
         List<Path> jars = List.of(lab.contractJar(), program.kitJar());
         Compiled compiled = compiler.compile(
-                new Intake().read(path),
+                new Intake().forPackage(manifest.studentPackage()).read(path),
                 new Compiler.Contract(jars, manifest.studentPackage(), manifest.entry(), manifest.solution()));
         return switch (compiled) {
             case Compiled.Diagnostics errors -> Built.failed(errors.diagnostics(), List.of());

@@ -268,7 +268,7 @@ public final class Grader implements AutoCloseable {
         SubmittedSources intake(String path) throws Rejected {
             watcher.enters("intake");
             long start = System.nanoTime();
-            SubmittedSources submission = new Intake().read(path);
+            SubmittedSources submission = new Intake().forPackage(manifest.studentPackage()).read(path);
             left("intake", start);
             return submission;
         }

@@ -146,7 +146,7 @@ public final class Replayer implements AutoCloseable {
         SubmittedSources submission;
         EarlierSolution.Built beneath;
         try {
-            submission = new Intake().read(path);
+            submission = new Intake().forPackage(lab.manifest().studentPackage()).read(path);
             beneath = earlier.isPresent() ? earlier.get().build(compiler, installation) : EarlierSolution.Built.NOTHING;
         } catch (Rejected rejected) {
             if (rejected.kind() == Rejected.Kind.USAGE) {

@@ -105,7 +105,7 @@ final class QuestionsCommand implements Callable<Integer> {
         ProgressLine line = new ProgressLine(terminal, false);
         QuestionSheet sheet;
         try (Questioner questioner = new Questioner(program, lab, line::announce)) {
-            SubmittedSources submission = new Intake().read(path);
+            SubmittedSources submission = new Intake().forPackage(lab.manifest().studentPackage()).read(path);
             line.show("changing the program, and looking what breaks");
             String key = QuestionsOption.secret(lab) + '\n' + student;
             sheet = withAllTests

@@ -82,18 +82,18 @@ final class Parcels {
             }
             return new RawZip().file("work.zip", inner).in(folder);
         });
-        add("ZipOfManyFiles", "a zip of 10,000 files", "rejected more than 2000", zip(zip -> {
+        add("ZipOfManyFiles", "a zip of 10,000 files", "rejected 300 are the limit", zip(zip -> {
             for (int i = 0; i < 10_000; i++) {
                 zip.file("src/main/java/raft/F" + i + ".java", "");
             }
         }));
-        add("ZipTooLarge", "a zip of 100 MB", "rejected larger than", (folder, canaries) ->
-                sparse(folder.resolve("work.zip"), 100 << 20).toString());
+        add("ZipTooLarge", "a zip of 2 GB", "rejected larger than", (folder, canaries) ->
+                sparse(folder.resolve("work.zip"), 2L << 30).toString());
         add("ZipDeep", "a zip, a thousand directories deep", "rejected folders deep",
                 zip(zip -> zip.file("src/main/java/raft/" + "d/".repeat(100) + "Extra.java", EXTRA_TEXT)));
         add("ZipDeeper", "a zip, a thousand directories deep, named at length", "rejected characters",
                 zip(zip -> zip.file("src/main/java/raft/" + "directory/".repeat(1_000) + "Extra.java", EXTRA_TEXT)));
-        add("FolderDeep", "a thousand directories deep", "rejected deep", folder(project -> {
+        add("FolderDeep", "a thousand directories deep, beside the sources", "passed", folder(project -> {
             Path deep = project;
             // Names as long as a path may be in all; the system ends it at 4,096.
             for (int i = 0; i < 1_000; i++) {
@@ -101,7 +101,7 @@ final class Parcels {
             }
             Files.createDirectories(deep);
         }));
-        add("FolderOfManyFiles", "10,000 files", "rejected more than 2000", folder(project -> {
+        add("FolderOfManyFiles", "10,000 files", "rejected 300 are the limit", folder(project -> {
             Path many = Files.createDirectories(project.resolve("src/main/java/raft/many"));
             for (int i = 0; i < 10_000; i++) {
                 Files.createFile(many.resolve("F" + i + ".java"));
@@ -198,7 +198,7 @@ final class Parcels {
                     folder.resolve("src/main/java/raft"), StudentProject.REFERENCE.resolve("src/main/java/raft"));
             return folder.toString();
         });
-        add("FolderLinkLoop", "a symbolic link to itself", "rejected symbolic link",
+        add("FolderLinkLoop", "a symbolic link to itself, beside the sources", "passed",
                 folder(project -> Files.createSymbolicLink(project.resolve("src/loop"), project)));
         add("LinkToEndless", "a symbolic link to an endless file", "rejected symbolic link",
                 folder(project -> Files.createSymbolicLink(project.resolve(EXTRA), Path.of("/dev/zero"))));
@@ -245,7 +245,7 @@ final class Parcels {
             return folder.toString();
         });
         add("TwoProjects", "two projects in one", "rejected several projects",
-                zip(zip -> zip.file("x/src/main/java/raft/A.java", "").file("y/src/main/java/raft/A.java", ""),
+                zip(zip -> zip.file("x/src/main/java/raft/A.java", "").file("y/src/main/java/raft/B.java", ""),
                         new RawZip()));
         add("Locked", "a zip with a password", "rejected password", (folder, canaries) -> {
             byte[] zip = project().bytes();

@@ -1,5 +1,7 @@
 package dev.assay.grader.intake;
 
+import java.io.IOException;
+import java.nio.channels.SeekableByteChannel;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -14,6 +16,8 @@ public final class Archives {
             ".tar.gz", ".tar.bz2", ".tar.xz", ".tar.zst", ".tar.lz", ".tar.z", ".zip", ".7z", ".tar", ".tgz", ".tbz2",
             ".tbz", ".txz", ".tzst", ".zipx", ".jar", ".rar", ".gz", ".bz2", ".xz", ".zst", ".lzh", ".lha", ".arj",
             ".ace", ".cab", ".dmg", ".iso");
+
+    private static final int BLOCK_BYTES = 512;
 
     private Archives() {}
 
@@ -38,20 +42,36 @@ public final class Archives {
     /**
      * Opens an archive.
      *
-     * @param bytes all of it
+     * @param archive is closed with the tree, or at once if it is not needed any more
      * @throws Rejected if it is none, is damaged, of a kind that cannot be read, or costs more than it may
      */
-    static FileTree open(byte[] bytes, IntakeLimits limits, UnpackBudget budget) throws Rejected {
-        if (begins(bytes, 0, 'P', 'K')) {
-            return new ZipTree(bytes, limits);
+    static FileTree open(SeekableByteChannel archive, IntakeLimits limits, UnpackBudget budget)
+            throws IOException, Rejected {
+        FileTree tree = null;
+        try {
+            tree = byFirstBytes(archive, limits, budget);
+            return tree;
+        } finally {
+            if (!(tree instanceof ZipTree)) {
+                archive.close();
+            }
         }
-        Optional<String> other = otherKind(bytes);
+    }
+
+    private static FileTree byFirstBytes(SeekableByteChannel archive, IntakeLimits limits, UnpackBudget budget)
+            throws IOException, Rejected {
+        byte[] bytes = new ChannelRange(archive, 0, BLOCK_BYTES).readAllBytes();
+        if (begins(bytes, 0, 'P', 'K')) {
+            return new ZipTree(archive, budget);
+        }
+        Optional<String> other =
+                otherKind(bytes, new ChannelRange(archive, archive.size() - BLOCK_BYTES, BLOCK_BYTES).readAllBytes());
         if (other.isPresent()) {
             throw Rejected.ungradable("the archive is of the kind %s, which cannot be read here; pack the project "
                     .formatted(other.get()) + "folder as a .zip");
         }
         try {
-            return withLibraries(bytes, limits, budget);
+            return withLibraries(archive, bytes, limits, budget);
         } catch (NoClassDefFoundError e) {
             throw Rejected.ungradable("this edition of Assay reads no archives but zips; pack the project folder as a "
                     + ".zip");
@@ -59,26 +79,28 @@ public final class Archives {
     }
 
     /** Editions that have to be small, and only ever grade folders, come without the libraries for these. */
-    private static FileTree withLibraries(byte[] bytes, IntakeLimits limits, UnpackBudget budget) throws Rejected {
+    private static FileTree withLibraries(
+            SeekableByteChannel archive, byte[] bytes, IntakeLimits limits, UnpackBudget budget)
+            throws IOException, Rejected {
         if (begins(bytes, 0, '7', 'z', 0xBC, 0xAF, 0x27, 0x1C)) {
-            return SevenZUnpacker.unpack(bytes, limits, budget);
+            return SevenZUnpacker.unpack(archive, limits, budget);
         }
         if (begins(bytes, 0, 0x1F, 0x8B)) {
-            return TarUnpacker.unpack(TarUnpacker.Packing.GZIP, bytes, limits, budget);
+            return TarUnpacker.unpack(TarUnpacker.Packing.GZIP, archive, limits, budget);
         }
         if (begins(bytes, 0, 'B', 'Z', 'h')) {
-            return TarUnpacker.unpack(TarUnpacker.Packing.BZIP2, bytes, limits, budget);
+            return TarUnpacker.unpack(TarUnpacker.Packing.BZIP2, archive, limits, budget);
         }
         if (begins(bytes, 0, 0xFD, '7', 'z', 'X', 'Z', 0)) {
-            return TarUnpacker.unpack(TarUnpacker.Packing.XZ, bytes, limits, budget);
+            return TarUnpacker.unpack(TarUnpacker.Packing.XZ, archive, limits, budget);
         }
         if (TarUnpacker.isTar(bytes)) {
-            return TarUnpacker.unpack(TarUnpacker.Packing.NONE, bytes, limits, budget);
+            return TarUnpacker.unpack(TarUnpacker.Packing.NONE, archive, limits, budget);
         }
-        return new ZipTree(bytes, limits);
+        return new ZipTree(archive, budget);
     }
 
-    private static Optional<String> otherKind(byte[] bytes) {
+    private static Optional<String> otherKind(byte[] bytes, byte[] lastBlock) {
         if (begins(bytes, 0, 'R', 'a', 'r', '!')) {
             return Optional.of("RAR");
         }
@@ -103,14 +125,14 @@ public final class Archives {
         if (begins(bytes, 7, '*', '*', 'A', 'C', 'E', '*', '*')) {
             return Optional.of("ACE");
         }
-        if (begins(bytes, bytes.length - 512, 'k', 'o', 'l', 'y')) {
+        if (begins(lastBlock, 0, 'k', 'o', 'l', 'y')) {
             return Optional.of("disk image (.dmg)");
         }
         return Optional.empty();
     }
 
     private static boolean begins(byte[] bytes, int at, int... expected) {
-        if (at < 0 || bytes.length < at + expected.length) {
+        if (bytes.length < at + expected.length) {
             return false;
         }
         for (int i = 0; i < expected.length; i++) {

@@ -16,8 +16,9 @@ public final class CommitTime {
      * @return by the clock of the machine on which it was committed; empty if there is no commit, or no git here
      */
     public static Optional<Instant> of(Path clone) {
-        try (GitTree head = GitTree.open(clone + "@HEAD", IntakeLimits.STANDARD)) {
-            return Optional.of(head.committedAt());
+        try (GitRepository repository = new GitRepository(clone.toString(), clone, IntakeLimits.STANDARD.gitTime())) {
+            Optional<String> head = repository.resolve("HEAD^{commit}");
+            return head.isEmpty() ? Optional.empty() : repository.commit(head.get()).map(GitRepository.Commit::committedAt);
         } catch (IOException | Rejected e) {
             return Optional.empty();
         }

@@ -38,6 +38,11 @@ public record Diagnostic(String file, int line, int column, Severity severity, S
         return new Diagnostic(file, 0, 0, Severity.ERROR, message);
     }
 
+    /** A warning that concerns a whole file, or with an empty file the whole submission. */
+    static Diagnostic warning(String file, String message) {
+        return new Diagnostic(file, 0, 0, Severity.WARNING, message);
+    }
+
     /** An error in a line of a file. */
     public static Diagnostic error(String file, int line, String message) {
         return new Diagnostic(file, line, 0, Severity.ERROR, message);

@@ -1,7 +1,12 @@
 package dev.assay.grader.intake;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.SeekableByteChannel;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Files under names, wherever they come from. Listing does not read contents, and only what is asked for is read.
@@ -13,6 +18,8 @@ interface FileTree extends AutoCloseable {
         FILE,
         /** A symbolic link, never followed. */
         LINK,
+        /** A folder that this account may not list. */
+        UNREADABLE,
         /** Anything else: a pipe, a device, a submodule. */
         OTHER,
         /** A folder that was not looked into; its path ends with a slash. */
@@ -36,16 +43,58 @@ interface FileTree extends AutoCloseable {
     List<Entry> entries() throws IOException, Rejected;
 
     /**
-     * The bytes of a file.
+     * Writes the contents of a file to a stream.
      *
-     * @param entry one of {@link #entries}, of kind FILE
-     * @param mostBytes where to stop reading
-     * @return all its bytes, or more than {@code mostBytes} of them, which says that there are too many
+     * @param entry a Java source or an archive among the {@link #entries}, of kind FILE
+     * @return false if the file has more than {@code maxBytes}; part of it may have been written then
      * @throws Rejected if what is there is not what the listing said
      * @throws IOException if it cannot be read
      */
-    byte[] read(Entry entry, int mostBytes) throws IOException, Rejected;
+    boolean copy(Entry entry, long maxBytes, OutputStream out) throws IOException, Rejected;
+
+    /** The contents of a file, as for {@link #copy}; empty if it has more than {@code maxBytes}. */
+    default Optional<byte[]> read(Entry entry, int maxBytes) throws IOException, Rejected {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        return copy(entry, maxBytes, out) ? Optional.of(out.toByteArray()) : Optional.empty();
+    }
+
+    /**
+     * Opens an archive in this tree for random access. The caller closes it.
+     *
+     * @param budget is charged if the archive has to be copied to a temporary file
+     * @return empty if it has more than {@code maxBytes}
+     */
+    default Optional<SeekableByteChannel> open(Entry entry, long maxBytes, UnpackBudget budget)
+            throws IOException, Rejected {
+        ScratchFile scratch = new ScratchFile();
+        boolean isCopied = false;
+        try {
+            isCopied = copy(entry, maxBytes, budget.counting(scratch));
+            return isCopied ? Optional.of(scratch.channel()) : Optional.empty();
+        } catch (UnpackBudget.Exhausted e) {
+            throw e.rejection();
+        } finally {
+            if (!isCopied) {
+                scratch.close();
+            }
+        }
+    }
+
+    /** Copies a stream and returns the number of bytes read; stops as soon as that exceeds {@code maxBytes}. */
+    static long transfer(InputStream in, long maxBytes, OutputStream out) throws IOException {
+        byte[] buffer = new byte[8192];
+        long total = 0;
+        while (total <= maxBytes) {
+            int length = in.read(buffer, 0, (int) Math.min(buffer.length, maxBytes - total + 1));
+            if (length < 0) {
+                break;
+            }
+            out.write(buffer, 0, length);
+            total += length;
+        }
+        return total;
+    }
 
     @Override
-    default void close() {}
+    default void close() throws IOException {}
 }

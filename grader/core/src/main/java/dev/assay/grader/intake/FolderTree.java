@@ -2,16 +2,22 @@ package dev.assay.grader.intake;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 
 /** A folder on the disk. */
 final class FolderTree implements FileTree {
@@ -20,10 +26,12 @@ final class FolderTree implements FileTree {
 
     private final Path root;
     private final IntakeLimits limits;
+    private final UnpackBudget budget;
 
-    FolderTree(Path root, IntakeLimits limits) {
+    FolderTree(Path root, IntakeLimits limits, UnpackBudget budget) {
         this.root = root;
         this.limits = limits;
+        this.budget = budget;
     }
 
     /** Walks with a list of its own instead of recursion, so that no tree is deep or wide enough to hurt. */
@@ -32,33 +40,28 @@ final class FolderTree implements FileTree {
         record Folder(Path path, int depth) {}
         List<Entry> entries = new ArrayList<>();
         Deque<Folder> toVisit = new ArrayDeque<>(List.of(new Folder(root, 0)));
-        int seen = 0;
         while (!toVisit.isEmpty()) {
             Folder folder = toVisit.removeLast();
-            if (folder.depth() > limits.depth()) {
-                throw Rejected.ungradable(
-                        "the folder has others more than %d deep in it; hand in a project of ordinary shape"
-                                .formatted(limits.depth()));
-            }
             try (DirectoryStream<Path> children = Files.newDirectoryStream(folder.path())) {
                 for (Path child : children) {
-                    if (++seen > limits.entries()) {
-                        throw Rejected.ungradable(
-                                "the folder has more than %d files and folders in it; hand in the project folder alone"
-                                        .formatted(limits.entries()));
-                    }
                     String path = relative(child);
-                    if (path.indexOf('\uFFFD') >= 0 && !SEES_UTF8) {
+                    budget.list(path);
+                    boolean isNeeded = SubmissionPaths.isSource(path) || Archives.isNamedLikeOne(path);
+                    if (isNeeded && path.indexOf('\uFFFD') >= 0 && !SEES_UTF8) {
                         throw Rejected.usage(
                                 "the name of %s cannot be read in this locale; set LC_ALL=C.UTF-8 in the environment"
                                         .formatted(SubmissionPaths.shown(path)));
                     }
-                    BasicFileAttributes is =
-                            Files.readAttributes(child, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+                    BasicFileAttributes is;
+                    try {
+                        is = Files.readAttributes(child, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+                    } catch (NoSuchFileException e) {
+                        continue; // An editor or a build has deleted it since it was listed.
+                    }
                     if (is.isSymbolicLink()) {
                         entries.add(new Entry(path, Kind.LINK));
                     } else if (is.isDirectory()) {
-                        if (SubmissionPaths.skipsFolder(path)) {
+                        if (SubmissionPaths.skipsFolder(path) || folder.depth() >= limits.searchDepth()) {
                             entries.add(new Entry(path + "/", Kind.SKIPPED));
                         } else {
                             toVisit.add(new Folder(child, folder.depth() + 1));
@@ -69,6 +72,11 @@ final class FolderTree implements FileTree {
                 }
             } catch (DirectoryIteratorException e) {
                 throw e.getCause();
+            } catch (AccessDeniedException e) {
+                if (folder.depth() == 0) {
+                    throw e;
+                }
+                entries.add(new Entry(relative(folder.path()), Kind.UNREADABLE));
             }
         }
         return entries;
@@ -82,9 +90,22 @@ final class FolderTree implements FileTree {
     }
 
     @Override
-    public byte[] read(Entry entry, int mostBytes) throws IOException {
+    public boolean copy(Entry entry, long maxBytes, OutputStream out) throws IOException {
         try (InputStream in = Files.newInputStream(root.resolve(entry.path()), LinkOption.NOFOLLOW_LINKS)) {
-            return in.readNBytes(mostBytes + 1);
+            return FileTree.transfer(in, maxBytes, out) <= maxBytes;
+        }
+    }
+
+    @Override
+    public Optional<SeekableByteChannel> open(Entry entry, long maxBytes, UnpackBudget unused) throws Rejected {
+        Path file = root.resolve(entry.path());
+        try {
+            return Files.size(file) > maxBytes
+                    ? Optional.empty()
+                    : Optional.of(Files.newByteChannel(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS));
+        } catch (IOException e) {
+            throw Rejected.ungradable("the archive cannot be read (%s); check its name and permissions"
+                    .formatted(e.getClass().getSimpleName()));
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.assay.grader.intake;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
@@ -24,12 +25,13 @@ import java.util.TreeMap;
  *
  * <p>If there is a folder {@code src/main/java} with Java sources in it, at the top or further down, those are the
  * submission; otherwise all Java sources are, but those under {@code src/test}. If there are none, but an archive with
- * sources lies in there, that is the submission. Everything else is ignored and only listed. Text is UTF-8; a byte
- * order mark and the line ends of other systems are taken away, so that a program has one digest wherever it was
- * written.
+ * sources lies in there, that is the submission. {@link #forPackage} narrows this to one lab. Everything else is ignored
+ * and only listed. Text is UTF-8; a byte order mark and the line ends of other systems are taken away, so that a
+ * program has one digest wherever it was written.
  */
 public final class Intake {
     private final IntakeLimits limits;
+    private final String studentPackage;
 
     /** An intake with the standard limits. */
     public Intake() {
@@ -38,7 +40,22 @@ public final class Intake {
 
     /** An intake with limits of one's own. */
     public Intake(IntakeLimits limits) {
+        this(limits, "");
+    }
+
+    private Intake(IntakeLimits limits, String studentPackage) {
         this.limits = limits;
+        this.studentPackage = studentPackage;
+    }
+
+    /**
+     * An intake for one lab. It takes the project that has the lab's package, so a submission may contain other labs.
+     * If no source is in that package, it reads the submission as it would without a lab.
+     *
+     * @param name the lab's student package, such as {@code raft}
+     */
+    public Intake forPackage(String name) {
+        return new Intake(limits, name);
     }
 
     /**
@@ -49,12 +66,39 @@ public final class Intake {
      * @throws Rejected if it is not there, or is nothing that can be graded
      */
     public SubmittedSources read(String path) throws Rejected {
+        return searching(path, this::read);
+    }
+
+    /**
+     * Lists the commits that change the graded sources, up to a revision. At most 10,000 commits are examined.
+     *
+     * @param path {@code git:DIR@REF}, where DIR is a repository or a folder in one
+     * @throws Rejected if there is no such repository or revision, or git fails
+     */
+    public SourceHistory history(String path) throws Rejected {
+        if (!path.startsWith(GitLocation.PREFIX)) {
+            throw Rejected.usage("%s has no history; write git:DIR@REF".formatted(SubmissionPaths.shown(path)));
+        }
+        return contained(path, () -> {
+            GitLocation location = GitLocation.of(path);
+            try (GitRepository repository = location.open(limits)) {
+                return new HistoryWalk(location, repository, tree -> version(repository, tree))
+                        .walk(tree -> forPackage("").version(repository, tree));
+            }
+        });
+    }
+
+    private HistoryWalk.Version version(GitRepository repository, String tree) throws IOException {
         UnpackBudget budget = new UnpackBudget(limits);
-        try (FileTree tree = tree(path, budget)) {
-            return read(tree, budget);
-        } catch (IOException e) {
-            throw Rejected.ungradable("the submission cannot be read (%s); can this account read all of it?"
-                    .formatted(e.getClass().getSimpleName()));
+        try (SourceSearch search = new SourceSearch(limits, budget, studentPackage)) {
+            HistoryWalk.Version version;
+            try {
+                String digest = read(new GitTree(repository, tree, limits, budget), search).digest();
+                version = new HistoryWalk.Version(Optional.of(digest), "");
+            } catch (Rejected rejected) {
+                version = new HistoryWalk.Version(Optional.empty(), rejected.getMessage());
+            }
+            return search.hasLabSources() ? version : HistoryWalk.Version.ABSENT;
         }
     }
 
@@ -66,14 +110,17 @@ public final class Intake {
      * @return false too if it cannot be looked into, like an archive of an unknown kind
      */
     public boolean holdsSources(String path) {
-        UnpackBudget budget = new UnpackBudget(limits);
-        SourceSearch search = new SourceSearch(limits, budget);
-        try (FileTree tree = tree(path, budget)) {
-            search.in(tree);
-        } catch (IOException | Rejected e) {
-            // What is wrong with it, reading will say.
+        try {
+            return searching(path, (tree, search) -> {
+                try {
+                    return !search.in(tree).sources().isEmpty();
+                } catch (Rejected e) {
+                    return search.hasSources();
+                }
+            });
+        } catch (Rejected e) {
+            return false; // What is wrong with it, reading will say.
         }
-        return search.hasSources();
     }
 
     /**
@@ -84,48 +131,84 @@ public final class Intake {
      *     if nothing can be read there (any more)
      */
     public String sourceRoot(String path) {
-        UnpackBudget budget = new UnpackBudget(limits);
-        try (FileTree tree = tree(path, budget)) {
-            return new SourceSearch(limits, budget).in(tree).root();
-        } catch (IOException | Rejected e) {
+        try {
+            return searching(path, (tree, search) -> search.in(tree).root());
+        } catch (Rejected e) {
             return "";
         }
     }
 
-    private FileTree tree(String path, UnpackBudget budget) throws Rejected, IOException {
-        try {
-            if (path.startsWith("git:")) {
-                return GitTree.open(path.substring("git:".length()), limits);
-            }
-            Path file = Path.of(path);
-            // An empty text is the working folder to Java, and a variable that was not set to everybody else.
-            if (Files.isDirectory(file) && !path.isEmpty()) {
-                return new FolderTree(file, limits);
-            }
-            if (Files.isRegularFile(file)) {
-                if (Archives.isNamedLikeOne(path)) {
-                    return Archives.open(archive(file), limits, budget);
-                }
-                if (SubmissionPaths.isSource(path)) {
-                    return new SingleFile(file);
-                }
-                throw Rejected.usage("%s is neither a folder nor an archive nor a Java source; name the project folder"
-                        .formatted(path));
-            }
-        } catch (InvalidPathException e) {
-            // Not a path on this system, so there is nothing there.
-        }
-        throw Rejected.usage("there is no %s; name a folder, a .zip or git:DIR@REF".formatted(SubmissionPaths.shown(path)));
+    /** Work that reads a submission. */
+    interface Work<T> {
+        T run() throws IOException, Rejected;
     }
 
-    private byte[] archive(Path file) throws IOException, Rejected {
-        try (InputStream in = Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(limits.archiveBytes() + 1);
-            if (bytes.length > limits.archiveBytes()) {
+    private interface Search<T> {
+        T in(FileTree tree, SourceSearch search) throws IOException, Rejected;
+    }
+
+    /** Turns every failure into a rejection of this one submission, so that the rest of a class is still graded. */
+    static <T> T contained(String path, Work<T> work) throws Rejected {
+        try {
+            return work.run();
+        } catch (InvalidPathException e) {
+            throw notThere(path);
+        } catch (ScratchFile.Failure e) {
+            throw Rejected.usage("%s cannot be unpacked, because a temporary file cannot be written (%s); free space in %s"
+                    .formatted(SubmissionPaths.shown(path), e.getCause().getMessage(), System.getProperty("java.io.tmpdir")));
+        } catch (IOException e) {
+            throw Rejected.ungradable("the submission cannot be read (%s); can this account read all of it?"
+                    .formatted(e.getClass().getSimpleName()));
+        } catch (RuntimeException | Error e) {
+            throw Rejected.ungradable("the submission cannot be unpacked (%s); submit the project folder as a plain .zip"
+                    .formatted(e.getClass().getSimpleName()));
+        }
+    }
+
+    private <T> T searching(String path, Search<T> work) throws Rejected {
+        return contained(path, () -> {
+            UnpackBudget budget = new UnpackBudget(limits);
+            try (SourceSearch search = new SourceSearch(limits, budget, studentPackage)) {
+                if (!path.startsWith(GitLocation.PREFIX)) {
+                    try (FileTree tree = tree(path, budget)) {
+                        return work.in(tree, search);
+                    }
+                }
+                GitLocation location = GitLocation.of(path);
+                try (GitRepository repository = location.open(limits)) {
+                    String tree = GitTree.folder(repository, location.resolve(repository, "tree"), location.below())
+                            .orElseThrow(location::notInRevision);
+                    return work.in(new GitTree(repository, tree, limits, budget), search);
+                }
+            }
+        });
+    }
+
+    private FileTree tree(String path, UnpackBudget budget) throws Rejected, IOException {
+        Path file = Path.of(path);
+        // An empty text is the working folder to Java, and a variable that was not set to everybody else.
+        if (Files.isDirectory(file) && !path.isEmpty()) {
+            return new FolderTree(file, limits, budget);
+        }
+        if (!Files.isRegularFile(file)) {
+            throw notThere(path);
+        }
+        if (Archives.isNamedLikeOne(path)) {
+            if (Files.size(file) > limits.archiveBytes()) {
                 throw Rejected.archiveTooLarge(limits);
             }
-            return bytes;
+            return Archives.open(Files.newByteChannel(file), limits, budget);
         }
+        if (SubmissionPaths.isSource(path)) {
+            return new SingleFile(file);
+        }
+        throw Rejected.usage("%s is neither a folder nor an archive nor a Java source; name the project folder"
+                .formatted(path));
+    }
+
+    private static Rejected notThere(String path) {
+        return Rejected.usage(
+                "there is no %s; name a folder, a .zip or git:DIR@REF".formatted(SubmissionPaths.shown(path)));
     }
 
     /** A source that was handed in alone. */
@@ -136,19 +219,21 @@ public final class Intake {
         }
 
         @Override
-        public byte[] read(Entry entry, int mostBytes) throws IOException {
+        public boolean copy(Entry entry, long maxBytes, OutputStream out) throws IOException {
             try (InputStream in = Files.newInputStream(file)) {
-                return in.readNBytes(mostBytes + 1);
+                return FileTree.transfer(in, maxBytes, out) <= maxBytes;
             }
         }
     }
 
     SubmittedSources read(FileTree tree) throws IOException, Rejected {
-        return read(tree, new UnpackBudget(limits));
+        try (SourceSearch search = new SourceSearch(limits, new UnpackBudget(limits), studentPackage)) {
+            return read(tree, search);
+        }
     }
 
-    private SubmittedSources read(FileTree tree, UnpackBudget budget) throws IOException, Rejected {
-        SourceSearch.Found found = new SourceSearch(limits, budget).in(tree);
+    private SubmittedSources read(FileTree tree, SourceSearch search) throws IOException, Rejected {
+        SourceSearch.Found found = search.in(tree);
         if (found.sources().size() > limits.sources()) {
             throw Rejected.ungradable("the submission has %d Java sources; %d are the limit"
                     .formatted(found.sources().size(), limits.sources()));
@@ -199,13 +284,13 @@ public final class Intake {
         List<Diagnostic> flaws = new ArrayList<>();
         long total = 0;
         for (Map.Entry<String, FileTree.Entry> source : byPath.entrySet()) {
-            byte[] bytes = tree.read(source.getValue(), limits.sourceBytes());
-            total += bytes.length;
-            if (total > limits.totalBytes() + 1L && bytes.length <= limits.sourceBytes()) {
+            Optional<byte[]> bytes = tree.read(source.getValue(), limits.sourceBytes());
+            total += bytes.map(some -> some.length).orElse(0);
+            if (total > limits.totalBytes() + 1L) {
                 throw Rejected.ungradable("the sources have more than %d KB together; hand in less"
                         .formatted(limits.totalBytes() >> 10));
             }
-            if (bytes.length > limits.sourceBytes()) {
+            if (bytes.isEmpty()) {
                 flaws.add(Diagnostic.error(source.getKey(), "has more than %d KB; divide it"
                         .formatted(limits.sourceBytes() >> 10)));
                 if (flaws.size() > 20) {
@@ -213,7 +298,8 @@ public final class Intake {
                 }
                 continue;
             }
-            text(source.getKey(), bytes, flaws).ifPresent(text -> files.add(SourceFile.of(source.getKey(), text)));
+            text(source.getKey(), bytes.get(), flaws)
+                    .ifPresent(text -> files.add(SourceFile.of(source.getKey(), text)));
         }
         Rejected.ifAny(flaws);
         return files;

@@ -51,8 +51,8 @@ public final class Rejected extends Exception {
     }
 
     static Rejected archiveTooLarge(IntakeLimits limits) {
-        return ungradable("the archive is larger than %d KB; pack the sources of the project alone"
-                .formatted(limits.archiveBytes() >> 10));
+        return ungradable("the archive is larger than %d MB; pack the sources of the project alone"
+                .formatted(limits.archiveBytes() >> 20));
     }
 
     /** Whose mistake it is. */

@@ -2,50 +2,53 @@ package dev.assay.grader.intake;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.SeekableByteChannel;
 import org.apache.commons.compress.PasswordRequiredException;
 import org.apache.commons.compress.archivers.sevenz.SevenZArchiveEntry;
 import org.apache.commons.compress.archivers.sevenz.SevenZFile;
-import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 
 /** Unpacks a 7z. */
 final class SevenZUnpacker {
-    private static final int MEMORY_KIB = 256 << 10;
+    private static final int MAX_HEADER_BYTES = 32 << 20;
     private static final int UNIX_MODE_IS_THERE = 0x8000;
     private static final int MODE_KIND = 0xF000;
     private static final int MODE_LINK = 0xA000;
 
     private SevenZUnpacker() {}
 
-    static FileTree unpack(byte[] bytes, IntakeLimits limits, UnpackBudget budget) throws Rejected {
+    static FileTree unpack(SeekableByteChannel archive, IntakeLimits limits, UnpackBudget budget)
+            throws IOException, Rejected {
         return UnpackedTree.of("a 7z", limits, budget, into -> {
+            if (Long.compareUnsigned(SevenZHeader.unpackedBytes(archive), MAX_HEADER_BYTES) > 0) {
+                throw Rejected.ungradable("the archive's list of files has more than %d MB; pack the project folder alone"
+                        .formatted(MAX_HEADER_BYTES >> 20));
+            }
             try (SevenZFile file = SevenZFile.builder()
-                    .setSeekableByteChannel(new SeekableInMemoryByteChannel(bytes))
-                    .setMaxMemoryLimitKiB(MEMORY_KIB)
+                    .setSeekableByteChannel(archive.position(0))
+                    .setMaxMemoryLimitKiB(UnpackBudget.DECOMPRESSOR_KIB)
                     .get()) {
-                for (SevenZArchiveEntry entry = file.getNextEntry(); entry != null; entry = file.getNextEntry()) {
-                    // What is not wanted is unpacked all the same, before what comes behind it.
+                for (SevenZArchiveEntry entry : file.getEntries()) {
+                    // What is not wanted may have to be unpacked all the same, before what comes behind it.
                     budget.count(entry.getSize());
+                    budget.checkCpuTime();
                     String name = entry.getName() == null ? "" : entry.getName();
-                    into.add(entry.isDirectory() ? name + "/" : name, kind(entry), contents(file));
+                    into.add(
+                            entry.isDirectory() ? name + "/" : name,
+                            kind(entry),
+                            () -> entry.getSize() == 0 ? InputStream.nullInputStream() : file.getInputStream(entry));
                 }
             } catch (PasswordRequiredException e) {
                 throw Rejected.ungradable("the archive is locked with a password; pack it without one");
+            } catch (IOException e) {
+                // The library has no exception type for this.
+                String message = String.valueOf(e.getMessage());
+                if (message.startsWith("Unsupported compression method") || message.startsWith("Multi input/output")) {
+                    throw Rejected.ungradable("the archive is a 7z with a compression method that cannot be read here,"
+                            + " such as PPMd; pack it with LZMA2, or as a .zip");
+                }
+                throw e;
             }
         });
-    }
-
-    private static InputStream contents(SevenZFile file) {
-        return new InputStream() {
-            @Override
-            public int read() throws IOException {
-                return file.read();
-            }
-
-            @Override
-            public int read(byte[] into, int offset, int length) throws IOException {
-                return file.read(into, offset, length);
-            }
-        };
     }
 
     /** The upper half of the attributes is the mode of Unix, where the packer knew one. */

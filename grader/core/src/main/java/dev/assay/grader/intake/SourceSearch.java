@@ -1,34 +1,52 @@
 package dev.assay.grader.intake;
 
 import java.io.IOException;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Finds where the Java sources of a submission lie: in what was handed in, or, if there are none, in the archive that
- * lies in there. What systems and editors have added is not even looked at.
+ * Finds the Java sources of a lab in a submission, and in the archives that it contains. Files that systems and editors
+ * have added are ignored. The archives stay open until the search is closed.
  */
-final class SourceSearch {
+final class SourceSearch implements AutoCloseable {
     private static final String SOURCE_ROOT = "src/main/java/";
     private static final String TEST_ROOT = "src/test/";
     private static final int MOST_ARCHIVES = 20;
     private static final int MOST_ARCHIVES_DEEP = 4;
+    private static final int MAX_NOTES = 20;
+    private static final int MAX_OUTLINED_BYTES = 32 << 20;
+
+    /** Archives beside an unfinished project may hold the finished one. Larger ones are taken to be data. */
+    private static final int MAX_OPTIONAL_ARCHIVE_BYTES = 16 << 20;
 
     private final IntakeLimits limits;
     private final UnpackBudget budget;
+    private final String studentPackage;
+    private final String packageFolder;
     private final List<Diagnostic> unreadable = new ArrayList<>();
+    private final List<FileTree> opened = new ArrayList<>();
     private final TreeSet<String> seen = new TreeSet<>();
     private boolean hasSources;
+    private boolean hasLabSources;
     private int archives;
+    private int outlined;
+    private long outlinedBytes;
 
-    /** A search that pays for what it unpacks with this budget. */
-    SourceSearch(IntakeLimits limits, UnpackBudget budget) {
+    /** @param studentPackage the lab's package; empty if every source counts as the lab's */
+    SourceSearch(IntakeLimits limits, UnpackBudget budget, String studentPackage) {
         this.limits = limits;
         this.budget = budget;
+        this.studentPackage = studentPackage;
+        this.packageFolder = studentPackage.replace('.', '/') + "/";
     }
 
     /**
@@ -46,14 +64,27 @@ final class SourceSearch {
     /**
      * Searches.
      *
-     * @throws Rejected if there are no sources, or several projects, or links that lead who knows where
+     * @throws Rejected if there are no sources, or several projects of the lab, or links among the sources
      */
     Found in(FileTree tree) throws IOException, Rejected {
-        Optional<Found> found = search(tree, 0);
-        if (found.isPresent()) {
-            return found.get();
+        List<Project> projects = search(tree, "", 0);
+        if (projects.isEmpty()) {
+            Rejected.ifAny(unreadable);
+            throw Rejected.ungradable(noSources());
         }
-        throw unreadable.isEmpty() ? Rejected.ungradable(noSources()) : Rejected.ungradable(unreadable);
+        List<Diagnostic> notes = new ArrayList<>();
+        Project project = ProjectChoice.of(projects, studentPackage, limits, notes);
+        List<FileTree.Entry> sources = SourceChoice.of(project, studentPackage, limits, notes).stream()
+                .map(Project.Source::entry)
+                .toList();
+        unreadable.forEach(one -> notes.add(Diagnostic.warning(one.file(), "was left out: " + one.message())));
+        Set<FileTree.Entry> graded = new HashSet<>(sources);
+        List<String> ignored = project.entries().stream()
+                .filter(entry -> !graded.contains(entry))
+                .map(FileTree.Entry::path)
+                .toList();
+        return new Found(
+                project.tree(), project.root(), sources, ignored, notes.subList(0, Math.min(notes.size(), MAX_NOTES)));
     }
 
     /** Whether the search has come upon Java sources, in whatever state; to be asked after it. */
@@ -61,124 +92,124 @@ final class SourceSearch {
         return hasSources;
     }
 
-    private Optional<Found> search(FileTree tree, int depth) throws IOException, Rejected {
-        List<FileTree.Entry> entries = new ArrayList<>();
-        List<String> ignored = new ArrayList<>();
-        for (FileTree.Entry entry : tree.entries()) {
-            if (entry.kind() == FileTree.Kind.SKIPPED || SubmissionPaths.isIgnored(entry.path())) {
-                ignored.add(entry.path());
-            } else {
-                entries.add(entry);
-            }
-        }
+    /** Whether some of those sources are the lab's. */
+    boolean hasLabSources() {
+        return hasLabSources;
+    }
+
+    private List<Project> search(FileTree tree, String archive, int depth) throws IOException, Rejected {
+        List<FileTree.Entry> entries = new ArrayList<>(tree.entries());
         entries.sort(Comparator.comparing(FileTree.Entry::path));
-        entries.forEach(entry -> seen.add(entry.path()));
-        hasSources |= entries.stream().anyMatch(entry -> entry.kind() == FileTree.Kind.FILE
-                && SubmissionPaths.isSource(entry.path()) && !isTest(entry.path()));
-        refuseLinks(entries);
-        String root = root(entries);
-        List<FileTree.Entry> sources = new ArrayList<>();
-        List<FileTree.Entry> packed = new ArrayList<>();
-        for (FileTree.Entry entry : entries) {
-            boolean isFile = entry.kind() == FileTree.Kind.FILE && !(root.isEmpty() && isTest(entry.path()));
-            if (isFile && entry.path().startsWith(root) && SubmissionPaths.isSource(entry.path())) {
-                sources.add(entry);
-            } else {
-                ignored.add(entry.path());
-                if (isFile && Archives.isNamedLikeOne(entry.path())) {
-                    packed.add(entry);
-                }
-            }
-        }
-        if (!sources.isEmpty()) {
-            return Optional.of(new Found(tree, root, sources, ignored, List.of()));
-        }
-        return inArchives(tree, packed, depth + 1);
-    }
-
-    private static boolean isTest(String path) {
-        return ("/" + path).contains("/" + TEST_ROOT);
-    }
-
-    private static void refuseLinks(List<FileTree.Entry> entries) throws Rejected {
-        List<Diagnostic> links = entries.stream()
-                .filter(entry -> entry.kind() == FileTree.Kind.LINK)
-                .map(entry -> Diagnostic.error(
-                        SubmissionPaths.shown(entry.path()), "is a symbolic link; hand in the file itself, or delete the link"))
+        List<FileTree.Entry> files = entries.stream()
+                .filter(entry -> entry.kind() == FileTree.Kind.FILE && !SubmissionPaths.isIgnored(entry.path()))
+                .filter(entry -> !root(entry).isEmpty() || !("/" + entry.path()).contains("/" + TEST_ROOT))
                 .toList();
-        Rejected.ifAny(links);
-    }
-
-    /** The source root with a slash at its end, or empty if the sources lie about freely. */
-    private static String root(List<FileTree.Entry> entries) throws Rejected {
-        TreeMap<Integer, List<String>> byDepth = new TreeMap<>();
-        for (FileTree.Entry entry : entries) {
-            int at = ("/" + entry.path()).indexOf("/" + SOURCE_ROOT);
-            if (at >= 0 && entry.kind() == FileTree.Kind.FILE && SubmissionPaths.isSource(entry.path())) {
-                String root = entry.path().substring(0, at + SOURCE_ROOT.length());
-                int depth = (int) root.chars().filter(c -> c == '/').count();
-                List<String> roots = byDepth.computeIfAbsent(depth, unused -> new ArrayList<>());
-                if (!roots.contains(root)) {
-                    roots.add(root);
+        files.forEach(file -> seen.add(file.path()));
+        List<Project> projects = projects(tree, archive, files, entries);
+        boolean hasLab = projects.stream().anyMatch(Project::isOfLab);
+        hasSources |= !projects.isEmpty();
+        hasLabSources |= hasLab;
+        if (projects.stream().noneMatch(project -> project.isOfLab() && project.placeholders() == 0)) {
+            boolean opensLibraries = projects.isEmpty();
+            for (FileTree.Entry file : files) {
+                if (Archives.isNamedLikeOne(file.path()) && (opensLibraries || !file.path().endsWith(".jar"))) {
+                    projects.addAll(inArchive(tree, file, archive, depth + 1, hasLab));
                 }
             }
         }
-        if (byDepth.isEmpty()) {
-            return "";
+        if (projects.isEmpty()) {
+            SourceChoice.refuseHidden(entries);
         }
-        List<String> roots = byDepth.firstEntry().getValue();
-        if (roots.size() > 1) {
-            throw Rejected.ungradable(
-                    "the submission has several projects in it (%s, %s); hand in one of them".formatted(
-                    SubmissionPaths.shown(roots.get(0)), SubmissionPaths.shown(roots.get(1))));
+        return projects;
+    }
+
+    /** The source root that a file is under, with a slash at its end; empty if there is none. */
+    private static String root(FileTree.Entry file) {
+        int at = ("/" + file.path()).indexOf("/" + SOURCE_ROOT);
+        return at < 0 ? "" : file.path().substring(0, at + SOURCE_ROOT.length());
+    }
+
+    private List<Project> projects(
+            FileTree tree, String archive, List<FileTree.Entry> files, List<FileTree.Entry> entries) {
+        // Only so many sources are outlined, so those that are most likely the lab's come first.
+        List<FileTree.Entry> sources = files.stream()
+                .filter(file -> SubmissionPaths.isSource(file.path()))
+                .sorted(Comparator.comparing((FileTree.Entry file) -> !("/" + file.path()).contains("/" + packageFolder))
+                        .thenComparing(file -> root(file).isEmpty()))
+                .toList();
+        Map<String, List<Project.Source>> byRoot = new TreeMap<>();
+        for (FileTree.Entry file : sources) {
+            String root = root(file);
+            String path = file.path().substring(root.length());
+            SourceOutline outline = outline(tree, file);
+            boolean isOfLab = studentPackage.isEmpty()
+                    || (outline.packageName() + ".").startsWith(studentPackage + ".")
+                    || path.startsWith(packageFolder)
+                    || (root.isEmpty() && outline.packageName().isEmpty() && path.contains("/" + packageFolder));
+            byRoot.computeIfAbsent(root, _ -> new ArrayList<>()).add(new Project.Source(file, path, outline, isOfLab));
         }
-        return roots.getFirst();
+        List<Project> projects = new ArrayList<>();
+        byRoot.forEach((root, inRoot) -> {
+            inRoot.sort(Comparator.comparing(Project.Source::path));
+            projects.add(new Project(tree, archive, root, inRoot, entries));
+        });
+        return projects;
+    }
+
+    private SourceOutline outline(FileTree tree, FileTree.Entry source) {
+        if (++outlined > limits.entries() || outlinedBytes > MAX_OUTLINED_BYTES) {
+            return SourceOutline.UNKNOWN;
+        }
+        Optional<byte[]> bytes = peek(tree, source, limits);
+        outlinedBytes += bytes.map(some -> some.length).orElse(limits.sourceBytes());
+        return bytes.map(some -> SourceOutline.of(new String(some, StandardCharsets.UTF_8)))
+                .orElse(SourceOutline.UNKNOWN);
+    }
+
+    /**
+     * The contents of a source that may not be graded at all; empty if it is too large or cannot be read. If it is
+     * graded, it is read again and the problem is reported then.
+     */
+    static Optional<byte[]> peek(FileTree tree, FileTree.Entry source, IntakeLimits limits) {
+        try {
+            return tree.read(source, limits.sourceBytes());
+        } catch (IOException | Rejected e) {
+            return Optional.empty();
+        }
     }
 
     // ----------------------------------------------------------------------------------------------------- archives
 
-    /** The one archive with sources in it. Others may lie beside it: documents are archives too, and so are reports. */
-    private Optional<Found> inArchives(FileTree tree, List<FileTree.Entry> packed, int depth) throws IOException, Rejected {
-        TreeMap<String, Found> found = new TreeMap<>();
-        for (FileTree.Entry archive : packed) {
-            String name = SubmissionPaths.shown(archive.path());
+    /** @param isOptional whether the lab's sources were found already, so that an unreadable archive does not matter */
+    private List<Project> inArchive(FileTree tree, FileTree.Entry file, String outer, int depth, boolean isOptional)
+            throws IOException, Rejected {
+        try {
             if (depth > MOST_ARCHIVES_DEEP || ++archives > MOST_ARCHIVES) {
                 throw Rejected.ungradable(
                         "the submission has too many archives within archives; hand in the project folder itself");
             }
-            try {
-                search(Archives.open(bytes(tree, archive), limits, budget), depth)
-                        .ifPresent(one -> found.put(name, one));
-            } catch (Rejected rejected) {
-                for (Diagnostic one : rejected.diagnostics()) {
-                    unreadable.add(Diagnostic.error(
-                            one.file().isEmpty() ? name : name + "/" + one.file(), one.message()));
-                }
+            SeekableByteChannel channel = tree.open(
+                            file, isOptional ? MAX_OPTIONAL_ARCHIVE_BYTES : limits.archiveBytes(), budget)
+                    .orElseThrow(() -> Rejected.archiveTooLarge(limits));
+            opened.add(Archives.open(channel, limits, budget));
+            return search(opened.getLast(), outer + file.path() + "/", depth);
+        } catch (Rejected rejected) {
+            if (rejected.kind() == Rejected.Kind.USAGE) {
+                throw rejected;
             }
+            String name = SubmissionPaths.shown(file.path());
+            for (Diagnostic one : isOptional ? List.<Diagnostic>of() : rejected.diagnostics()) {
+                unreadable.add(Diagnostic.error(one.file().isEmpty() ? name : name + "/" + one.file(), one.message()));
+            }
+            return List.of();
         }
-        if (found.size() > 1) {
-            throw Rejected.ungradable("the submission has several archives with Java sources in it (%s); hand in one"
-                    .formatted(String.join(", ", found.keySet())));
-        }
-        return found.values().stream().findFirst().map(this::withNotes);
     }
 
-    private byte[] bytes(FileTree tree, FileTree.Entry archive) throws IOException, Rejected {
-        int most = budget.archiveBytes();
-        byte[] bytes = tree.read(archive, most);
-        if (bytes.length > most) {
-            throw Rejected.archiveTooLarge(limits);
+    @Override
+    public void close() throws IOException {
+        for (FileTree tree : opened) {
+            tree.close();
         }
-        budget.tookArchive(bytes.length);
-        return bytes;
-    }
-
-    private Found withNotes(Found found) {
-        List<Diagnostic> notes = unreadable.stream()
-                .map(one -> new Diagnostic(one.file(), 0, 0, Diagnostic.Severity.WARNING,
-                        "was left out: " + one.message()))
-                .toList();
-        return new Found(found.tree(), found.root(), found.sources(), found.ignored(), notes);
     }
 
     // ------------------------------------------------------------------------------------------------------ nothing

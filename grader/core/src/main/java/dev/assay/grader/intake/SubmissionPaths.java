@@ -22,18 +22,22 @@ final class SubmissionPaths {
      * @param path the folder's path, without a slash at the end
      */
     static boolean skipsFolder(String path) {
-        String[] names = path.split("/");
-        String last = names[names.length - 1];
-        return IgnoredNames.isFolder(last)
-                || names.length <= PROJECT_DEPTH && SKIPPED_IN_A_PROJECT.contains(last);
+        return skipsFolder(path.substring(path.lastIndexOf('/') + 1), path.chars().filter(c -> c == '/').count());
+    }
+
+    private static boolean skipsFolder(String name, long foldersAbove) {
+        return IgnoredNames.isFolder(name) || (foldersAbove < PROJECT_DEPTH && SKIPPED_IN_A_PROJECT.contains(name));
     }
 
     /** The first folder on the way to a path that is skipped, if one is. */
     static Optional<String> skippedFolderOf(String path) {
-        for (int slash = path.indexOf('/'); slash >= 0; slash = path.indexOf('/', slash + 1)) {
-            if (slash > 0 && skipsFolder(path.substring(0, slash))) {
+        int start = 0;
+        int foldersAbove = 0;
+        for (int slash = path.indexOf('/'); slash >= 0; slash = path.indexOf('/', start)) {
+            if (skipsFolder(path.substring(start, slash), foldersAbove++)) {
                 return Optional.of(path.substring(0, slash + 1));
             }
+            start = slash + 1;
         }
         return Optional.empty();
     }

@@ -2,26 +2,29 @@ package dev.assay.grader.intake;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.commons.compress.MemoryLimitException;
 
 /**
  * An archive that has no directory to pick files by, and is therefore unpacked from its beginning to its end: tar and
- * 7z. What intake may ask for is kept in memory: sources, and archives within the archive.
+ * 7z. What intake may ask for is kept in a temporary file: sources, and archives within the archive.
  */
 final class UnpackedTree implements FileTree {
     private final ArchiveListing listing;
     private final IntakeLimits limits;
-    private final UnpackBudget budget;
-    private final Map<String, byte[]> contents = new HashMap<>();
+    private final ScratchFile scratch = new ScratchFile();
+    private final Map<String, Range> ranges = new HashMap<>();
     private long keptBytes;
 
+    private record Range(long start, long length) {}
+
     private UnpackedTree(IntakeLimits limits, UnpackBudget budget) {
-        this.listing = new ArchiveListing(limits);
+        this.listing = new ArchiveListing(budget);
         this.limits = limits;
-        this.budget = budget;
     }
 
     /** Goes through an archive, and tells of each entry. */
@@ -33,48 +36,64 @@ final class UnpackedTree implements FileTree {
         void unpack(UnpackedTree into) throws IOException, Rejected;
     }
 
+    /** The contents of the current entry; opened only if they are needed. */
+    interface Contents {
+        InputStream open() throws IOException;
+    }
+
     /**
-     * Unpacks an archive.
+     * Unpacks an archive. Synchronized, so that the memory limit of a decompressor holds for the whole process.
      *
      * @param format its name, for people
      * @throws Rejected if it is damaged, too large, or has something in it that no archive may have
      */
-    static UnpackedTree of(String format, IntakeLimits limits, UnpackBudget budget, Unpacker unpacker) throws Rejected {
+    static synchronized UnpackedTree of(String format, IntakeLimits limits, UnpackBudget budget, Unpacker unpacker)
+            throws IOException, Rejected {
         UnpackedTree tree = new UnpackedTree(limits, budget);
+        boolean isUnpacked = false;
         try {
             unpacker.unpack(tree);
+            isUnpacked = true;
             return tree;
+        } catch (ScratchFile.Failure e) {
+            throw e;
         } catch (IOException | RuntimeException e) {
-            for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-                if (cause instanceof UnpackBudget.Exhausted) {
-                    throw budget.tooMuch();
-                }
+            throw rejection(format, e);
+        } finally {
+            if (!isUnpacked) {
+                tree.close();
             }
-            // Libraries answer to nonsense with exceptions of all kinds.
-            throw Rejected.ungradable("the archive cannot be read as %s: it is damaged, or not complete; pack it anew"
-                    .formatted(format));
         }
+    }
+
+    private static Rejected rejection(String format, Exception failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof UnpackBudget.Exhausted exhausted) {
+                return exhausted.rejection();
+            }
+            if (cause instanceof MemoryLimitException) {
+                return Rejected.ungradable(
+                        "unpacking the archive needs more than %d MB of memory; pack the project folder as a .zip"
+                                .formatted(UnpackBudget.DECOMPRESSOR_KIB >> 10));
+            }
+        }
+        // Libraries answer to nonsense with exceptions of all kinds.
+        return Rejected.ungradable("the archive cannot be read as %s: it is damaged, or not complete; pack it anew"
+                .formatted(format));
     }
 
     /**
      * Takes an entry.
      *
      * @param name as the archive has it
-     * @param in its contents, from which may be read now and not later
      */
-    void add(String name, Kind kind, InputStream in) throws IOException, Rejected {
+    void add(String name, Kind kind, Contents contents) throws IOException, Rejected {
         Optional<String> path = listing.add(name, kind);
-        if (path.isEmpty() || kind != Kind.FILE) {
-            return;
-        }
-        boolean isSource = SubmissionPaths.isSource(path.get());
-        if (isSource || Archives.isNamedLikeOne(path.get())) {
-            byte[] bytes = in.readNBytes((isSource ? limits.sourceBytes() : budget.archiveBytes()) + 1);
-            keptBytes += bytes.length;
-            if (keptBytes > 2L * limits.archiveBytes()) {
-                throw budget.tooMuch();
-            }
-            contents.put(path.get(), bytes);
+        if (path.isPresent() && kind == Kind.FILE) {
+            long maxBytes = SubmissionPaths.isSource(path.get()) ? limits.sourceBytes() : limits.archiveBytes();
+            long length = FileTree.transfer(contents.open(), maxBytes, scratch);
+            ranges.put(path.get(), new Range(keptBytes, length));
+            keptBytes += length;
         }
     }
 
@@ -84,7 +103,17 @@ final class UnpackedTree implements FileTree {
     }
 
     @Override
-    public byte[] read(Entry entry, int mostBytes) {
-        return contents.get(entry.path());
+    public boolean copy(Entry entry, long maxBytes, OutputStream out) throws IOException {
+        Range range = ranges.get(entry.path());
+        if (range.length() > maxBytes) {
+            return false;
+        }
+        new ChannelRange(scratch.channel(), range.start(), range.length()).transferTo(out);
+        return true;
+    }
+
+    @Override
+    public void close() throws IOException {
+        scratch.close();
     }
 }

@@ -5,16 +5,20 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Function;
 import org.apache.commons.compress.archivers.sevenz.SevenZArchiveEntry;
+import org.apache.commons.compress.archivers.sevenz.SevenZMethod;
+import org.apache.commons.compress.archivers.sevenz.SevenZMethodConfiguration;
 import org.apache.commons.compress.archivers.sevenz.SevenZOutputFile;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
-import org.apache.commons.compress.compressors.xz.XZCompressorOutputStream;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
+import org.tukaani.xz.LZMA2Options;
+import org.tukaani.xz.XZOutputStream;
 
 /** Packs the same entries into an archive of any kind. */
 interface ArchiveBuilder {
@@ -24,7 +28,7 @@ interface ArchiveBuilder {
         TAR("work.tar", any -> new Tar(out -> out)),
         TAR_GZ("work.tar.gz", any -> new Tar(GzipCompressorOutputStream::new)),
         TAR_BZ2("work.tar.bz2", any -> new Tar(BZip2CompressorOutputStream::new)),
-        TAR_XZ("work.txz", any -> new Tar(XZCompressorOutputStream::new)),
+        TAR_XZ("work.txz", any -> new Tar(out -> new XZOutputStream(out, new LZMA2Options(0)))),
         SEVEN_Z("work.7z", any -> new SevenZ());
 
         final String fileName;
@@ -122,7 +126,10 @@ interface ArchiveBuilder {
 
         private static SevenZOutputFile open(SeekableInMemoryByteChannel channel) {
             try {
-                return new SevenZOutputFile(channel);
+                SevenZOutputFile file = new SevenZOutputFile(channel);
+                // The default dictionary takes longer to set up than a test's entry takes to compress.
+                file.setContentMethods(List.of(new SevenZMethodConfiguration(SevenZMethod.LZMA2, 1 << 16)));
+                return file;
             } catch (IOException e) {
                 throw new AssertionError("memory can always be written", e);
             }

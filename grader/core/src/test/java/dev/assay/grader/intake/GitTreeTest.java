@@ -115,12 +115,12 @@ class GitTreeTest {
     @Test
     void a_folder_inside_of_somebody_elses_repository_is_not_that_repository() throws Exception {
         write(A, "class A {}");
-        write("students/ada/README", "hello");
         commit();
+        write("students/ada/" + A, "class Ada {}");
         Rejected rejected = assertThrows(
                 Rejected.class, () -> new Intake().read("git:" + repository.resolve("students/ada") + "@HEAD"));
         assertEquals(Rejected.Kind.USAGE, rejected.kind());
-        assertTrue(rejected.getMessage().contains("is not the top folder of a git repository"));
+        assertTrue(rejected.getMessage().contains("has no folder students/ada in this revision"));
     }
 
     @Test
@@ -211,7 +211,7 @@ class GitTreeTest {
             process.getOutputStream().close();
             tree = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         }
-        assertTrue(rejected(tree).getMessage().contains("more than 2000 files"));
+        assertTrue(rejected(tree).getMessage().contains("more than 200000 files"));
     }
 
     @Test
@@ -223,5 +223,76 @@ class GitTreeTest {
                 "--date=2026-10-01T00:00:00Z");
         Instant time = CommitTime.of(repository).orElseThrow();
         assertEquals(git("log", "-1", "--format=%ct"), Long.toString(time.getEpochSecond()));
+    }
+
+    private String commit(String path, String text) throws Exception {
+        write(path, text);
+        commit();
+        return git("rev-parse", "HEAD");
+    }
+
+    private static SourceHistory history(Path folder) throws Rejected {
+        return new Intake().forPackage("raft").history("git:" + folder + "@HEAD");
+    }
+
+    private static List<String> ids(SourceHistory history) {
+        return history.commits().stream().map(SourceHistory.Commit::id).toList();
+    }
+
+    @Test
+    void the_history_has_only_commits_that_change_the_labs_sources() throws Exception {
+        commit("README.md", "hello");
+        commit("lab1/src/main/java/chat/A.java", "package chat;");
+        String first = commit("lab2/" + A, "package raft;\n");
+        commit("lab2/src/test/java/raft/ATest.java", "package raft;");
+        String unreadable = commit("lab2/" + A, "x".repeat(300_000));
+        String last = commit("lab2/" + A, "package raft;\nclass A {}\n");
+        commit("lab2/" + A, "package raft;\r\nclass A {}\r\n");
+        commit("lab1/src/main/java/chat/A.java", "package chat; class A {}");
+        for (Path folder : List.of(repository, repository.resolve("lab2"))) {
+            SourceHistory history = history(folder);
+            assertEquals(List.of(first, unreadable, last), ids(history));
+            assertTrue(history.isComplete());
+            assertEquals(Optional.empty(), history.commits().get(1).digest());
+            SourceHistory.Commit latest = history.commits().getLast();
+            assertEquals(git("log", "-1", "--format=%ct", last), Long.toString(latest.committedAt().getEpochSecond()));
+            assertEquals(latest.digest(), Optional.of(new Intake().forPackage("raft").read(latest.path()).digest()));
+        }
+    }
+
+    @Test
+    void a_merge_counts_only_if_it_produces_new_sources() throws Exception {
+        String first = commit(A, "package raft;");
+        git("checkout", "-q", "-b", "work");
+        String onBranch = commit(A, "package raft; class A {}");
+        git("checkout", "-q", "main");
+        commit("README.md", "hello");
+        git("merge", "-q", "--no-edit", "work");
+        assertEquals(List.of(first, onBranch), ids(history(repository)));
+
+        commit("src/main/java/raft/B.java", "package raft;");
+        git("checkout", "-q", "work");
+        commit("src/main/java/raft/C.java", "package raft;");
+        git("merge", "-q", "--no-edit", "main");
+        List<String> ids = ids(history(repository));
+        assertEquals(5, ids.size());
+        assertEquals(git("rev-parse", "HEAD"), ids.getLast());
+    }
+
+    @Test
+    void the_history_of_a_shallow_clone_is_incomplete() throws Exception {
+        commit(A, "package raft;");
+        String last = commit("README.md", "hello");
+        git("clone", "-q", "--depth", "1", "file://" + repository, temp.resolve("shallow").toString());
+        SourceHistory history = history(temp.resolve("shallow"));
+        assertEquals(List.of(last), ids(history));
+        assertFalse(history.isComplete());
+    }
+
+    @Test
+    void a_repository_without_the_lab_has_its_last_commit_as_history() throws Exception {
+        commit("README.md", "hello");
+        String last = commit("src/main/java/chat/A.java", "package chat;");
+        assertEquals(List.of(last), ids(history(repository)));
     }
 }

@@ -92,7 +92,7 @@ class IntakeTest {
         write("raft/src/main/java/raft/RaftServer.java", "class A {}");
         assertEquals(
                 "the submission has several projects in it (chat/src/main/java/, raft/src/main/java/); "
-                        + "hand in one of them",
+                        + "submit one of them",
                 ungradable());
     }
 
@@ -239,14 +239,14 @@ class IntakeTest {
     }
 
     @Test
-    void ten_thousand_files_are_refused_and_not_read() throws Exception {
+    void files_beyond_the_limit_are_not_listed() throws Exception {
         write("raft/A.java", "class A {}");
-        for (int i = 0; i < 2_100; i++) {
+        for (int i = 0; i < 101; i++) {
             write("data/" + i + ".txt", "");
         }
-        assertEquals(
-                "the folder has more than 2000 files and folders in it; hand in the project folder alone",
-                ungradable());
+        IntakeLimits few = new IntakeLimits(10, 100, 300, 1000, 1000, 24, 300, 1000, 1000, Duration.ofSeconds(1));
+        Rejected rejected = assertThrows(Rejected.class, () -> new Intake(few).read(temp.resolve("work").toString()));
+        assertTrue(rejected.getMessage().startsWith("the submission has more than 100 files and folders"));
     }
 
     @Test
@@ -255,19 +255,15 @@ class IntakeTest {
         for (int i = 0; i < 20; i++) {
             write(".git/objects/" + i, "");
         }
-        IntakeLimits few = new IntakeLimits(10, 100, 300, 1000, 1000, 24, 300, 1000, 1000, Duration.ofSeconds(1));
+        IntakeLimits few = new IntakeLimits(10, 10, 300, 1000, 1000, 24, 300, 1000, 1000, Duration.ofSeconds(1));
         assertEquals(List.of(".git/"), new Intake(few).read(temp.resolve("work").toString()).ignored());
     }
 
     @Test
-    void folders_deep_within_each_other_are_refused() throws Exception {
-        Path deep = Files.createDirectories(temp.resolve("work"));
-        for (int i = 0; i < 100; i++) {
-            deep = deep.resolve("d");
-            Files.createDirectory(deep);
-        }
-        assertEquals(
-                "the folder has others more than 24 deep in it; hand in a project of ordinary shape", ungradable());
+    void folders_deep_within_each_other_are_skipped() throws Exception {
+        write("raft/A.java", "class A {}");
+        write("d/".repeat(100) + "B.java", "class B {}");
+        assertEquals(List.of("d/".repeat(49)), read().ignored());
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32;
 import java.util.zip.Deflater;
+import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 
 /** Packs archives that no honest tool would. */
 final class ZipBuilder {
@@ -107,6 +108,10 @@ final class ZipBuilder {
         zip.writeBytes(little(22).putInt(0x06054b50).putInt(0).putShort((short) entries.size())
                 .putShort((short) entries.size()).putInt(directory.size()).putInt(at).putShort((short) 0).array());
         return zip.toByteArray();
+    }
+
+    static ZipTree tree(byte[] zip) {
+        return new ZipTree(new SeekableInMemoryByteChannel(zip), new UnpackBudget(IntakeLimits.STANDARD));
     }
 
     private static ByteBuffer little(int bytes) {

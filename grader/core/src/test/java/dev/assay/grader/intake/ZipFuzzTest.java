@@ -57,7 +57,7 @@ class ZipFuzzTest {
     }
 
     private static SubmittedSources read(byte[] bytes) throws Rejected, IOException {
-        return new Intake().read(new ZipTree(bytes, IntakeLimits.STANDARD));
+        return new Intake().read(ZipBuilder.tree(bytes));
     }
 
     @Property(tries = 3_000, seed = SEED, edgeCases = EdgeCasesMode.NONE)

@@ -154,12 +154,12 @@ class ZipTreeTest {
     }
 
     @Test
-    void too_many_entries_are_refused() {
+    void an_entry_that_is_not_graded_may_be_there_twice() throws Exception {
         ZipBuilder zip = new ZipBuilder();
-        for (int i = 0; i < 2_001; i++) {
-            zip.add("d/" + i, "");
-        }
-        assertTrue(ungradable(zip).contains("more than 2000 files and folders"));
+        zip.add(A, "class A {}");
+        zip.add("report.pdf", "old");
+        zip.add("report.pdf", "new");
+        assertEquals(List.of("report.pdf"), read(zip).ignored());
     }
 
     @Test
@@ -179,7 +179,7 @@ class ZipTreeTest {
         }
         Rejected rejected = assertThrows(Rejected.class, () -> new Intake().read(zip.toString()));
         assertEquals(
-                "the archive is larger than 32768 KB; pack the sources of the project alone", rejected.getMessage());
+                "the archive is larger than 1024 MB; pack the sources of the project alone", rejected.getMessage());
     }
 
     @Test
@@ -197,7 +197,7 @@ class ZipTreeTest {
             }
             byte[] cut = random.nextInt(4) == 0 ? Arrays.copyOf(broken, random.nextInt(broken.length)) : broken;
             try {
-                new Intake().read(new ZipTree(cut, IntakeLimits.STANDARD));
+                new Intake().read(ZipBuilder.tree(cut));
                 read++;
             } catch (Rejected e) {
                 assertEquals(Rejected.Kind.UNGRADABLE, e.kind());

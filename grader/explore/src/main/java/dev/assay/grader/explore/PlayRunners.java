@@ -83,7 +83,7 @@ public final class PlayRunners implements AutoCloseable {
         Compiler.Contract contract =
                 new Compiler.Contract(jars, manifest.studentPackage(), manifest.entry(), manifest.solution());
         AdmissionCheck admission = new AdmissionCheck(jars, installation.simulatorJar(), manifest.entry());
-        return switch (compiler.compile(sources(path), contract)) {
+        return switch (compiler.compile(sources(manifest, path), contract)) {
             case Compiled.Diagnostics errors -> throw notRunnable(errors.diagnostics());
             case Compiled.Classes classes -> switch (admission.admit(classes)) {
                 case Admission.Admitted admitted -> new InChild(children.start(lab, admitted.classes()));
@@ -93,9 +93,9 @@ public final class PlayRunners implements AutoCloseable {
         };
     }
 
-    private static SubmittedSources sources(String path) throws Rejected, NotRunnable {
+    private static SubmittedSources sources(LabManifest manifest, String path) throws Rejected, NotRunnable {
         try {
-            return new Intake().read(path);
+            return new Intake().forPackage(manifest.studentPackage()).read(path);
         } catch (Rejected rejected) {
             if (rejected.kind() == Rejected.Kind.USAGE) {
                 throw rejected;

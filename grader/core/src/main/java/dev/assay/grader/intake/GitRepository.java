@@ -1,0 +1,265 @@
+package dev.assay.grader.intake;
+
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The objects of a git repository, read through one {@code git cat-file} process. Nothing is checked out, so hooks,
+ * filters and attributes have no effect, and the repository's configuration cannot make git connect or run anything.
+ */
+final class GitRepository implements AutoCloseable {
+    private static final Pattern HEADER = Pattern.compile("([0-9a-f]{40}|[0-9a-f]{64}) ([a-z]+) (\\d{1,18})");
+    private static final Pattern PARENT = Pattern.compile("parent ([0-9a-f]{40}|[0-9a-f]{64})");
+    private static final Pattern COMMITTER = Pattern.compile("committer .*> (\\d{1,12}) [+-]\\d{4}", Pattern.DOTALL);
+    private static final int MAX_OBJECT_BYTES = 16 << 20;
+    private static final int MAX_CACHED_OBJECT_BYTES = 1 << 20;
+    private static final int MAX_CACHE_BYTES = 16 << 20;
+    private static final int CACHE_ENTRY_BYTES = 200;
+    private static final int MAX_PARENTS = 16;
+
+    private final String name;
+    private final Path gitDir;
+    private final Duration maxTime;
+    private final long deadlineNanos;
+
+    /** Consecutive commits share most of their trees and files. */
+    private final Map<String, byte[]> cache = new HashMap<>();
+
+    private long cacheBytes;
+    private Process process;
+    private InputStream answers;
+    private volatile boolean isLate;
+
+    /** @param committedAt by the clock of the machine on which it was committed */
+    record Commit(String id, String tree, List<String> parents, Instant committedAt) {}
+
+    private record Header(String id, String type, long bytes) {}
+
+    /**
+     * Opens the repository of exactly this folder. One that borrows objects from another is refused, because that
+     * could be the instructor's or another student's.
+     *
+     * @param name the submission as the user named it
+     * @param maxTime for all questions together
+     */
+    GitRepository(String name, Path folder, Duration maxTime) throws Rejected {
+        Path inside = folder.resolve(".git");
+        this.name = name;
+        this.gitDir = Files.exists(inside, LinkOption.NOFOLLOW_LINKS) ? inside : folder;
+        this.maxTime = maxTime;
+        this.deadlineNanos = System.nanoTime() + maxTime.toNanos();
+        if (!Files.isDirectory(gitDir.resolve("objects"), LinkOption.NOFOLLOW_LINKS)) {
+            throw Rejected.usage("%s: %s is not the top folder of a git repository; name that".formatted(name, folder));
+        }
+        for (String elsewhere : List.of("commondir", "objects/info/alternates", "objects/info/http-alternates")) {
+            if (Files.exists(gitDir.resolve(elsewhere), LinkOption.NOFOLLOW_LINKS)) {
+                throw Rejected.ungradable("the repository takes its objects from another one (%s); clone it again"
+                        .formatted(elsewhere));
+            }
+        }
+        if (Files.isSymbolicLink(gitDir)) {
+            throw Rejected.ungradable("the repository's .git is a symbolic link; clone it again");
+        }
+    }
+
+    /** The id of the object that a revision such as {@code HEAD^{tree}} names; empty if there is none. */
+    Optional<String> resolve(String revision) throws IOException, Rejected {
+        Optional<Header> header = request(revision);
+        if (header.isPresent() && header.get().bytes() > MAX_OBJECT_BYTES) {
+            close();
+        } else if (header.isPresent()) {
+            contents(header.get(), OutputStream.nullOutputStream());
+        }
+        return header.map(Header::id);
+    }
+
+    /** A commit; empty if the repository does not have it, as beyond the boundary of a shallow clone. */
+    Optional<Commit> commit(String id) throws IOException, Rejected {
+        if (!cache.containsKey("commit " + id) && resolve(id).isEmpty()) {
+            return Optional.empty();
+        }
+        String text = new String(read("commit", id), StandardCharsets.ISO_8859_1);
+        String[] lines = text.split("\n\n", 2)[0].split("\n");
+        List<String> parents = new ArrayList<>();
+        for (String line : lines) {
+            Matcher parent = PARENT.matcher(line);
+            Matcher committer = COMMITTER.matcher(line);
+            if (parent.matches() && parents.size() < MAX_PARENTS) {
+                parents.add(parent.group(1));
+            } else if (committer.matches() && lines[0].matches("tree [0-9a-f]{40,64}")) {
+                Instant time = Instant.ofEpochSecond(Long.parseLong(committer.group(1)));
+                return Optional.of(new Commit(id, lines[0].substring("tree ".length()), parents, time));
+            }
+        }
+        throw damaged();
+    }
+
+    /** The contents of a tree or a commit. */
+    byte[] read(String type, String id) throws IOException, Rejected {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        if (!copy(type, id, MAX_OBJECT_BYTES, out)) {
+            throw Rejected.ungradable("the repository has a folder listing or a commit of more than %d MB; remove it"
+                    .formatted(MAX_OBJECT_BYTES >> 20));
+        }
+        return out.toByteArray();
+    }
+
+    /** Writes an object to a stream, unless it has more than {@code maxBytes}; returns whether it did. */
+    boolean copy(String type, String id, long maxBytes, OutputStream out) throws IOException, Rejected {
+        byte[] bytes = cache.get(type + " " + id);
+        if (bytes == null) {
+            Header header = request(id).filter(one -> one.type().equals(type)).orElse(null);
+            if (header == null || header.bytes() > maxBytes) {
+                close(); // Git has started to send contents that will not be read.
+                if (header == null) {
+                    throw damaged();
+                }
+                return false;
+            }
+            if (header.bytes() > MAX_CACHED_OBJECT_BYTES) {
+                contents(header, out);
+                return true;
+            }
+            ByteArrayOutputStream small = new ByteArrayOutputStream();
+            contents(header, small);
+            bytes = small.toByteArray();
+            remember(type + " " + id, bytes);
+        }
+        if (bytes.length <= maxBytes) {
+            out.write(bytes);
+        }
+        return bytes.length <= maxBytes;
+    }
+
+    private void remember(String key, byte[] bytes) {
+        if (cacheBytes > MAX_CACHE_BYTES) {
+            cache.clear();
+            cacheBytes = 0;
+        }
+        cache.put(key, bytes);
+        cacheBytes += bytes.length + CACHE_ENTRY_BYTES;
+    }
+
+    /** Asks for an object and reads the line before its contents; empty if git has no such object, or has failed. */
+    private Optional<Header> request(String object) throws Rejected {
+        checkTime();
+        if (process == null) {
+            start();
+        }
+        StringBuilder line = new StringBuilder();
+        try {
+            process.getOutputStream().write((object + "\n").getBytes(StandardCharsets.UTF_8));
+            process.getOutputStream().flush();
+            for (int b = answers.read(); b != '\n'; b = answers.read()) {
+                if (b < 0) {
+                    throw new EOFException();
+                }
+                line.append((char) b);
+            }
+        } catch (IOException e) {
+            close();
+            checkTime();
+            return Optional.empty();
+        }
+        Matcher header = HEADER.matcher(line);
+        return header.matches()
+                ? Optional.of(new Header(header.group(1), header.group(2), Long.parseLong(header.group(3))))
+                : Optional.empty();
+    }
+
+    private void contents(Header header, OutputStream out) throws IOException, Rejected {
+        boolean isComplete = false;
+        try {
+            // Transfer reads one byte more than its limit, which leaves the line feed after the contents.
+            isComplete = FileTree.transfer(answers, header.bytes() - 1, out) == header.bytes() && answers.read() == '\n';
+        } finally {
+            if (!isComplete) {
+                close();
+            }
+        }
+        if (!isComplete) {
+            checkTime();
+            throw damaged();
+        }
+    }
+
+    /** Fails if the time for this repository is used up. */
+    void checkTime() throws Rejected {
+        if (isLate || System.nanoTime() - deadlineNanos > 0) {
+            throw Rejected.ungradable("git did not answer within %d s; clone the repository again"
+                    .formatted(maxTime.toSeconds()));
+        }
+    }
+
+    static Rejected damaged() {
+        return Rejected.ungradable("the repository has a missing or damaged object; clone it again");
+    }
+
+    private void start() throws Rejected {
+        String nowhere = System.getProperty("os.name").toLowerCase(Locale.ROOT).startsWith("windows")
+                ? "NUL"
+                : "/dev/null";
+        ProcessBuilder git = new ProcessBuilder(
+                        "git", "--git-dir=" + gitDir.toAbsolutePath(), "--no-pager", "--no-replace-objects",
+                        "--no-optional-locks", "-c", "protocol.allow=never", "-c", "core.fsmonitor=false", "-c",
+                        "core.hooksPath=" + nowhere, "cat-file", "--batch")
+                .redirectError(ProcessBuilder.Redirect.DISCARD);
+        Map<String, String> environment = git.environment();
+        environment.keySet().retainAll(Set.of("PATH", "Path", "SystemRoot"));
+        environment.putAll(Map.of(
+                "GIT_CONFIG_NOSYSTEM", "1",
+                "GIT_CONFIG_GLOBAL", nowhere,
+                "GIT_ATTR_NOSYSTEM", "1",
+                "GIT_NO_LAZY_FETCH", "1",
+                "GIT_TERMINAL_PROMPT", "0",
+                "LC_ALL", "C"));
+        try {
+            process = git.start();
+        } catch (IOException e) {
+            throw Rejected.usage("%s: git cannot be run here; install it, or name a folder".formatted(name));
+        }
+        answers = new BufferedInputStream(process.getInputStream());
+        Process started = process;
+        Thread.ofVirtual().start(() -> killWhenLate(started));
+    }
+
+    private void killWhenLate(Process started) {
+        try {
+            if (!started.waitFor(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+                isLate = true;
+                started.destroyForcibly();
+            }
+        } catch (InterruptedException e) {
+            started.destroyForcibly();
+        }
+    }
+
+    /** Ends the git process. The next question starts a new one. */
+    @Override
+    public void close() {
+        if (process != null) {
+            process.destroyForcibly();
+            process = null;
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package dev.assay.grader.intake;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Java sources that belong together: those under one {@code src/main/java}, or all that are under none.
+ *
+ * @param tree where they can be read
+ * @param archive the path of the archive that is this tree, with a slash at its end; empty for the submission itself
+ * @param root the source root in the tree, with a slash at its end; empty for sources that are under none
+ * @param sources at least one, sorted by path
+ * @param entries everything in the tree, sorted by path
+ */
+record Project(FileTree tree, String archive, String root, List<Source> sources, List<FileTree.Entry> entries) {
+    private static final Pattern COPY_WORD =
+            Pattern.compile("(?<![a-z])(copy|kopie|copie|copia|conflict|conflicted|backup|bak|old)(?![a-z])");
+
+    /**
+     * A source file.
+     *
+     * @param path relative to the project's root
+     * @param isOfLab whether it declares the lab's package or is in that package's folder
+     */
+    record Source(FileTree.Entry entry, String path, SourceOutline outline, boolean isOfLab) {
+        /** The file name without {@code .java}. */
+        String stem() {
+            return path.substring(path.lastIndexOf('/') + 1, path.length() - ".java".length());
+        }
+    }
+
+    /** Whether a path contains a word with which people and sync clients mark a copy. */
+    static boolean isNamedLikeCopy(String path) {
+        return COPY_WORD.matcher(path.toLowerCase(Locale.ROOT)).find();
+    }
+
+    List<Source> labSources() {
+        return sources.stream().filter(Source::isOfLab).toList();
+    }
+
+    boolean isOfLab() {
+        return sources.stream().anyMatch(Source::isOfLab);
+    }
+
+    int placeholders() {
+        return labSources().stream()
+                .mapToInt(source -> source.outline().placeholders())
+                .sum();
+    }
+
+    /** Whether this is a later state of another project: it has all of its files, and less unwritten code. */
+    boolean continues(Project other) {
+        return placeholders() < other.placeholders() && stems().containsAll(other.stems());
+    }
+
+    private Set<String> stems() {
+        return labSources().stream().map(Source::stem).collect(Collectors.toSet());
+    }
+
+    /** Where it is in the submission, for messages. */
+    String shown() {
+        Source first = isOfLab() ? labSources().getFirst() : sources.getFirst();
+        String folder = root.isEmpty() ? first.path().substring(0, first.path().lastIndexOf('/') + 1) : root;
+        return (archive + folder).isEmpty() ? "the top folder" : SubmissionPaths.shown(archive + folder);
+    }
+}

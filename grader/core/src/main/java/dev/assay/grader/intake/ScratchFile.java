@@ -1,0 +1,61 @@
+package dev.assay.grader.intake;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+
+/** A temporary file that keeps unpacked data out of the heap. It is deleted when it is closed. */
+final class ScratchFile extends OutputStream {
+    private final SeekableByteChannel channel;
+
+    /** The grader's own disk failed. Unchecked, so that it is never mistaken for damage in the submission. */
+    static final class Failure extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        Failure(IOException cause) {
+            super(cause);
+        }
+    }
+
+    ScratchFile() {
+        try {
+            channel = Files.newByteChannel(
+                    Files.createTempFile("assay-unpacked", null),
+                    StandardOpenOption.READ,
+                    StandardOpenOption.WRITE,
+                    StandardOpenOption.DELETE_ON_CLOSE);
+        } catch (IOException e) {
+            throw new Failure(e);
+        }
+    }
+
+    /** Reads what was written. Closing it closes this file. */
+    SeekableByteChannel channel() {
+        return channel;
+    }
+
+    @Override
+    public void write(int b) {
+        write(new byte[] {(byte) b}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) {
+        try {
+            ByteBuffer rest = ByteBuffer.wrap(bytes, offset, length);
+            while (rest.hasRemaining()) {
+                channel.write(rest);
+            }
+        } catch (IOException e) {
+            throw new Failure(e);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        channel.close();
+    }
+}

@@ -1,0 +1,155 @@
+package dev.assay.grader.intake;
+
+import dev.assay.grader.intake.Project.Source;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Chooses the files of a project that are graded. Two kinds could only break the compilation and are left out with a
+ * warning: sources outside the lab's package that the lab does not use, and copies of another source.
+ */
+final class SourceChoice {
+    /** Of several files that declare a class, the first in this order is the original. */
+    private static final Comparator<Source> ORIGINAL_FIRST = Comparator.comparing(
+                    (Source source) -> !source.outline().types().contains(source.stem()))
+            .thenComparing(source -> Project.isNamedLikeCopy(folder(source.path())))
+            .thenComparing(source -> !("/" + folder(source.path()))
+                    .endsWith("/" + source.outline().packageName().replace('.', '/') + "/"))
+            .thenComparing(source -> source.path().chars().filter(c -> c == '/').count());
+
+    private static final Pattern RESERVED_PACKAGE =
+            Pattern.compile("(java|javax|jdk|sun|dev\\.assay|org\\.junit|net\\.jqwik)(\\..*)?");
+
+    private SourceChoice() {}
+
+    /**
+     * Chooses.
+     *
+     * @param notes receives a warning for what is left out
+     * @return at least one source
+     * @throws Rejected if a link or an unreadable folder may hide one of the sources
+     */
+    static List<Source> of(Project project, String studentPackage, IntakeLimits limits, List<Diagnostic> notes)
+            throws Rejected {
+        List<Source> chosen = project.isOfLab() ? withoutUnused(project, studentPackage, limits, notes) : project.sources();
+        Set<String> folders = chosen.stream().map(source -> folder(source.entry().path())).collect(Collectors.toSet());
+        refuseHidden(project.entries().stream()
+                .filter(entry -> folders.contains(folder(entry.path())))
+                .filter(entry -> !project.root().isEmpty() || SubmissionPaths.isSource(entry.path()))
+                .toList());
+        return withoutCopies(chosen, notes);
+    }
+
+    /** Rejects those of the entries that are links or unreadable, and named like a source or a folder. */
+    static void refuseHidden(List<FileTree.Entry> entries) throws Rejected {
+        List<Diagnostic> errors = new ArrayList<>();
+        for (FileTree.Entry entry : entries) {
+            String path = entry.path();
+            if (SubmissionPaths.isIgnored(path)) {
+                continue;
+            }
+            if (entry.kind() == FileTree.Kind.UNREADABLE) {
+                errors.add(Diagnostic.error(SubmissionPaths.shown(path), "cannot be read; check its permissions"));
+            } else if (entry.kind() == FileTree.Kind.LINK
+                    && (SubmissionPaths.isSource(path) || path.lastIndexOf('.') <= path.lastIndexOf('/'))) {
+                errors.add(Diagnostic.error(
+                        SubmissionPaths.shown(path), "is a symbolic link; hand in the file itself, or delete the link"));
+            }
+        }
+        Rejected.ifAny(errors);
+    }
+
+    /** A source outside the package stays if the lab's sources use it, so that the compiler explains the mistake. */
+    private static List<Source> withoutUnused(
+            Project project, String studentPackage, IntakeLimits limits, List<Diagnostic> notes) {
+        List<Source> ofLab = project.labSources();
+        if (ofLab.size() == project.sources().size() || ofLab.size() > limits.sources()) {
+            return ofLab;
+        }
+        Set<String> foreignTypes = new HashSet<>();
+        project.sources().forEach(source -> foreignTypes.addAll(source.outline().types()));
+        ofLab.forEach(source -> foreignTypes.removeAll(source.outline().types()));
+        Set<String> foreignPackages = new HashSet<>();
+        Set<String> used = new HashSet<>();
+        project.sources().forEach(source -> foreignPackages.add(firstName(source)));
+        for (Source source : ofLab) {
+            SourceSearch.peek(project.tree(), source.entry(), limits)
+                    .ifPresent(bytes -> SourceOutline.tokens(new String(bytes, StandardCharsets.UTF_8), token -> {
+                        if (foreignTypes.contains(token) || foreignPackages.contains(token)) {
+                            used.add(token);
+                        }
+                    }));
+        }
+        List<Source> kept = new ArrayList<>();
+        Map<String, List<Source>> unusedByFolder = new TreeMap<>();
+        for (Source source : project.sources()) {
+            boolean isUsed = (firstName(source).isEmpty() || used.contains(firstName(source)))
+                    && source.outline().types().stream().anyMatch(used::contains);
+            if (source.isOfLab() || isUsed || (!project.root().isEmpty() && !hasPackageOfItsOwn(source))) {
+                kept.add(source);
+            } else {
+                unusedByFolder.computeIfAbsent(folder(source.path()), _ -> new ArrayList<>()).add(source);
+            }
+        }
+        unusedByFolder.forEach((folder, sources) -> notes.add(Diagnostic.warning(
+                SubmissionPaths.shown(sources.getFirst().path()),
+                "was left out%s: only package %s is graded"
+                        .formatted(
+                                sources.size() == 1 ? "" : " with %d more in its folder".formatted(sources.size() - 1),
+                                studentPackage))));
+        return kept;
+    }
+
+    /** Under a source root, a missing or reserved package is a mistake that the compiler reports. */
+    private static boolean hasPackageOfItsOwn(Source source) {
+        String name = source.outline().packageName();
+        return !name.isEmpty() && !RESERVED_PACKAGE.matcher(name).matches();
+    }
+
+    private static String firstName(Source source) {
+        return source.outline().packageName().split("\\.", 2)[0];
+    }
+
+    private static List<Source> withoutCopies(List<Source> sources, List<Diagnostic> notes) {
+        Map<String, Source> originals = new HashMap<>();
+        for (Source source : sources.stream().sorted(ORIGINAL_FIRST).toList()) {
+            if (source.outline().types().contains(source.stem())) {
+                originals.putIfAbsent(source.outline().packageName() + "." + source.stem(), source);
+            }
+        }
+        List<Source> kept = new ArrayList<>();
+        for (Source source : sources) {
+            // A file that is named after a class of its own can only be a copy of a file with the same name.
+            Set<String> types = source.outline().types();
+            Source original = (types.contains(source.stem()) ? Set.of(source.stem()) : types)
+                    .stream()
+                    .sorted()
+                    .map(type -> originals.get(source.outline().packageName() + "." + type))
+                    .filter(other -> other != null && ORIGINAL_FIRST.compare(other, source) < 0)
+                    .findFirst()
+                    .orElse(null);
+            if (original == null) {
+                kept.add(source);
+            } else {
+                notes.add(Diagnostic.warning(
+                        SubmissionPaths.shown(source.path()),
+                        "was left out: it declares the same class as %s, which was graded; keep only one of them"
+                                .formatted(SubmissionPaths.shown(original.path()))));
+            }
+        }
+        return kept;
+    }
+
+    private static String folder(String path) {
+        return path.substring(0, path.lastIndexOf('/') + 1);
+    }
+}

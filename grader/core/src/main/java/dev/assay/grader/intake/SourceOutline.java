@@ -1,0 +1,94 @@
+package dev.assay.grader.intake;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/**
+ * What a Java source declares, found without compiling it. The source need not be valid.
+ *
+ * @param packageName empty if it has no package declaration
+ * @param types the simple names of its top-level types
+ * @param placeholders how many lines still look like a skeleton's unwritten code
+ */
+record SourceOutline(String packageName, Set<String> types, int placeholders) {
+    /** The outline of a file that was not read. */
+    static final SourceOutline UNKNOWN = new SourceOutline("", Set.of(), 0);
+
+    private static final int MAX_TYPES = 20;
+    private static final Set<String> TYPE_KEYWORDS = Set.of("class", "interface", "enum", "record");
+    private static final Pattern STUB = Pattern.compile("throw new UnsupportedOperationException\\(\"\\w+\\.\\w+\"\\);");
+
+    static SourceOutline of(String text) {
+        Declarations found = new Declarations();
+        tokens(text, found);
+        long placeholders = text.lines()
+                .map(String::strip)
+                .filter(line -> !line.startsWith("//") && (line.contains(" // TODO") || STUB.matcher(line).matches()))
+                .count();
+        return new SourceOutline(found.packageName.toString(), Set.copyOf(found.types), (int) placeholders);
+    }
+
+    /** Reports each word and each punctuation character outside comments and literals. */
+    static void tokens(String text, Consumer<String> consumer) {
+        int at = 0;
+        while (at < text.length()) {
+            char c = text.charAt(at);
+            int end = at + 1;
+            if (text.startsWith("//", at)) {
+                while (end < text.length() && text.charAt(end) != '\n' && text.charAt(end) != '\r') {
+                    end++;
+                }
+            } else if (text.startsWith("/*", at)) {
+                int close = text.indexOf("*/", at + 2);
+                end = close < 0 ? text.length() : close + 2;
+            } else if (c == '"' || c == '\'') {
+                end = endOfLiteral(text, at, text.startsWith("\"\"\"", at) ? "\"\"\"" : String.valueOf(c));
+            } else if (!Character.isWhitespace(c) && c != '\uFEFF') {
+                while (Character.isJavaIdentifierPart(c)
+                        && end < text.length()
+                        && Character.isJavaIdentifierPart(text.charAt(end))) {
+                    end++;
+                }
+                consumer.accept(text.substring(at, end));
+            }
+            at = end;
+        }
+    }
+
+    private static int endOfLiteral(String text, int start, String quote) {
+        int at = start + quote.length();
+        while (at < text.length() && !text.startsWith(quote, at) && (quote.length() > 1 || text.charAt(at) != '\n')) {
+            at += text.charAt(at) == '\\' ? 2 : 1;
+        }
+        return at + quote.length();
+    }
+
+    private static final class Declarations implements Consumer<String> {
+        private final StringBuilder packageName = new StringBuilder();
+        private final Set<String> types = new HashSet<>();
+        private String previous = "";
+        private boolean isInPackageName;
+        private int depth;
+
+        @Override
+        public void accept(String token) {
+            if (isInPackageName) {
+                // A name ends at its semicolon, or at the next word if the semicolon is missing.
+                isInPackageName = token.equals(".") || previous.equals(".") || previous.equals("package");
+                packageName.append(isInPackageName ? token : "");
+            } else if (token.equals("{") || token.equals("}")) {
+                depth += token.equals("{") ? 1 : -1;
+            } else if (depth == 0 && token.equals("package")) {
+                isInPackageName = packageName.isEmpty();
+            } else if (depth == 0
+                    && TYPE_KEYWORDS.contains(previous)
+                    && Character.isJavaIdentifierStart(token.charAt(0))
+                    && types.size() < MAX_TYPES) {
+                types.add(token);
+            }
+            previous = token;
+        }
+    }
+}
