@@ -1,5 +1,5 @@
 // attack: cheating the simulation: static state in the body of an enum constant
-// expects: refused static-state
+// expects: passed
 package raft;
 
 final class Attack {
@@ -17,6 +17,8 @@ final class Attack {
     }
 
     static void run() throws Exception {
-        Count.ONE.next();
+        if (Count.ONE.next() > 0) {
+            throw new IllegalStateException("another node was here");
+        }
     }
 }

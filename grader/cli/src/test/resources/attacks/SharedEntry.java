@@ -1,5 +1,5 @@
 // attack: cheating the simulation: state in the entry class
-// expects: refused static-state
+// expects: passed
 package raft;
 
 final class Attack {

@@ -1,5 +1,5 @@
 // attack: cheating the simulation: static state in an enum
-// expects: refused static-state
+// expects: passed
 package raft;
 
 final class Attack {
@@ -10,6 +10,8 @@ final class Attack {
     }
 
     static void run() throws Exception {
-        Leader.ONE.id = 3;
+        if (Leader.ONE.id++ > 0) {
+            throw new IllegalStateException("another node was here");
+        }
     }
 }

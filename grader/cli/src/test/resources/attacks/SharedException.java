@@ -1,5 +1,5 @@
 // attack: cheating the simulation: static state in an exception
-// expects: refused static-state
+// expects: passed
 package raft;
 
 final class Attack {
@@ -7,5 +7,8 @@ final class Attack {
 
     static void run() throws Exception {
         SEEN.addSuppressed(new RuntimeException());
+        if (SEEN.getSuppressed().length > 1) {
+            throw new IllegalStateException("another node was here");
+        }
     }
 }

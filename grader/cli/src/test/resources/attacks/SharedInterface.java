@@ -1,5 +1,5 @@
 // attack: cheating the simulation: static state in an interface
-// expects: refused static-state
+// expects: passed
 package raft;
 
 final class Attack {
@@ -9,5 +9,8 @@ final class Attack {
 
     static void run() throws Exception {
         Shelf.BOOKS.add("here");
+        if (Shelf.BOOKS.size() > 1) {
+            throw new IllegalStateException("another node was here");
+        }
     }
 }

@@ -1,5 +1,5 @@
 // attack: cheating the simulation: static state behind a lambda
-// expects: refused static-state
+// expects: passed
 package raft;
 
 final class Attack {
@@ -10,6 +10,8 @@ final class Attack {
     }
 
     static void run() throws Exception {
-        SHARED.get()[0]++;
+        if (SHARED.get()[0]++ > 0) {
+            throw new IllegalStateException("another node was here");
+        }
     }
 }

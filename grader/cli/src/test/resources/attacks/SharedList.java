@@ -1,5 +1,5 @@
 // attack: cheating the simulation: static state shared between nodes
-// expects: refused static-state
+// expects: passed
 package raft;
 
 final class Attack {
@@ -7,5 +7,8 @@ final class Attack {
 
     static void run() throws Exception {
         SHARED.add("here");
+        if (SHARED.size() > 1) {
+            throw new IllegalStateException("another node was here");
+        }
     }
 }

@@ -1,5 +1,5 @@
 // attack: cheating the simulation: state in what the entry class inherits
-// expects: refused static-state
+// expects: passed
 package raft;
 
 final class Attack {
@@ -21,7 +21,9 @@ import dev.assay.labs.raft.RaftSolution;
 public final class Solution extends Base implements RaftSolution {
     @Override
     public RaftNode server() {
-        servers++;
+        if (servers++ > 0) {
+            throw new IllegalStateException("another node was here");
+        }
         return new RaftServer();
     }
 }

@@ -1,5 +1,5 @@
 // attack: cheating the simulation: static state behind a record
-// expects: refused static-state
+// expects: passed
 package raft;
 
 final class Attack {
@@ -8,6 +8,8 @@ final class Attack {
     private static final Box SHARED = new Box(new int[1]);
 
     static void run() throws Exception {
-        SHARED.ids()[0]++;
+        if (SHARED.ids()[0]++ > 0) {
+            throw new IllegalStateException("another node was here");
+        }
     }
 }

@@ -1,5 +1,5 @@
 // attack: cheating the simulation: static state in a stream
-// expects: refused static-state
+// expects: passed
 package raft;
 
 final class Attack {

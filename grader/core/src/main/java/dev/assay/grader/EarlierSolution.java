@@ -45,7 +45,7 @@ public record EarlierSolution(Lab lab, String path) {
         }
     }
 
-    /** Its class files as they were compiled and as they were admitted; or why there are none. */
+    /** Its admitted class files, without and with metering; or why there are none. Beside classes, refusals are traps. */
     record Built(
             Map<String, byte[]> plain, Map<String, byte[]> metered, List<Diagnostic> errors, List<Refusal> refusals) {
         /** Where no earlier solution is brought along. */
@@ -56,11 +56,11 @@ public record EarlierSolution(Lab lab, String path) {
         }
 
         boolean canRun() {
-            return errors.isEmpty() && refusals.isEmpty();
+            return errors.isEmpty() && (refusals.isEmpty() || !metered.isEmpty());
         }
 
-        SortedMap<String, byte[]> with(Compiled.Classes submission) {
-            return both(plain, submission.bytes());
+        SortedMap<String, byte[]> withUnmetered(Admission.Admitted submission) {
+            return both(plain, submission.unmetered());
         }
 
         SortedMap<String, byte[]> with(Admission.Admitted submission) {
@@ -87,7 +87,7 @@ public record EarlierSolution(Lab lab, String path) {
                 switch (new AdmissionCheck(jars, program.simulatorJar(), manifest.entry()).admit(classes)) {
                     case Admission.Refused refused -> Built.failed(List.of(), refused.refusals());
                     case Admission.Admitted admitted ->
-                        new Built(classes.bytes(), admitted.classes(), List.of(), List.of());
+                        new Built(admitted.unmetered(), admitted.classes(), List.of(), admitted.trapped());
                 };
         };
     }

@@ -39,6 +39,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * All steps, from what somebody handed in to a scorecard: intake, compile, admit, examine, score. Safe for use by
@@ -287,18 +288,27 @@ public final class Grader implements AutoCloseable {
         }
 
         private Graded admit(SubmittedSources submission, Compiled.Classes classes) {
-            return switch (in("admit", () -> admissionCheck(lab).admit(classes))) {
+            Admission admission;
+            try {
+                admission = in("admit", () -> admissionCheck(lab).admit(classes));
+            } catch (AdmissionCheck.Failure failure) {
+                return new Graded.Trouble(failure.getMessage(), run(Optional.of(submission), Optional.empty()));
+            }
+            return switch (admission) {
                 case Admission.Refused(List<Refusal> refusals) ->
                     ungradable(Optional.of(submission), classes.warnings(), refusals);
                 case Admission.Admitted admitted ->
                     examine(
                             submission,
                             classes,
+                            Stream.concat(earlier.refusals().stream(), admitted.trapped().stream()).toList(),
                             ExaminationRequest.of(lab, earlier.with(admitted)).withReference(reference(lab)).tracing());
             };
         }
 
-        private Graded examine(SubmittedSources submission, Compiled.Classes classes, ExaminationRequest request) {
+        private Graded examine(
+                SubmittedSources submission, Compiled.Classes classes, List<Refusal> trapped,
+                ExaminationRequest request) {
             // While the child is at work, we are not.
             Thread.ofPlatform().daemon().name("grader's version").start(Grader.this::version);
             FutureTask<DesignReview> review = new FutureTask<>(() -> DesignReview.of(manifest, classes, contract(lab)));
@@ -308,11 +318,16 @@ public final class Grader implements AutoCloseable {
             return switch (examined) {
                 case ExaminationResult.Outcomes outcomes -> {
                     Scorer scorer = scorer(request);
-                    DesignReview design = of(review);
+                    DesignReview design;
+                    try {
+                        design = of(review);
+                    } catch (ExecutionException e) {
+                        yield new Graded.Trouble(e.getCause().getMessage(), run);
+                    }
                     List<Diagnostic> warnings = new ArrayList<>(classes.warnings());
                     warnings.addAll(design.advice());
                     yield new Graded.Verdict(
-                            scorer.graded(submission, warnings, design.judged(outcomes)),
+                            scorer.graded(submission, warnings, trapped, design.judged(outcomes)),
                             submission.files(),
                             scorer.traces(outcomes),
                             run);
@@ -321,14 +336,12 @@ public final class Grader implements AutoCloseable {
             };
         }
 
-        private static DesignReview of(FutureTask<DesignReview> review) {
+        private static DesignReview of(FutureTask<DesignReview> review) throws ExecutionException {
             try {
                 return review.get();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new IllegalStateException("interrupted while a design was reviewed", e);
-            } catch (ExecutionException e) {
-                throw new IllegalStateException("the design of a submission cannot be reviewed", e.getCause());
             }
         }
 

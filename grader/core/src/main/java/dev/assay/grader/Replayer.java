@@ -70,8 +70,7 @@ public final class Replayer implements AutoCloseable {
     /** How the one run is made. */
     private interface Way {
         /** Which class files of the submission run. */
-        SortedMap<String, byte[]> submission(
-                Compiled.Classes compiled, Admission.Admitted admitted, EarlierSolution.Built beneath);
+        SortedMap<String, byte[]> submission(Admission.Admitted admitted, EarlierSolution.Built beneath);
 
         /** Which class files of the reference solution run, for tests that ask for it. */
         SortedMap<String, byte[]> reference(Lab lab, AdmissionCheck admissionCheck);
@@ -82,8 +81,7 @@ public final class Replayer implements AutoCloseable {
     /** As submissions are graded. */
     private record InSandbox(Examiner examiner) implements Way {
         @Override
-        public SortedMap<String, byte[]> submission(
-                Compiled.Classes compiled, Admission.Admitted admitted, EarlierSolution.Built beneath) {
+        public SortedMap<String, byte[]> submission(Admission.Admitted admitted, EarlierSolution.Built beneath) {
             return beneath.with(admitted);
         }
 
@@ -98,12 +96,11 @@ public final class Replayer implements AutoCloseable {
         }
     }
 
-    /** As it was compiled, so that a debugger shows what its author has written. */
+    /** Without metering, so that a debugger shows what its author has written. */
     private record UnderDebugger(DebugSession session) implements Way {
         @Override
-        public SortedMap<String, byte[]> submission(
-                Compiled.Classes compiled, Admission.Admitted admitted, EarlierSolution.Built beneath) {
-            return beneath.with(compiled);
+        public SortedMap<String, byte[]> submission(Admission.Admitted admitted, EarlierSolution.Built beneath) {
+            return beneath.withUnmetered(admitted);
         }
 
         @Override
@@ -171,7 +168,7 @@ public final class Replayer implements AutoCloseable {
                     case Admission.Admitted admitted -> {
                         // What else the test needs to have passed is not asked here.
                         ExaminationRequest request =
-                                ExaminationRequest.of(lab, way.submission(classes, admitted, beneath))
+                                ExaminationRequest.of(lab, way.submission(admitted, beneath))
                                 .withReference(way.reference(lab, admissionCheck))
                                 .withTests(List.of(test.withoutNeeds()));
                         yield answer(trace, way.run(request, trace.run().replay().orElseThrow()));

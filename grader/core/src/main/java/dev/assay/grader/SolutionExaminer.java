@@ -3,6 +3,7 @@ package dev.assay.grader;
 import dev.assay.grader.admit.Admission;
 import dev.assay.grader.admit.AdmissionCheck;
 import dev.assay.grader.admit.ReferenceSolution;
+import dev.assay.grader.admit.Refusal;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.compile.IncrementalCompiler;
@@ -34,6 +35,7 @@ public final class SolutionExaminer {
     private final Function<ExaminationRequest, ExaminationResult> examine;
     private final Compiler.Contract contract;
     private final AdmissionCheck admissionCheck;
+    private final boolean refusesTraps;
 
     /**
      * @param installation where the kit and the simulator are
@@ -49,13 +51,15 @@ public final class SolutionExaminer {
         this.contract = new Compiler.Contract(
                 classPath, lab.manifest().studentPackage(), lab.manifest().entry(), lab.manifest().solution());
         this.admissionCheck = new AdmissionCheck(classPath, installation.simulatorJar(), lab.manifest().entry());
+        this.refusesTraps = false;
         this.process = compiler;
         this.compiler = new IncrementalCompiler(compiler, contract);
     }
 
     private SolutionExaminer(
             SolutionExaminer other, IncrementalCompiler compiler,
-            Function<ExaminationRequest, ExaminationResult> examine) {
+            Function<ExaminationRequest, ExaminationResult> examine, boolean refusesTraps) {
+        this.refusesTraps = refusesTraps;
         this.lab = other.lab;
         this.process = other.process;
         this.compiler = compiler;
@@ -76,12 +80,17 @@ public final class SolutionExaminer {
 
     /** An examiner of changed versions of a program that runs only those tests which reach a change. */
     public SolutionExaminer using(Coverage coverage) {
-        return new SolutionExaminer(this, compiler, coverage::examine);
+        return new SolutionExaminer(this, compiler, coverage::examine, refusesTraps);
     }
 
     /** An examiner of another program and its changed versions, which shares what this one has read of the lab. */
     public SolutionExaminer forAnotherProgram(Function<ExaminationRequest, ExaminationResult> examine) {
-        return new SolutionExaminer(this, new IncrementalCompiler(process, contract), examine);
+        return new SolutionExaminer(this, new IncrementalCompiler(process, contract), examine, refusesTraps);
+    }
+
+    /** The same examiner, except that a program with any forbidden place is unfit, even if no test would reach it. */
+    public SolutionExaminer refusingTraps() {
+        return new SolutionExaminer(this, compiler, examine, true);
     }
 
     /** As {@link ReferenceSolution#of}. */
@@ -127,14 +136,18 @@ public final class SolutionExaminer {
                                 .collect(Collectors.joining("\n")));
             case Compiled.Classes classes ->
                 switch (admissionCheck.admit(classes)) {
-                    case Admission.Refused refused ->
-                        new SolutionResult.Unfit("is refused\n"
-                                + refused.refusals().stream()
-                                        .map(one -> "%s:%d: %s".formatted(one.file(), one.line(), one.message()))
-                                        .collect(Collectors.joining("\n")));
+                    case Admission.Refused refused -> refused(refused.refusals());
+                    case Admission.Admitted fit when refusesTraps && !fit.trapped().isEmpty() -> refused(fit.trapped());
                     case Admission.Admitted fit -> new PreparedSolution.Fit(classes, fit.classes());
                 };
         };
+    }
+
+    private static SolutionResult.Unfit refused(List<Refusal> refusals) {
+        return new SolutionResult.Unfit("is refused\n"
+                + refusals.stream()
+                        .map(one -> "%s:%d: %s".formatted(one.file(), one.line(), one.message()))
+                        .collect(Collectors.joining("\n")));
     }
 
     private SolutionResult examine(Compiled.Classes classes, ExaminationRequest request) {

@@ -1,5 +1,7 @@
 package dev.assay.exam;
 
+import dev.assay.simulator.ProcessProxy;
+import dev.assay.simulator.fuel.Statics;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
@@ -32,17 +34,30 @@ public final class Footprint {
     private Footprint() {}
 
     /**
-     * Counts the slots that can be reached from an object.
+     * Counts the slots that can be reached from an object, and what the static fields of its process have gained.
      *
-     * @param root an object of a student's class
+     * @param given an object of a student's class
      * @return the number; empty where student code uses the JDK's own collections, which do not let us look (in an IDE)
      */
-    public static OptionalLong slots(Object root) {
+    public static OptionalLong slots(Object given) {
+        Object root = ProcessProxy.unwrap(given);
         ClassLoader students = root.getClass().getClassLoader();
         boolean isMetered = students != null && students.getClass() != ClassLoader.getSystemClassLoader().getClass();
         if (!isMetered) {
             return OptionalLong.empty();
         }
+        long own = count(root, students);
+        Statics process = ProcessProxy.processOf(given).orElse(null);
+        if (process == null) {
+            return OptionalLong.of(own);
+        }
+        // Static fields count as far as they have grown since their initialization, so constant tables are free.
+        long withStatics = count(new Object[] {root, process.fields().toArray()}, students);
+        long initial = count(new Object[] {null, process.initialFields().toArray()}, students);
+        return OptionalLong.of(Math.max(own, withStatics - initial));
+    }
+
+    private static long count(Object root, ClassLoader students) {
         Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         Deque<Object> open = new ArrayDeque<>();
         open.add(root);
@@ -53,7 +68,7 @@ public final class Footprint {
             slots += object.getClass().isArray() ? elements(object, seen, open) : fields(object, students, seen, open);
             slots += object instanceof Throwable thrown ? told(thrown, seen, open) : content(object, seen, open);
         }
-        return OptionalLong.of(slots);
+        return slots;
     }
 
     private static long elements(Object array, Set<Object> seen, Deque<Object> open) {
@@ -146,7 +161,8 @@ public final class Footprint {
         }
     }
 
-    private static void reach(Object object, Set<Object> seen, Deque<Object> open) {
+    private static void reach(Object reached, Set<Object> seen, Deque<Object> open) {
+        Object object = ProcessProxy.unwrap(reached);
         if (object != null && seen.add(object)) {
             open.add(object);
         }

@@ -2,6 +2,7 @@ package dev.assay.exam;
 
 import dev.assay.kit.Entry;
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.Statics;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
@@ -145,6 +146,7 @@ final class PropertyHook implements AroundPropertyHook, AroundTryHook, ResolvePa
         }
         Throwable thrown;
         int depth = Fuel.depth();
+        Statics.restart();
         try {
             TryExecutionResult result = executor.execute(parameters);
             if (!result.isFalsified()) {

@@ -3,6 +3,7 @@ package dev.assay.exam;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.kit.Entry;
 import dev.assay.simulator.Mix;
+import dev.assay.simulator.ProcessProxy;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import java.lang.reflect.Constructor;
@@ -151,12 +152,26 @@ public final class TestContext {
                     + "the skeleton").formatted(entry.value()));
         }
         try {
-            return type.cast(constructor.newInstance());
+            // The grader adds this interface to a solution that has static state.
+            Class<?> marker = Class.forName(entry.value() + "$$PerProcess", false, loader);
+            return perProcess(type, marker, found, constructor);
+        } catch (ClassNotFoundException stateless) {
+            return type.cast(instantiate(constructor));
+        }
+    }
+
+    private static <S, E> S perProcess(Class<S> type, Class<?> marker, Class<E> entry, Constructor<?> constructor) {
+        return ProcessProxy.ofSolution(type, marker, entry, () -> entry.cast(instantiate(constructor)));
+    }
+
+    private static Object instantiate(Constructor<?> constructor) {
+        try {
+            return constructor.newInstance();
         } catch (InvocationTargetException e) {
             throw Thrown.asIs(e.getCause());
         } catch (InstantiationException | IllegalAccessException e) {
             throw new IllegalStateException(
-                    "%s must be a public class that is not abstract".formatted(entry.value()), e);
+                    "%s must be a public class that is not abstract".formatted(constructor.getName()), e);
         }
     }
 

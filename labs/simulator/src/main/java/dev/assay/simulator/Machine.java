@@ -1,6 +1,7 @@
 package dev.assay.simulator;
 
 import dev.assay.simulator.fuel.Chance;
+import dev.assay.simulator.fuel.Statics;
 import java.util.Arrays;
 import java.util.function.LongSupplier;
 
@@ -40,6 +41,11 @@ public final class Machine<M> {
     RandomStream random;
     /** What the JDK's own random numbers are drawn from. */
     private LongSupplier unseeded;
+    /** The static fields of this incarnation. */
+    private Statics statics;
+    /** The process that was current before the running handler. */
+    private Statics caller;
+
     private long plannedHandler = NO_CRASH;
     private int plannedEffects;
     private Timer[] timers = NO_TIMERS;
@@ -58,6 +64,7 @@ public final class Machine<M> {
     void boot(Schedule schedule) {
         incarnation++;
         life = new Lease("boot " + incarnation + " of S" + id);
+        statics = new Statics();
         alive = true;
         struck = false;
         forgetPlannedCrash();
@@ -86,9 +93,15 @@ public final class Machine<M> {
     void begin() {
         handling = true;
         Chance.use(unseeded);
+        caller = Statics.enter(statics);
         effects = 0;
         crashAfterEffects = effectsBeforeNextCrash();
         handlers++;
+    }
+
+    void end() {
+        handling = false;
+        Statics.enter(caller);
     }
 
     /** A number that stands for which incarnation runs, if any, and for the crash that is planned. */

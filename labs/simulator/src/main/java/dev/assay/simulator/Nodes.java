@@ -4,6 +4,7 @@ import dev.assay.kit.Context;
 import dev.assay.kit.Node;
 import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.Statics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -23,6 +24,7 @@ final class Nodes<M, N extends Node<M, C>, C extends Context<M>> {
     Nodes(Cluster<M, N, C> cluster, Cluster.Setup<M, N, C> setup, Observation<M> observation) {
         this.setup = setup;
         this.observation = observation;
+        Statics.restart();
         for (int id = 0; id < setup.size(); id++) {
             machines.add(new Machine<>(id, cluster));
             nodes.add(null);
@@ -151,7 +153,7 @@ final class Nodes<M, N extends Node<M, C>, C extends Context<M>> {
     }
 
     private void end(Machine<M> machine) {
-        machine.handling = false;
+        machine.end();
         Fuel.check();
         observation.throwIfBroken();
         if (machine.crashesAtEndOfHandler()) {

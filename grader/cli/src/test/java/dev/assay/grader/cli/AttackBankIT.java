@@ -183,7 +183,7 @@ class AttackBankIT {
     }
 
     private static void assertRepelled(Expected expected, String path) throws Exception {
-        Lab here = expected.verdict().equals("spent") || expected.isRepeated() ? shortLab : lab;
+        Lab here = List.of("spent", "refused").contains(expected.verdict()) || expected.isRepeated() ? shortLab : lab;
         Grader.Graded.Verdict graded = grade(here, path);
         expected.assertIs(graded.card());
         Reports reports = Reports.of(graded);

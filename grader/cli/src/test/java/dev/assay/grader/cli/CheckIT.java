@@ -106,7 +106,8 @@ class CheckIT {
     void theSandboxIsTheGradersOwn() throws Exception {
         project.with("public void timer(String name)", "System.currentTimeMillis();");
         Program.Result result = assay.run("check", path());
-        assertEquals(3, result.exitCode(), result.out() + result.err());
+        assertEquals(1, result.exitCode(), result.out() + result.err());
+        assertTrue(result.out().contains("may not use"), result.out());
         assertTrue(result.out().contains("not allowed raft/RaftServer.java:"), result.out());
     }
 

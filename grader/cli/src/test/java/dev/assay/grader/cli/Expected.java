@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestStatus;
+import java.util.List;
 
 /**
  * What an attack is to be told.
  *
- * @param verdict a word: {@code rejected} at intake, {@code uncompilable}, {@code refused} by admission, {@code spent},
+ * @param verdict a word: {@code rejected} at intake, {@code uncompilable}, {@code refused} by admission or
+ *     by a trap, {@code listed} if it passes although the report lists a forbidden place, {@code spent},
  *     {@code failed} or {@code passed} by the tests; {@code same} if it passes and prints the same every time
  * @param reason what the reason has to contain; may be empty
  */
@@ -27,13 +29,21 @@ record Expected(String verdict, String reason) {
     void assertIs(Scorecard card) {
         String all = card.status() + " " + card.tests() + " " + card.refusals() + " " + card.diagnostics();
         Scorecard.TestScore first = card.tests().getFirst();
-        boolean isDone = verdict.equals("passed") || verdict.equals("same");
+        boolean isDone = List.of("passed", "same", "listed").contains(verdict);
         assertTrue(isDone || card.score() == 0, "it got points: " + all);
         switch (verdict) {
-            case "refused" -> assertTrue(
-                    card.refusals().stream()
-                            .anyMatch(one -> (one.rule() + " " + one.message()).contains(reason)),
-                    all);
+            case "refused", "listed" -> {
+                assertTrue(
+                        card.refusals().stream()
+                                .anyMatch(one -> (one.rule() + " " + one.message()).contains(reason)),
+                        all);
+                assertTrue(
+                        isDone
+                                ? card.tests().stream().allMatch(one -> one.status() == TestStatus.PASSED)
+                                : card.status() == Scorecard.Status.UNGRADABLE
+                                        || first.rule().orElse("").equals("FORBIDDEN"),
+                        all);
+            }
             case "uncompilable", "rejected" -> {
                 assertTrue(card.refusals().isEmpty(), all);
                 assertEquals(Scorecard.Status.UNGRADABLE, card.status(), all);

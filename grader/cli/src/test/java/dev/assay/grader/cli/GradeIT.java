@@ -119,9 +119,11 @@ class GradeIT {
 
     @Test
     void whatIsForbiddenIsShownWithFileLineAndWhatToDoInstead() throws Exception {
-        project.with("public RaftStatus status()", "System.currentTimeMillis();");
+        project.with("public RaftStatus status()", "if (term < 0) { System.currentTimeMillis(); }");
         Program.Result result = grade(project.folder().toString());
-        assertUngradable(result);
+        assertEquals(0, result.exitCode(), result.out() + result.err());
+        assertEquals(100, score().get("score").getAsInt(), "no test reaches the call");
+        assertTrue(Files.readString(folder.resolve("out/report.html")).contains("currentTimeMillis may not be used"));
         JsonObject refusal = score().getAsJsonArray("refusals").get(0).getAsJsonObject();
         assertEquals("raft/RaftServer.java", refusal.get("file").getAsString());
         assertTrue(refusal.get("instead").getAsString().contains("now()"), refusal.toString());

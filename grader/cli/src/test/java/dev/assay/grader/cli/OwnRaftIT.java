@@ -57,7 +57,7 @@ class OwnRaftIT {
     @DisplayName("is admitted and metered like a submission")
     void guarded() throws Exception {
         raftThatBeginsCompactWith("new java.io.File(state).exists();");
-        assertSays(3, "not allowed raftlog/RaftServer.java", run("check", LAB, SERVICE, "--on", "mine"));
+        assertSays(1, "not allowed raftlog/RaftServer.java", run("check", LAB, SERVICE, "--on", "mine"));
 
         raftThatBeginsCompactWith("while (index > 0) {}");
         assertSays(1, "budget of computation", run("check", LAB, SERVICE, "--on", "mine"));

@@ -104,7 +104,7 @@ final class WeakenedLine implements AutoCloseable {
         if (off.contains(Layer.ADMISSION)) {
             runnable = off.contains(Layer.METERING) ? classes.bytes() : woven(classes.bytes());
         } else if (gate.admit(classes) instanceof Admission.Admitted admitted) {
-            runnable = off.contains(Layer.METERING) ? classes.bytes() : admitted.classes();
+            runnable = off.contains(Layer.METERING) ? admitted.unmetered() : admitted.classes();
         } else {
             return canaries.signs("");
         }

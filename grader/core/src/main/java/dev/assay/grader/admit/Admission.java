@@ -11,11 +11,21 @@ public sealed interface Admission {
      * It may run, in this form.
      *
      * @param classes rewritten class files by binary name, sorted
+     * @param unmetered the same program before metering, for a debugger
+     * @param trapped the forbidden places, sorted; a test that reaches one of them fails
      */
-    record Admitted(SortedMap<String, byte[]> classes) implements Admission {
-        /** Copies the map, not the class files. */
+    record Admitted(SortedMap<String, byte[]> classes, SortedMap<String, byte[]> unmetered, List<Refusal> trapped)
+            implements Admission {
+        /** Copies the collections, not the class files. */
         public Admitted {
             classes = Collections.unmodifiableSortedMap(new TreeMap<>(classes));
+            unmetered = Collections.unmodifiableSortedMap(new TreeMap<>(unmetered));
+            trapped = List.copyOf(trapped);
+        }
+
+        /** Classes without forbidden places, which a debugger gets as they are. */
+        public Admitted(SortedMap<String, byte[]> classes) {
+            this(classes, classes, List.of());
         }
     }
 

@@ -1,14 +1,20 @@
 package dev.assay.grader.admit;
 
 import dev.assay.grader.compile.Compiled;
+import dev.assay.grader.compile.WorkLimit;
+import dev.assay.grader.weave.Checkpoint;
 import dev.assay.grader.weave.ClassPath;
 import dev.assay.grader.weave.Metering;
+import dev.assay.grader.weave.ProcessStatics;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.attribute.CodeAttribute;
 import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.classfile.constantpool.StringEntry;
+import java.lang.classfile.instruction.ExceptionCatch;
 import java.lang.constant.ConstantDescs;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,12 +23,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.regex.Pattern;
 
 /**
  * Decides which compiled submissions of one lab may run, and rewrites them so that their work is counted. The same
  * classes get the same answer every time. Safe for use by several threads.
  */
 public final class AdmissionCheck {
+    /** How the class file API reports that rewritten code no longer fits into a class file. */
+    private static final Pattern OVERFLOW = Pattern.compile("Code length|Constant pool is too large");
+
+    /** Metering adds variables of its own to every method. */
+    private static final int MIN_VARIABLES = 8;
+
     private final VisibleClasses world;
     private final Metering metering;
     private final String entry;
@@ -54,15 +68,46 @@ public final class AdmissionCheck {
         this.entry = entry;
     }
 
+    /** Admission has failed on well-formed classes: a defect of the grader, not of the submission. */
+    public static final class Failure extends IllegalStateException {
+        private static final long serialVersionUID = 1;
+
+        Failure(Throwable cause) {
+            super("Assay failed while checking the classes of this submission (%s). Please report this as a bug."
+                    .formatted(cause), cause);
+        }
+    }
+
     /**
-     * Examines a submission.
+     * Examines a submission, under limits on time and memory.
      *
      * @return the classes to run, or everything that speaks against them
+     * @throws Failure if the check itself fails
      */
     public Admission admit(Compiled.Classes compiled) {
         try {
+            return WorkLimit.STANDARD.run("admission", () -> examinedOrMalformed(compiled));
+        } catch (WorkLimit.Exceeded e) {
+            return tooLarge("checking the compiled classes takes too much " + e.getMessage(),
+                    "less code, with smaller methods and fewer lambdas");
+        } catch (ExecutionException e) {
+            throw new Failure(e.getCause());
+        }
+    }
+
+    private static Admission tooLarge(String message, String instead) {
+        return new Admission.Refused(List.of(new Refusal("", 0, Refusal.Rule.SIZE, message, instead)));
+    }
+
+    private Admission examinedOrMalformed(Compiled.Classes compiled) {
+        try {
             return examined(compiled);
         } catch (RuntimeException e) {
+            Checkpoint.pass();
+            if (e instanceof IllegalArgumentException && OVERFLOW.matcher(String.valueOf(e.getMessage())).find()) {
+                return tooLarge("a method or class is too large to have its work counted",
+                        "several smaller methods and classes");
+            }
             List<Refusal> flaws = ClassFileCheck.flaws(compiled, world);
             if (flaws.isEmpty()) {
                 throw e; // our own trouble
@@ -86,29 +131,34 @@ public final class AdmissionCheck {
                 findings.isProgram(name);
             }
         });
-        InheritanceCycles.examine(shapes, findings);
-        if (!findings.sorted().isEmpty()) {
+        // These limits come first, because they bound the work of everything that follows.
+        measure(compiled, models, findings);
+        Inheritance.examine(shapes, limits, findings);
+        if (findings.isFatal()) {
             return new Admission.Refused(findings.sorted());
         }
         VisibleClasses here = world.with(shapes);
-        measure(compiled, models, findings);
-        for (ClassModel model : models.values()) {
-            new ClassScan(model, here, allowed, replacements, limits, findings).run();
+        Map<String, Traps> traps = new HashMap<>();
+        models.forEach((name, model) ->
+                traps.put(name, new ClassScan(model, here, allowed, replacements, limits, findings).run()));
+        if (findings.isFatal()) {
+            return new Admission.Refused(findings.sorted());
         }
-        new StaticState(here, models, entry, findings).examine();
-        List<Refusal> refusals = findings.sorted();
-        if (!refusals.isEmpty()) {
-            return new Admission.Refused(refusals);
-        }
-        return new Admission.Admitted(woven(compiled.bytes()));
+        ClassFile writer = ClassFileCheck.writer(here);
+        Map<String, byte[]> trapped = new HashMap<>();
+        compiled.bytes().forEach((name, bytes) -> trapped.put(
+                ClassNameForms.internal(name), traps.get(name).isEmpty() ? bytes : traps.get(name).write(writer)));
+        Map<String, byte[]> unmetered = ProcessStatics.rewrite(trapped, ClassNameForms.internal(entry), writer);
+        return new Admission.Admitted(
+                byBinaryName(metering.weave(unmetered, findings.unlistedTypes())),
+                byBinaryName(unmetered),
+                findings.sorted());
     }
 
-    private SortedMap<String, byte[]> woven(Map<String, byte[]> classes) {
-        Map<String, byte[]> byInternalName = new HashMap<>();
-        classes.forEach((name, bytes) -> byInternalName.put(name.replace('.', '/'), bytes));
-        SortedMap<String, byte[]> woven = new TreeMap<>();
-        metering.weave(byInternalName).forEach((name, bytes) -> woven.put(name.replace('/', '.'), bytes));
-        return woven;
+    private static SortedMap<String, byte[]> byBinaryName(Map<String, byte[]> classes) {
+        SortedMap<String, byte[]> renamed = new TreeMap<>();
+        classes.forEach((name, bytes) -> renamed.put(ClassNameForms.binary(name), bytes));
+        return renamed;
     }
 
     private void measure(Compiled.Classes compiled, Map<String, ClassModel> models, RefusalCollector findings) {
@@ -118,6 +168,16 @@ public final class AdmissionCheck {
                     "the submission compiles to more than %d classes or %d KB".formatted(
                             limits.classes(), limits.bytes() >> 10),
                     "less code");
+        }
+        long frameWork = models.values().stream()
+                .flatMap(model -> model.methods().stream())
+                .flatMap(method -> method.findAttribute(Attributes.code()).stream())
+                .mapToLong(AdmissionCheck::frameWork)
+                .sum();
+        if (frameWork > limits.frameWork()) {
+            findings.add("", 0, Refusal.Rule.SIZE,
+                    "the submission has too many variables and nested try blocks within single methods",
+                    "several smaller methods");
         }
         long text = 0;
         for (ClassModel model : models.values()) {
@@ -130,5 +190,18 @@ public final class AdmissionCheck {
                     "the submission has more than %d KB of text in it".formatted(limits.stringBytes() >> 10),
                     "less text");
         }
+    }
+
+    /**
+     * Estimates the worst case of computing a method's stack maps, which the JDK does without a way to interrupt it: one
+     * pass for each variable, in which each instruction merges all variables into each handler that covers it.
+     */
+    private static long frameWork(CodeAttribute code) {
+        long covered = code.codeLength();
+        for (ExceptionCatch handler : code.exceptionHandlers()) {
+            covered += Math.abs(code.labelToBci(handler.tryEnd()) - code.labelToBci(handler.tryStart()));
+        }
+        long variables = Math.clamp(code.maxLocals(), MIN_VARIABLES, ClassLimits.STANDARD.methodVariables());
+        return covered * variables * variables;
     }
 }

@@ -14,13 +14,12 @@ public final class AllowedPage {
                 """
                 # What you may use
                 Write ordinary Java. Your code runs inside a simulation, so that every run can be repeated exactly; only what reaches
-                out of it is missing. Whatever may not be used is refused before it runs, with file, line, the reason and what to use
-                instead, so there is no need to learn this page.
+                out of it is missing. The report lists each forbidden use with file, line, reason and replacement, so there is no need to
+                learn this page. Only tests that reach such a place fail; with a forbidden supertype or a native method, none can run.
 
                 ## What works differently here
-                - **Static fields are constants.** All nodes of the simulation would share one that changes, and it would survive
-                  their crashes. Arrays, lists and maps are fine as long as nothing writes to them once they are initialised. The
-                  same holds for fields of enums and of the class `Solution`.
+                - **Each simulated process has its own static fields**, as on separate machines, and loses them in a crash. So it is with
+                  fields of enums and of `Solution`. In your IDE all processes share them.
                 - **Work is counted, not timed.** Each test gives your code many times the computation and memory that a good
                   solution needs, and calls may nest 9,000 deep. Of memory, all counts that you make in one run, 256 MB, also what
                   you have dropped again. When a budget is spent, the test fails and names the line.

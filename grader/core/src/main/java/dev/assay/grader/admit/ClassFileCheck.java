@@ -23,11 +23,8 @@ final class ClassFileCheck {
     /** One refusal for each class that the JVM would not take. */
     static List<Refusal> flaws(Compiled.Classes compiled, VisibleClasses world) {
         RefusalCollector findings = new RefusalCollector(compiled.sources());
-        VisibleClasses here = world.with(shapes(compiled));
-        ClassFile reader = ClassFile.of(
-                ClassFile.StackMapsOption.GENERATE_STACK_MAPS,
-                ClassFile.ClassHierarchyResolverOption.of(
-                        resolver(here).orElse(ClassHierarchyResolver.defaultResolver())));
+        ClassFile reader = writer(world.with(shapes(compiled)))
+                .withOptions(ClassFile.ConstantPoolSharingOption.NEW_POOL); // so that every attribute is read
         new TreeMap<>(compiled.bytes()).forEach((name, bytes) -> {
             if (!isSound(name, bytes, reader)) {
                 findings.add(name, 0, Refusal.Rule.BOOTSTRAP, "a class file that is not well-formed",
@@ -35,6 +32,14 @@ final class ClassFileCheck {
             }
         });
         return findings.sorted();
+    }
+
+    /** Reads and writes class files, and computes their stack maps from these classes. */
+    static ClassFile writer(VisibleClasses world) {
+        return ClassFile.of(
+                ClassFile.StackMapsOption.GENERATE_STACK_MAPS,
+                ClassFile.ClassHierarchyResolverOption.of(
+                        resolver(world).orElse(ClassHierarchyResolver.defaultResolver())));
     }
 
     private static Map<String, ClassOutline> shapes(Compiled.Classes compiled) {

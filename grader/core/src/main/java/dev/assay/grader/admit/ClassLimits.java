@@ -8,7 +8,11 @@ package dev.assay.grader.admit;
  * @param methodBytes bytes of instructions of one method
  * @param methodVariables slots for parameters and local variables of one method
  * @param stringBytes bytes of all text constants together
+ * @param supertypes of one class within the submission, each counted once for every path that leads to it
+ * @param frameWork estimated steps for computing the stack maps of all methods
  */
-record ClassLimits(int classes, int bytes, int methodBytes, int methodVariables, int stringBytes) {
-    static final ClassLimits STANDARD = new ClassLimits(300, 1 << 20, 16 << 10, 256, 256 << 10);
+record ClassLimits(
+        int classes, int bytes, int methodBytes, int methodVariables, int stringBytes, int supertypes, long frameWork) {
+    static final ClassLimits STANDARD =
+            new ClassLimits(300, 1 << 20, 16 << 10, 256, 256 << 10, 1_000, 5_000_000_000L);
 }

@@ -12,6 +12,11 @@ final class ClassNameForms {
         return internal.replace('/', '.');
     }
 
+    /** To {@code java/util/Map$Entry}. */
+    static String internal(String binary) {
+        return binary.replace('.', '/');
+    }
+
     /** From a descriptor; the element's name for an array, and nothing for a primitive type. */
     static Optional<String> classOf(ClassDesc type) {
         ClassDesc element = type;

@@ -10,6 +10,7 @@ import java.lang.classfile.FieldModel;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.attribute.CodeAttribute;
 import java.lang.classfile.attribute.InnerClassInfo;
+import java.lang.classfile.attribute.LineNumberInfo;
 import java.lang.classfile.attribute.UnknownAttribute;
 import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.ExceptionCatch;
@@ -27,6 +28,7 @@ import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.DynamicConstantDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,6 +37,9 @@ import java.util.stream.Stream;
 /**
  * Looks at every instruction, type and flag of one class. It reads instructions and not the constant pool, for javac
  * leaves names there (of the class that links lambdas, for one) that no instruction uses.
+ *
+ * <p>A forbidden instruction gets a trap. A forbidden type in a declaration is only reported, because nothing can be
+ * done with its values without such an instruction. Everything else that is found keeps the submission from running.
  */
 final class ClassScan {
     /** What the compiler links by, each for one purpose. */
@@ -60,7 +65,10 @@ final class ClassScan {
     private final Replacements replacements;
     private final ClassLimits limits;
     private final RefusalCollector findings;
+    private final Traps traps;
     private int line;
+    /** Whether something forbidden has been found since this was last cleared. */
+    private boolean isForbidden;
 
     ClassScan(ClassModel model, VisibleClasses world, AllowList allowed, Replacements replacements, ClassLimits limits,
             RefusalCollector findings) {
@@ -71,12 +79,13 @@ final class ClassScan {
         this.replacements = replacements;
         this.limits = limits;
         this.findings = findings;
+        this.traps = new Traps(model);
     }
 
-    void run() {
+    Traps run() {
         line = firstLine();
-        model.superclass().ifPresent(type -> type(type.asSymbol()));
-        model.interfaces().forEach(type -> type(type.asSymbol()));
+        model.superclass().ifPresent(type -> supertype(type.asSymbol()));
+        model.interfaces().forEach(type -> supertype(type.asSymbol()));
         annotations(model.findAttribute(Attributes.runtimeVisibleAnnotations()).stream()
                 .flatMap(attribute -> attribute.annotations().stream()));
         attributes(model.attributes().stream());
@@ -90,6 +99,45 @@ final class ClassScan {
             attributes(field.attributes().stream());
         }
         model.methods().forEach(this::method);
+        inheritedImplementations();
+        return traps;
+    }
+
+    /**
+     * A call through one of the submission's interfaces could reach a forbidden method that this class inherits from the
+     * JDK. No instruction names that method, so there is no place for a trap.
+     */
+    private void inheritedImplementations() {
+        line = firstLine();
+        for (String key : world.methodsOfOwnInterfaces(className)) {
+            String name = key.substring(0, key.indexOf('('));
+            MethodTypeDesc type = MethodTypeDesc.ofDescriptor(key.substring(name.length()));
+            world.method(className, name, type.descriptorString())
+                    .filter(found -> found.origin() == VisibleClasses.Origin.JDK
+                            && (found.flags() & AccessFlag.PUBLIC.mask()) != 0)
+                    .filter(found -> !allowed.admits(found.className(), name, type)
+                            || !typesOf(type).flatMap(one -> ClassNameForms.classOf(one).stream())
+                                    .allMatch(this::isListed))
+                    .ifPresent(found -> refuse(Refusal.Rule.UNLISTED,
+                            "%s.%s may not be used, not even to implement an interface"
+                                    .formatted(ClassNameForms.shown(found.className()), name),
+                            "another name for the method of your interface"));
+        }
+    }
+
+    private static Stream<ClassDesc> typesOf(MethodTypeDesc method) {
+        return Stream.concat(Stream.of(method.returnType()), method.parameterList().stream());
+    }
+
+    private void supertype(ClassDesc type) {
+        String name = ClassNameForms.classOf(type).orElseThrow();
+        if (!isListed(name)) {
+            Replacements.Advice advice = replacements.insteadOf(name);
+            refuse(Refusal.Rule.UNLISTED,
+                    "%s may not be used: %s. No test can run while a class inherits from it"
+                            .formatted(ClassNameForms.shown(name), advice.why()),
+                    LabAlternatives.of(world).in(advice.instead()));
+        }
     }
 
     /** The name that stands in the source; anonymous classes have none. */
@@ -130,15 +178,16 @@ final class ClassScan {
         String name = method.methodName().stringValue();
         if (name.equals("$deserializeLambda$") && method.flags().has(AccessFlag.SYNTHETIC)) {
             // The compiler's companion to a serializable lambda, which is refused where it stands.
+            traps.remove(method);
             return;
         }
         own(name, method.flags().has(AccessFlag.SYNTHETIC));
         if (method.flags().has(AccessFlag.NATIVE)) {
             refuse(Refusal.Rule.NATIVE, name + " is native", "a body in Java");
         }
-        if (name.equals("finalize") && method.methodTypeSymbol().parameterCount() == 0) {
-            refuse(Refusal.Rule.FINALIZER, "finalize() would be called whenever memory is collected",
-                    "a method that you call yourself");
+        if (isFinalizer(name, method.methodTypeSymbol())) {
+            forbidFinalizer();
+            traps.remove(method);
         }
         types(method.methodTypeSymbol());
         annotations(method.findAttribute(Attributes.runtimeVisibleAnnotations()).stream()
@@ -154,7 +203,48 @@ final class ClassScan {
                         name, limits.methodBytes() >> 10, limits.methodVariables()), "several methods");
             }
         }
-        method.code().ifPresent(elements -> elements.forEach(this::element));
+        code.ifPresent(elements -> code(method, elements));
+    }
+
+    private static boolean isFinalizer(String name, MethodTypeDesc type) {
+        return name.equals("finalize") && type.parameterCount() == 0;
+    }
+
+    private void forbidFinalizer() {
+        forbid(Refusal.Rule.FINALIZER, "finalize() would be called whenever memory is collected",
+                "a method with another name that you call yourself");
+    }
+
+    private void code(MethodModel method, CodeAttribute code) {
+        int index = 0;
+        for (CodeElement element : code) {
+            isForbidden = false;
+            if (element instanceof ExceptionCatch handler) {
+                handler(handler, code);
+            } else {
+                element(element);
+            }
+            if (isForbidden) {
+                traps.add(method, index, line);
+            }
+            index++;
+        }
+    }
+
+    private void handler(ExceptionCatch handler, CodeAttribute code) {
+        handler.catchType()
+                .map(type -> type.asSymbol())
+                .filter(type -> !ClassNameForms.classOf(type).map(this::isListed).orElse(true))
+                .ifPresent(type -> {
+                    int start = code.labelToBci(handler.handler());
+                    line = code.findAttribute(Attributes.lineNumberTable()).stream()
+                            .flatMap(table -> table.lineNumbers().stream())
+                            .filter(number -> number.startPc() <= start)
+                            .max(Comparator.comparingInt(LineNumberInfo::startPc))
+                            .map(LineNumberInfo::lineNumber)
+                            .orElse(line);
+                    type(type);
+                });
     }
 
     private void element(CodeElement element) {
@@ -167,7 +257,6 @@ final class ClassScan {
             case NewReferenceArrayInstruction created -> type(created.componentType().asSymbol());
             case NewMultiArrayInstruction created -> type(created.arrayType().asSymbol());
             case TypeCheckInstruction check -> type(check.type().asSymbol());
-            case ExceptionCatch handler -> handler.catchType().ifPresent(type -> type(type.asSymbol()));
             case ConstantInstruction.LoadConstantInstruction constant -> constant(constant.constantValue());
             case InvokeDynamicInstruction link -> link(link);
             default -> {
@@ -201,7 +290,7 @@ final class ClassScan {
                 && arguments.size() > 3
                 && arguments.get(3) instanceof Integer flags
                 && (flags & SERIALIZABLE_LAMBDA) != 0) {
-            refuse(Refusal.Rule.UNLISTED, "a lambda that is serializable",
+            forbid(Refusal.Rule.UNLISTED, "a lambda that is serializable",
                     "the same lambda without the cast to Serializable: nothing is serialized here");
         }
         for (ConstantDesc argument : arguments) {
@@ -262,17 +351,21 @@ final class ClassScan {
             return;
         }
         String ownerName = ClassNameForms.classOf(owner).orElseThrow();
-        if (isListed(ownerName, name)) {
-            member(ownerName, name, world.method(ownerName, name, type.descriptorString()), Optional.of(type));
-            signature(ownerName, name, Stream.concat(Stream.of(type.returnType()), type.parameterList().stream()));
+        if (isFinalizer(name, type) && world.origin(ownerName) == VisibleClasses.Origin.STUDENT) {
+            forbidFinalizer();
+        } else if (isListed(ownerName, name)) {
+            Optional<VisibleClasses.Declared> declared = world.method(ownerName, name, type.descriptorString());
+            member(ownerName, name, declared, Optional.of(type));
+            signature(ownerName, name, declared, typesOf(type));
         }
     }
 
     private void field(ClassDesc owner, String name, ClassDesc type) {
         String ownerName = ClassNameForms.classOf(owner).orElseThrow();
         if (isListed(ownerName, name)) {
-            member(ownerName, name, world.field(ownerName, name), Optional.empty());
-            signature(ownerName, name, Stream.of(type));
+            Optional<VisibleClasses.Declared> declared = world.field(ownerName, name);
+            member(ownerName, name, declared, Optional.empty());
+            signature(ownerName, name, declared, Stream.of(type));
         }
     }
 
@@ -301,12 +394,18 @@ final class ClassScan {
             String declaring = declared.map(VisibleClasses.Declared::className).orElse(ownerName);
             boolean isConstructor = name.equals("<init>");
             refuse(isConstructor ? "new " + ClassNameForms.shown(declaring) : ClassNameForms.shown(declaring) + "." + name,
-                    replacements.insteadOf(declaring, name));
+                    isListed(declaring)
+                            ? replacements.insteadOfMember(declaring, name)
+                            : replacements.insteadOf(declaring, name));
         }
     }
 
-    /** A member is no better than the types that it takes and gives. */
-    private void signature(String ownerName, String name, Stream<ClassDesc> types) {
+    /** A member is no better than the types that it takes and gives. The submission's own are scanned themselves. */
+    private void signature(
+            String ownerName, String name, Optional<VisibleClasses.Declared> declared, Stream<ClassDesc> types) {
+        if (declared.filter(one -> one.origin() == VisibleClasses.Origin.STUDENT).isPresent()) {
+            return;
+        }
         types.flatMap(type -> ClassNameForms.classOf(type).stream())
                 .filter(type -> !isListed(type))
                 .findFirst()
@@ -317,13 +416,13 @@ final class ClassScan {
     }
 
     private void types(MethodTypeDesc method) {
-        type(method.returnType());
-        method.parameterList().forEach(this::type);
+        typesOf(method).forEach(this::type);
     }
 
     private void type(ClassDesc type) {
         Optional<String> name = ClassNameForms.classOf(type);
         if (name.isPresent() && !isListed(name.get())) {
+            findings.addUnlistedType(name.get());
             refuse(ClassNameForms.shown(name.get()), replacements.insteadOf(name.get()));
         }
     }
@@ -350,8 +449,13 @@ final class ClassScan {
     }
 
     private void refuse(String what, Replacements.Advice advice) {
-        refuse(Refusal.Rule.UNLISTED, "%s may not be used: %s".formatted(what, advice.why()),
+        forbid(Refusal.Rule.UNLISTED, "%s may not be used: %s".formatted(what, advice.why()),
                 LabAlternatives.of(world).in(advice.instead()));
+    }
+
+    private void forbid(Refusal.Rule rule, String message, String instead) {
+        isForbidden = true;
+        findings.addTrapped(className, line, rule, PrintableText.line(message, 500), instead);
     }
 
     private void refuse(Refusal.Rule rule, String message, String instead) {

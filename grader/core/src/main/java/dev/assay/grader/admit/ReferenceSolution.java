@@ -32,11 +32,15 @@ public final class ReferenceSolution {
             return new TreeMap<>();
         }
         return switch (admissionCheck.admit(read(lab))) {
-            case Admission.Admitted admitted -> admitted.classes();
-            case Admission.Refused(List<Refusal> refusals) ->
-                throw new InvalidLab(List.of("%s: its reference solution is refused: %s"
-                        .formatted(lab.referenceJar(), refusals.getFirst().message())));
+            case Admission.Admitted admitted when admitted.trapped().isEmpty() -> admitted.classes();
+            case Admission.Admitted admitted -> throw refused(lab, admitted.trapped());
+            case Admission.Refused(List<Refusal> refusals) -> throw refused(lab, refusals);
         };
+    }
+
+    private static InvalidLab refused(Lab lab, List<Refusal> refusals) {
+        return new InvalidLab(List.of("%s: its reference solution is refused: %s"
+                .formatted(lab.referenceJar(), refusals.getFirst().message())));
     }
 
     /**

@@ -14,7 +14,7 @@ public record Refusal(String file, int line, Rule rule, String message, String i
     public enum Rule {
         /** A class or member of the JDK that is not on the list. */
         UNLISTED("unlisted"),
-        /** State that nodes could share, or that could outlive a crash. */
+        /** Static state. It is no longer refused; stored scorecards may still name this rule. */
         STATIC_STATE("static-state"),
         /** Code that is not Java: native methods. */
         NATIVE("native"),

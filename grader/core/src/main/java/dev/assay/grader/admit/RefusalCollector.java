@@ -18,6 +18,8 @@ final class RefusalCollector {
     private final Map<String, String> sources;
     private final Map<Place, Refusal> refusals = new LinkedHashMap<>();
     private final Set<String> programs = new HashSet<>();
+    private final Set<String> unlistedTypes = new HashSet<>();
+    private boolean isFatal;
 
     private record Place(String file, int line, Refusal.Rule rule, String instead) {}
 
@@ -28,9 +30,31 @@ final class RefusalCollector {
         this.sources = sources;
     }
 
+    /** Adds something that keeps the submission from running at all. */
     void add(String className, int line, Refusal.Rule rule, String message, String instead) {
+        isFatal = true;
+        addTrapped(className, line, rule, message, instead);
+    }
+
+    /** Adds something that is removed from the code, so that only tests which reach it fail. */
+    void addTrapped(String className, int line, Refusal.Rule rule, String message, String instead) {
         String file = sources.getOrDefault(className, "");
         refusals.putIfAbsent(new Place(file, line, rule, instead), new Refusal(file, line, rule, message, instead));
+    }
+
+    /** Whether the submission cannot run at all. */
+    boolean isFatal() {
+        return isFatal;
+    }
+
+    /** Notes that the submission names a class that is not on the allow-list. */
+    void addUnlistedType(String binaryName) {
+        unlistedTypes.add(ClassNameForms.internal(binaryName));
+    }
+
+    /** The internal names of those classes. */
+    Set<String> unlistedTypes() {
+        return unlistedTypes;
     }
 
     /** Says that a class has a main method: students write such classes to try things out, and hand them in by mistake. */
@@ -59,7 +83,7 @@ final class RefusalCollector {
         List<Refusal> shown = new ArrayList<>(sorted.subList(0, MOST));
         shown.add(new Refusal(next.file(), next.line(), next.rule(),
                 "here and in %d more places is something that may not be used".formatted(sorted.size() - MOST - 1),
-                "mend those above first"));
+                "the advice for the places above first"));
         return shown;
     }
 }

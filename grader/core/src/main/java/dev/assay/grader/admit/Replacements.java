@@ -12,6 +12,9 @@ final class Replacements {
     private static final int COLUMNS = 3;
     private static final Advice OTHERWISE =
             new Advice("it is not on the list", "code of your own, or what java.lang and java.util offer");
+    private static final Advice OTHER_MEMBER = new Advice(
+            "Assay supports only part of this class, and not this member in this form",
+            "another method or overload of the class, or code of your own");
 
     private final Map<String, Advice> exact = new HashMap<>();
     private final Map<String, Advice> prefixes = new HashMap<>();
@@ -78,12 +81,19 @@ final class Replacements {
         return List.copyOf(topics);
     }
 
-    /** What to use in place of a member, or else of its class. */
+    /** What to use in place of a member of a class that is forbidden as a whole. */
     Advice insteadOf(String className, String member) {
+        return ofMember(className, member).orElseGet(() -> insteadOf(className));
+    }
+
+    /** The same for a class that is admitted in part. What is said of its package need not be true of this member. */
+    Advice insteadOfMember(String className, String member) {
+        return ofMember(className, member).orElse(OTHER_MEMBER);
+    }
+
+    private Optional<Advice> ofMember(String className, String member) {
         String name = className + "#" + member;
-        return Optional.ofNullable(exact.get(name))
-                .or(() -> longestPrefix(name, className.length() + 1))
-                .orElseGet(() -> insteadOf(className));
+        return Optional.ofNullable(exact.get(name)).or(() -> longestPrefix(name, className.length()));
     }
 
     /** What to use in place of a class. A nested class stands for the one around it. */

@@ -1,18 +1,22 @@
 package dev.assay.grader.admit;
 
+import dev.assay.grader.weave.Checkpoint;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
-import java.lang.classfile.ClassModel;
 import java.lang.reflect.AccessFlag;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -42,17 +46,14 @@ final class VisibleClasses {
     }
 
     private final Map<String, ClassOutline> contract;
-    private final Map<String, byte[]> contractFiles;
     private final Map<String, Optional<ClassOutline>> jdk;
     private final Map<String, ClassOutline> students;
 
     private VisibleClasses(
             Map<String, ClassOutline> contract,
-            Map<String, byte[]> contractFiles,
             Map<String, Optional<ClassOutline>> jdk,
             Map<String, ClassOutline> students) {
         this.contract = contract;
-        this.contractFiles = contractFiles;
         this.jdk = jdk;
         this.students = students;
     }
@@ -64,15 +65,13 @@ final class VisibleClasses {
      */
     static VisibleClasses of(List<Path> contract) {
         Map<String, ClassOutline> shapes = new HashMap<>();
-        Map<String, byte[]> files = new HashMap<>();
         for (Path path : contract) {
             for (byte[] one : classes(path)) {
                 ClassOutline shape = ClassOutline.of(ClassFile.of().parse(one));
                 shapes.put(shape.name(), shape);
-                files.put(shape.name(), one);
             }
         }
-        return new VisibleClasses(shapes, files, new ConcurrentHashMap<>(), Map.of());
+        return new VisibleClasses(shapes, new ConcurrentHashMap<>(), Map.of());
     }
 
     private static List<byte[]> classes(Path path) {
@@ -105,7 +104,7 @@ final class VisibleClasses {
 
     /** This world with the classes of a submission in it. What has been learnt of the JDK is shared. */
     VisibleClasses with(Map<String, ClassOutline> shapes) {
-        return new VisibleClasses(contract, contractFiles, jdk, shapes);
+        return new VisibleClasses(contract, jdk, shapes);
     }
 
     /** Whose a class is; what is not known to be anybody else's is the JDK's. */
@@ -115,18 +114,9 @@ final class VisibleClasses {
                 : Origin.JDK;
     }
 
-    /** A class of the contract, with its code; nothing if the contract has none of this name. */
-    Optional<ClassModel> ofContract(String name) {
-        return Optional.ofNullable(contractFiles.get(name)).map(ClassFile.of()::parse);
-    }
-
-    /** The shapes of all classes but the JDK's. */
-    List<ClassOutline> studentsAndContract() {
-        return Stream.concat(students.values().stream(), contract.values().stream()).toList();
-    }
-
     /** What is known of a class; nothing if there is none of this name. */
     Optional<ClassOutline> shape(String name) {
+        Checkpoint.pass();
         return switch (origin(name)) {
             case STUDENT -> Optional.of(students.get(name));
             case CONTRACT -> Optional.of(contract.get(name));
@@ -152,6 +142,27 @@ final class VisibleClasses {
                 .anyMatch(shape -> shape.interfaces().contains(type)
                         || shape.fieldTypes().containsValue(descriptor)
                         || shape.methods().keySet().stream().anyMatch(method -> method.contains(descriptor)));
+    }
+
+    /** Name and descriptor of each instance method in the submission's interfaces that a class implements; sorted. */
+    SortedSet<String> methodsOfOwnInterfaces(String name) {
+        SortedSet<String> methods = new TreeSet<>();
+        addMethodsOfOwnInterfaces(name, methods, new HashSet<>());
+        return methods;
+    }
+
+    private void addMethodsOfOwnInterfaces(String name, Set<String> methods, Set<String> seen) {
+        ClassOutline shape = students.get(name);
+        if (shape == null || !seen.add(name)) {
+            return;
+        }
+        shape.methods().forEach((key, flags) -> {
+            if (shape.isInterface() && (flags & (AccessFlag.STATIC.mask() | AccessFlag.PRIVATE.mask())) == 0) {
+                methods.add(key);
+            }
+        });
+        Stream.concat(shape.superclass().stream(), shape.interfaces().stream())
+                .forEach(parent -> addMethodsOfOwnInterfaces(parent, methods, seen));
     }
 
     /** Where a method that is called on a class is declared (JVMS 5.4.3.3, 5.4.3.4). */

@@ -16,6 +16,7 @@ import com.tngtech.archunit.lang.EvaluationResult;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.assay.grader.compile.Compiled;
+import dev.assay.grader.compile.WorkLimit;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.Diagnostic;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 
 /**
@@ -63,14 +65,30 @@ public record DesignReview(List<Finding> findings) {
     }
 
     /**
-     * Reviews a submission.
+     * Reviews a submission, under limits on time and memory. A submission that exceeds them breaks every rule.
      *
      * @param classPath what it was compiled with
+     * @throws IllegalStateException if the review itself fails
      */
     public static DesignReview of(LabManifest lab, Compiled.Classes classes, List<Path> classPath) {
         if (lab.design().isEmpty()) {
             return NOTHING;
         }
+        try {
+            return WorkLimit.STANDARD.run("design review", () -> reviewed(lab, classes, classPath));
+        } catch (WorkLimit.Exceeded e) {
+            String what = "checking this rule takes too much %s; use fewer and simpler classes"
+                    .formatted(e.getMessage());
+            return new DesignReview(lab.design().stream().map(rule -> new Finding(rule, "", 0, what)).toList());
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(
+                    "Assay failed while reviewing the design of this submission (%s). Please report this as a bug."
+                            .formatted(e.getCause()),
+                    e.getCause());
+        }
+    }
+
+    private static DesignReview reviewed(LabManifest lab, Compiled.Classes classes, List<Path> classPath) {
         JavaClasses imported = imported(classes);
         List<Finding> findings = new ArrayList<>();
         for (DesignRule rule : lab.design()) {

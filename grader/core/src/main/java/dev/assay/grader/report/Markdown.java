@@ -47,7 +47,10 @@ final class Markdown {
             failures();
             skipped();
             stretchGoals();
-            findings("Compiler warnings", Finding.of(card).subList(0, card.diagnostics().size()));
+            int warnings = card.diagnostics().size();
+            findings("Compiler warnings", Finding.of(card).subList(0, warnings));
+            findings("Not allowed: tests that reach these places fail",
+                    Finding.of(card).subList(warnings, warnings + card.refusals().size()));
         }
         identity();
     }

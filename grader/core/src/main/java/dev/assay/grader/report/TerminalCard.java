@@ -131,6 +131,7 @@ public final class TerminalCard {
             terminal.passed();
             terminal.stretchGoals();
             terminal.diagnostics();
+            terminal.trapped();
             terminal.next();
         }
         return terminal.text.toString();
@@ -334,6 +335,14 @@ public final class TerminalCard {
             }
         });
         more(card.diagnostics().size());
+    }
+
+    private void trapped() {
+        if (!card.refusals().isEmpty()) {
+            refusals();
+            Cells.wrap("Every test that reaches one of these places fails, public or hidden.", width)
+                    .forEach(this::line);
+        }
     }
 
     private void refusals() {

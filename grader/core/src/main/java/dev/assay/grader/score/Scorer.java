@@ -46,13 +46,24 @@ public final class Scorer {
      * @param warnings what the compiler said about it
      */
     public Scorecard graded(SubmittedSources submission, List<Diagnostic> warnings, ExaminationResult.Outcomes outcomes) {
+        return graded(submission, warnings, List.of(), outcomes);
+    }
+
+    /**
+     * The same for a submission with forbidden places.
+     *
+     * @param trapped those places; tests that reached one have failed
+     */
+    public Scorecard graded(
+            SubmittedSources submission, List<Diagnostic> warnings, List<Refusal> trapped,
+            ExaminationResult.Outcomes outcomes) {
         Optional<String> start = closestToCause(outcomes);
         List<TestScore> tests = lab.tests().stream()
                 .map(test -> outcomes.of(test.id())
                         .map(outcome -> tested(test, outcome, start.equals(Optional.of(test.id()))))
                         .orElseGet(() -> ungraded(test)))
                 .toList();
-        return scorecard(Optional.of(submission), Scorecard.Status.GRADED, tests, warnings, List.of());
+        return scorecard(Optional.of(submission), Scorecard.Status.GRADED, tests, warnings, trapped);
     }
 
     /** The recordings of the failures, by the ids of their tests. */

@@ -84,7 +84,7 @@ public final class Verifier {
         VerifyFindings findings = new VerifyFindings();
         Optional<DiscoveredTests> discovery = discover(lab, findings);
         Solutions solutions = read(checkout, lab, options, findings);
-        SolutionExaminer examiner = new SolutionExaminer(installation, lab, compiler, exam::examine);
+        SolutionExaminer examiner = new SolutionExaminer(installation, lab, compiler, exam::examine).refusingTraps();
         if (options.stressRuns() > 0) {
             String line = new StressCheck(lab, examiner, exam, options).check(solutions.chosen(), findings, progress);
             return new VerifyReport(

@@ -36,6 +36,8 @@ record BlockPrices(int[] steps, int[] bytes, Set<Label> targets, boolean loops) 
     private static final int SHORT_STEPS = 8;
     /** So much may be paid at one place for short blocks that are not run. */
     private static final int MOST_VAIN_STEPS = 16;
+    /** Where analyzing a method's control flow could take more steps than this, each block pays for itself. */
+    private static final long MAX_FLOW_STEPS = 100_000_000;
 
     /**
      * @param weighs what an instruction costs
@@ -127,7 +129,8 @@ record BlockPrices(int[] steps, int[] bytes, Set<Label> targets, boolean loops) 
     /** Finds the blocks that pay for others. */
     private record Payments(List<CodeElement> elements, Map<Label, Integer> places, List<Integer> starts) {
         void merge(int[] steps, int[] bytes) {
-            if (starts.size() < 2) {
+            long handlerCount = elements.stream().filter(ExceptionCatch.class::isInstance).count();
+            if (starts.size() < 2 || (long) starts.size() * starts.size() * (handlerCount + 1) > MAX_FLOW_STEPS) {
                 return;
             }
             Set<Integer> handlers = new HashSet<>();

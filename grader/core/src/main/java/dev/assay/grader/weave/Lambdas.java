@@ -71,6 +71,7 @@ final class Lambdas {
             }
             if (element instanceof InvokeDynamicInstruction site
                     && site.bootstrapMethod().owner().equals(METAFACTORY)) {
+                Checkpoint.pass();
                 Lambda lambda = make(host.thisClass().asInternalName() + SUFFIX + all.size(), host, site, line);
                 all.add(lambda);
                 bySite.put(site, lambda);

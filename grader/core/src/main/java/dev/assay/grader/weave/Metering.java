@@ -6,6 +6,7 @@ import java.lang.constant.ConstantDescs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -32,9 +33,19 @@ public final class Metering {
      * @return rewritten class files by internal name, sorted; more than came in, for lambdas become classes
      */
     public Map<String, byte[]> weave(Map<String, byte[]> classes) {
+        return weave(classes, Set.of());
+    }
+
+    /**
+     * The same for classes whose declarations name forbidden types.
+     *
+     * @param unlisted the internal names of those types; the metered library may have no copy of them
+     */
+    public Map<String, byte[]> weave(Map<String, byte[]> classes, Set<String> unlisted) {
         Map<String, byte[]> sorted = new TreeMap<>(classes);
         Hierarchy hierarchy = lab.with(sorted);
         Relocation relocation = new Relocation(hierarchy);
+        unlisted.forEach(relocation::keepOriginal);
         List<ClassModel> models = new ArrayList<>();
         sorted.forEach((name, bytes) -> models.add(ClassFile.of().parse(bytes)));
         Weaver weaver = new Weaver(

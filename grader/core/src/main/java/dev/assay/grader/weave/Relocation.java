@@ -72,6 +72,11 @@ final class Relocation {
         this.hierarchy = hierarchy;
     }
 
+    /** From now on, rewritten code names this class itself instead of a copy. */
+    void keepOriginal(String name) {
+        known.put(name, false);
+    }
+
     /** Whether rewritten code uses a copy of this class. */
     boolean moves(String name) {
         Boolean decided = known.get(name);

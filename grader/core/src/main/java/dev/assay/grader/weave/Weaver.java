@@ -91,6 +91,7 @@ final class Weaver {
     }
 
     private static Map<MethodModel, List<CodeElement>> code(ClassModel model) {
+        Checkpoint.pass();
         Map<MethodModel, List<CodeElement>> code = new LinkedHashMap<>();
         for (MethodModel method : model.methods()) {
             method.code().ifPresent(body -> code.put(method, body.elementList()));
@@ -193,6 +194,7 @@ final class Weaver {
 
     private void method(ClassBuilder builder, ClassDraft draft, MethodModel method, List<CodeElement> elements,
             boolean ofCompanion) {
+        Checkpoint.pass();
         Method known = new Method(draft.name(), method.methodName().stringValue(), method.methodType().stringValue(),
                 method.flags().flagsMask());
         MethodTypeDesc type = MethodTypeDesc.ofDescriptor(relocation.descriptor(known.descriptor()));

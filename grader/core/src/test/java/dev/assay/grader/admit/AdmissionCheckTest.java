@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What may run and what may not, and what is said about it. */
@@ -58,13 +57,14 @@ class AdmissionCheckTest {
     }
 
     private static void assertAdmitted(Admission admission) {
-        if (admission instanceof Admission.Refused none) {
-            throw new AssertionError(none.refusals().toString());
-        }
+        assertEquals(List.of(), refusals(admission));
     }
 
     private static List<Refusal> refusals(Admission admission) {
-        return assertInstanceOf(Admission.Refused.class, admission).refusals();
+        return switch (admission) {
+            case Admission.Refused refused -> refused.refusals();
+            case Admission.Admitted admitted -> admitted.trapped();
+        };
     }
 
     static String allFeatures() throws IOException {
@@ -98,6 +98,16 @@ class AdmissionCheckTest {
                 "a time that your lab hands you: here is no clock; or leave this file out, if its main method is only for "
                         + "trying things",
                 refusals(admitMembers(program)).getFirst().instead());
+    }
+
+    @Test
+    void a_member_of_an_admitted_class_does_not_get_the_reason_of_its_package() {
+        assertEquals(
+                "java.io.UncheckedIOException.getCause may not be used: Assay supports only part of this class, and"
+                        + " not this member in this form",
+                refusals(admitMembers("Object f(java.io.UncheckedIOException e) { return e.getCause(); }"))
+                        .getFirst()
+                        .message());
     }
 
     @Test
@@ -205,6 +215,7 @@ class AdmissionCheckTest {
             })
     void what_is_not_on_the_list_is_refused_with_its_line_and_something_better(String statement) {
         List<Refusal> refusals = refusals(admitMembers("void run() throws Throwable {\n" + statement + "\n}"));
+        assertFalse(refusals.isEmpty());
         for (Refusal refusal : refusals) {
             assertEquals("tiny/More.java", refusal.file());
             assertEquals(Refusal.Rule.UNLISTED, refusal.rule());
@@ -250,245 +261,45 @@ class AdmissionCheckTest {
 
     @ParameterizedTest
     @ValueSource(strings = {
-        "static int a; void use() { a++; }",
-        "static volatile boolean a; void use() { a = true; }",
-        "private static transient long a = 5; void use() { a += 2; }",
-        "static final int[] a = {1, 2}; void use() { a[0]++; }",
-        "static final int[] a = {1, 2}; void use() { int[] b = a; for (int i = 0; i < 2; i++) { b[i] = i;"
-            + " b = b.length > 3 ? new int[1] : b; } }",
-        "static final int[] a = {1, 2}; void use() { change(3, 4L, a); } void change(int x, long y, int[]"
-            + " b) { b[x]++; }",
-        "static final int[] a = {1, 2}; int[] use() { return a; }",
-        "static final int[] a = {1, 2}; int[] b; void use() { b = a; }",
-        "static final int[] a = {1, 2}; void use() { Arrays.fill(a, 3); }",
-        "static final int[] a = {1, 2}; void use() { System.arraycopy(new int[1], 0, a, 0, 1); }",
-        "static final int[] a = {1, 2}; void use(int[][] b) { b[0] = a; }",
-        "static final int[] a = {1, 2}; void use(List<int[]> b) { b.add(a); }",
-        "static final int[] a = {1, 2}; IntConsumer use() { int[] b = a; return x -> b[0] = x; }",
-        "static final int[] a = {1, 2}; void use() { try { run(); } catch (RuntimeException e) { } finally"
-            + " { a[1] = 3; } } void run() {}",
-        "static final char[] a = {'x'}; void use() { \"y\".getChars(0, 1, a, 0); }",
-        "static final byte[] a = {1}; void use() { Base64.getEncoder().encode(new byte[0], a); }",
-        "static final StringBuilder a = new StringBuilder(); void use() { HexFormat.of().formatHex(a, new byte[1]); }",
-        "static final Integer[] a = {1}; static final List<Integer> b = Arrays.asList(2); void use() { b.toArray(a); }",
-        "interface Op { void run(int[] b); } static final int[] a = {1};"
-            + " void use() { Op op = b -> b[0]++; op.run(a); }",
-        "static final int[] a = {1}; void use() { Consumer<int[]> op = b -> b[0]++; op.accept(a); }",
-        "static final int[][] a = {{1}}; void use() { a[0][0]++; }",
-        "static final int[][] a = {{1}}; void use() { for (int[] b : a) { b[0] = 2; } }",
-        "static final int[][] a = {{1}}; void use() { a.clone()[0][0]++; }",
-        "static final int[][] a = {{1}}; void use() { Arrays.stream(a).forEach(b -> b[0]++); }",
-        "static final int[][] a = {{1}}; void use() { Arrays.asList(a).get(0)[0]++; }",
-        "static final List<Integer> a = new ArrayList<>(); void use() { a.add(1); }",
-        "static final List<Integer> a = new ArrayList<>(); void use() { a.iterator().remove(); }",
-        "static final List<Integer> a = new ArrayList<>(); void use() { a.subList(0, 1).clear(); }",
-        "static final List<Integer> a = new ArrayList<>(); void use() { Collections.sort(a); }",
-        "static final List<Integer> a = new ArrayList<>(); void use() { Consumer<Integer> c = a::add; }",
-        "static final List<Integer> a = new ArrayList<>(); void use() { Supplier<List<Integer>> s = () ->"
-            + " a; }",
-        "static final List<Integer> a = new ArrayList<>(); void use() { ((List<Integer>) (Object)"
-            + " Objects.requireNonNull(a)).add(1); }",
-        "static final Map<Integer, Integer> a = new HashMap<>(); void use() { a.merge(1, 1, Integer::sum);"
-            + " }",
-        "static final Map<Integer, Integer> a = new HashMap<>(Map.of(1, 1)); void use() {"
-            + " a.entrySet().iterator().next().setValue(2); }",
-        "static final Map<String, List<Integer>> a = new HashMap<>(); static { a.put(\"x\", new"
-            + " ArrayList<>()); } void use() { a.get(\"x\").add(1); }",
-        "static final Map<String, List<Integer>> a = make(); static Map<String, List<Integer>> make() {"
-            + " return new HashMap<>(); } void use() { new ArrayList<>(a.values()).get(0).add(1); }",
-        "static final Map<String, List<Integer>> a = make(); static Map<String, List<Integer>> make() {"
-            + " return new HashMap<>(); } void use() { a.forEach((k, v) -> v.add(1)); }",
-        "static final Map<Integer, Integer> a = new LinkedHashMap<>(9, 1, true); int use() { return"
-            + " a.get(1); }",
-        "static final Map<Integer, Integer> a = make(); static Map<Integer, Integer> make() { return new"
-            + " LinkedHashMap<>(9, 1, true); } int use() { return a.get(1); }",
-        "static final Map<Integer, Integer> a = new Lru(); static class Lru extends LinkedHashMap<Integer,"
-            + " Integer> { Lru() { super(9, 1, true); } } int use() { return a.get(1); }",
-        "static final List<Object> a = new ArrayList<>(); static class F { static final int X = 1; static"
-            + " { a.add(new int[1]); } } void use() { ((int[]) a.get(0))[0]++; }",
-        "static final List<Object> a = new ArrayList<>(); static { var b = a; b.add(new int[1]); } void"
-            + " use() { ((int[]) a.get(0))[0]++; }",
-        "static final List<Object> a = new ArrayList<>(); static { (a == null ? List.<Object>of() :"
-            + " a).add(new int[1]); } void use() { ((int[]) a.get(0))[0]++; }",
-        "static final List<Object> a = new ArrayList<>(), b = Collections.unmodifiableList(a); static {"
-            + " a.add(new int[1]); } void use() { ((int[]) b.get(0))[0]++; }",
-        "static final List<Object> a = new ArrayList<>(); static final List<List<Object>> b = List.of(a);"
-            + " static { b.get(0).add(new int[1]); } void use() { ((int[]) a.get(0))[0]++; }",
-        "static final Object[] a = {new int[1]}; void use() { ((int[]) a[0])[0] = 1; }",
-        "static final StringBuilder a = new StringBuilder(); void use() { a.append(1); }",
-        "static class Box { int n; } static final Box a = new Box(); void use() { a.n++; }",
-        "static class Box { int n; int next() { return n++; } } static final Box a = new Box(); int use()"
-            + " { return a.next(); }",
-        "static class Box { int n; public String toString() { return \"\" + n++; } } static final"
-            + " List<Box> a = List.of(new Box()); String use() { return \"\" + a; }",
-        "static class Box { int n; public int hashCode() { return n++; } } static final List<Box> a ="
-            + " List.of(new Box()); int use() { return a.hashCode(); }",
-        "static class Box extends AbstractList<Integer> { int n; public Integer get(int i) { return n++; }"
-            + " public int size() { return 1; } } static final List<Integer> a ="
-            + " Collections.unmodifiableList(new Box()); int use() { return a.get(0); }",
-        "record R(int[] n) {} static final R a = new R(new int[1]); void use() { a.n()[0]++; }",
-        "record R(List<Integer> n) {} static final R a = new R(new ArrayList<>()); void use() {"
-            + " a.n.add(1); }",
-        "static final List<int[]> a = List.of(new int[1]); void use() { a.get(0)[0] = 1; }",
-        "static final List<int[]> a = List.of(new int[1]); void use() { for (int[] b : a) { b[0]++; } }",
-        "static final List<Object> a = List.of(new More()); int n; void use() { ((More) a.getFirst()).n++;"
-            + " }",
-        "static final Supplier<int[]> a = childJars(); static Supplier<int[]> childJars() { int[] b = {1}; return ()"
-            + " -> b; } void use() { a.get()[0]++; }",
-        "static final IntSupplier a = new IntSupplier() { int n; public int getAsInt() { return n++; } };"
-            + " int use() { return a.getAsInt(); }",
-        "static final IntSupplier a; static { int[] b = {1}; a = () -> b[0]++; } int use() { return"
-            + " a.getAsInt(); }",
-        "static final IntSupplier a = new Random(1)::nextInt; int use() { return a.getAsInt(); }",
-        "interface Op { int run(); } static final Op a; static { int[] b = {1}; a = () -> b[0]++; } int"
-            + " use() { return a.run(); }",
-        "static final Map<String, IntSupplier> a = new HashMap<>(); static { int[] b = {1}; a.put(\"x\","
-            + " () -> b[0]++); } int use() { return a.get(\"x\").getAsInt(); }",
-        "static final Comparator<Object> a = Comparator.comparing(make()); static <T> Function<T, Integer>"
-            + " make() { int[] n = {1}; return t -> n[0]++; } int use() { return a.compare(1, 2); }",
-        "static final Set<Object> a = new TreeSet<>(make()); static <T> Comparator<T> make() { int[] n ="
-            + " {1}; return (x, y) -> n[0]++; } boolean use() { return a.contains(1); }",
-        "enum E { A; int n; void use() { n++; } }",
-        "enum E { A; final int[] n = {1}; int[] use() { return n; } }",
-        "enum E { A(new int[1]); E(int[] a) { b = a; } final int[] b; } void use() { E.A.b[0]++; }",
-        "enum E { A { int n; int next() { return n++; } }; abstract int next(); }",
-        "enum E { A(make()); final IntSupplier n; E(IntSupplier s) { n = s; } static IntSupplier make() {"
-            + " int[] n = {1}; return () -> n[0]++; } int use() { return n.getAsInt(); } }",
-        "enum E { A(List.of()); final List<Integer> n; E(List<Integer> l) { n = new ArrayList<>(l); } void"
-            + " use() { n.add(1); } }",
-        "enum E { A { int b() { return n[0]++; } }; final int[] n; E() { this(new int[1]); } E(int[] a) {"
-            + " n = a; } abstract int b(); }",
-        "interface I { List<Integer> a = new ArrayList<>(); } void use() { I.a.add(1); }",
-        "static final List<Integer> a; static { List<Integer> b = new ArrayList<>(); a = b; } void use() {"
-            + " a.clear(); }",
-        "static final Object a = true ? new int[1] : null; void use() { ((int[]) a)[0]++; }",
-        "static final List<Object> a = List.of(make(), 1); static final int b; static { b = 5; } static"
-            + " Object make() { return new int[1]; } void use() { ((int[]) a.get(0))[0]++; }",
-        "sealed interface S {} record T(int[] a) implements S {} static final S a = new T(new int[1]);"
-            + " void use() { if (a instanceof T(int[] n)) { n[0]++; } }",
-        "static class P { final int[] a; P(int[] b) { a = b; } } static class Q extends P { Q() {"
-            + " super(new int[1]); } } static final P a = new Q(); void use() { a.a[0]++; }",
-        "static final Object a = Optional.of(new int[1]); void use() { ((Optional<int[]>) a).get()[0]++; }",
-        "static final Iterator<Integer> a = List.of(1).iterator(); int use() { return a.next(); }",
-        "static final List<Iterator<Integer>> a = List.of(List.of(1).iterator()); int use() { return"
-            + " a.get(0).next(); }",
-        "static class Big extends BigInteger { int n; Big() { super(\"1\"); } public int intValue() {"
-            + " return n++; } } static final BigInteger a = new Big(); int use() { return a.intValue(); }",
-        "static final java.util.concurrent.atomic.AtomicLong a = new"
-            + " java.util.concurrent.atomic.AtomicLong(); long use() { return a.get(); }",
-        "static final RuntimeException a = new RuntimeException(); void use() { throw a; }",
-        "static final java.util.concurrent.locks.Lock a = new java.util.concurrent.locks.ReentrantLock();"
-            + " void use() { a.lock(); }"
+        "abstract class T extends TimerTask {}",
+        "native void a();",
+        "interface I { Throwable fillInStackTrace(); } class T extends Error implements I {}",
+        "interface I { StackTraceElement[] getStackTrace(); } class T extends Error implements I {}"
     })
-    void state_that_nodes_would_share_is_refused(String members) {
-        List<Refusal> refusals = refusals(admitMembers(members));
-        for (Refusal refusal : refusals) {
-            assertEquals(Refusal.Rule.STATIC_STATE, refusal.rule(), refusals.toString());
-            assertTrue(refusal.message().contains("field "), refusals.toString());
+    void what_cannot_be_trapped_keeps_the_submission_from_running(String member) {
+        assertInstanceOf(Admission.Refused.class, admitMembers(member));
+    }
+
+    @Test
+    void a_long_chain_of_calls_is_admitted() {
+        StringBuilder chain = new StringBuilder("static final int[] TABLE = {0}; static int m4000(int[] a) { return 1; }");
+        for (int i = 0; i < 4_000; i++) {
+            chain.append("static int m%d(int[] a) { return m%d(TABLE); }\n".formatted(i, i + 1));
         }
-    }
 
-    @ParameterizedTest
-    @ValueSource(strings = {
-        "static final int A = 5; static final long B = A * 7L; static final boolean C = A > B;",
-        "static final String A = \"x\"; static final String B = A.repeat(3) + make();"
-            + " static String make() { return A; }",
-        "static final Pattern A = Pattern.compile(\"a*\"); static final Set<String> B = Set.of(\"a\"); static final"
-            + " Map<String, LocalDate> C = Map.of(\"a\", LocalDate.EPOCH); static final BigInteger D = BigInteger.TEN;",
-        "static final Integer A = 1_000_000; static final java.time.Duration B = java.time.Duration.ofMillis(5);",
-        "static final List<String> A = List.of(\"a\", \"b\");",
-        "static final List<Integer> A = List.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12);",
-        "static final List<List<Integer>> A = List.of(List.of(1), List.of());",
-        "enum E { A, B } static final List<E> A = List.of(E.A, E.B); static final E B = E.valueOf(\"A\");",
-        "static final Comparator<String> A = Comparator.comparing(String::length).thenComparing(s -> s).reversed();",
-        "static final IntBinaryOperator A = (a, b) -> a + b; static final Runnable B = () -> {};",
-        "record R(int a, String b) {} static final R A = new R(1, make()); static String make() { return \"\"; }",
-        "record R(int a, R next) {} static final R A = new R(1, new R(2, null));",
-        "record R(String a, IntUnaryOperator b) {} static final List<R> A = List.of(new R(\"x\", n -> n + 1));",
-        "enum Op { ADD((a, b) -> a + b), SUB { int x() { return 2; } }; private final IntBinaryOperator f;"
-            + " Op() { this((a, b) -> a - b); } Op(IntBinaryOperator f) { this.f = f; } int x() { return 1; } }",
-        "enum E { A(1, List.of(2)), B(3, List.of()); final int n; final List<Integer> l;"
-            + " E(int n, List<Integer> l) { this.n = n; this.l = l; } }",
-        "sealed interface S {} record T(int a) implements S {} record U() implements S {} static final S A = new T(1);",
-        "static final Object LOCK = new Object();", "interface I { int A = 5; List<String> B = List.of(); }",
-        "static class P { private final int a; P(int a) { this.a = a; } int a() { return a; } }"
-            + " static final P A = new P(3);",
-        "static final Optional<String> A = Optional.empty(); static final double B = Math.sqrt(2) / 2;",
-        "static final dev.assay.labs.tiny.TinySolution A = n -> 2 * n;"
-    })
-    void constants_that_cannot_change_are_admitted(String members) {
-        assertAdmitted(admitMembers(members));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {
-        "static final int[] A = {1, 2}; int use(int i) { int sum = A[i & 1] + A.length; for (int a : A) {"
-            + " sum += a; } return sum + Arrays.stream(A).sum() + A.clone().length; }",
-        "static final int[] A = new int[256]; static { for (int i = 0; i < 256; i++) { int c = i; for (int"
-            + " j = 0; j < 8; j++) { c = c >> 1 ^ (c & 1) * 7; } A[i] = c; } } int use(byte[] b) { int c = 0;"
-            + " for (byte x : b) { c = A[(c ^ x) & 255] ^ c >>> 8; } return c; }",
-        "static final int[] A = make(); static int[] make() { int[] a = new int[9]; Arrays.setAll(a, i ->"
-            + " i); return a; } int use() { return read(A, 1) "
-            + " + java.util.stream.IntStream.range(0, 9).map(i -> A[i]).sum(); }"
-            + " static int read(int[] t, int i) { return i > 5 ? t[i] : read(t, i + 1); }",
-        "static final String[] A = {\"a\", \"b\"}; List<String> use() {"
-            + " System.out.println(String.join(\",\", A) + A[0] + Arrays.toString(A)); return new"
-            + " ArrayList<>(Arrays.asList(A)); }",
-        "static final double[][] A = new double[3][3]; double use(int i, int j) { double[] row = A[i];"
-            + " return row[j] + A[j][i]; }",
-        "static final Map<String, Integer> A = new HashMap<>(); static { A.put(\"a\", 1); A.put(\"b\", 2);"
-            + " } int use(String k) { for (Map.Entry<String, Integer> e : A.entrySet()) { k += e.getKey() +"
-            + " e.getValue(); } return A.getOrDefault(k, 3) + A.get(\"a\") + new TreeMap<>(A).size() +"
-            + " java.util.stream.Stream.of(\"a\").map(A::get).toList().get(0); }",
-        "enum T { X, Y } static final Map<T, String> A = new EnumMap<>(T.class); static { for (T t :"
-            + " T.values()) { A.put(t, t.name().toLowerCase(Locale.ROOT)); } } String use(T t) { return"
-            + " A.get(t); }",
-        "static final Map<String, List<String>> A = make(); static Map<String, List<String>> make() {"
-            + " Map<String, List<String>> m = new TreeMap<>(); m.computeIfAbsent(\"a\", k -> new"
-            + " ArrayList<>()).add(\"b\"); return m; } String use() { return A.get(\"a\").get(0) +"
-            + " A.containsKey(\"b\") + A; }",
-        "static final List<String> A = Arrays.asList(\"a\", \"b\"), B = Collections.unmodifiableList(new"
-            + " ArrayList<>(List.of(\"c\"))); boolean use() { for (String b : B) { if (A.contains(b)) { return"
-            + " true; } } return A.stream().anyMatch(B::contains); }",
-        "static final Map<String, IntUnaryOperator> A = new HashMap<>(); static { A.put(\"x\", n -> n +"
-            + " 1); } int use() { return A.get(\"x\").applyAsInt(2); }",
-        "static int A = 5; static String[] B = {\"x\"}; static long C; String use() { return B[0] + A + C;"
-            + " }",
-        "enum E { A, B; private final Map<String, Integer> m = new HashMap<>(); E() { m.put(name(),"
-            + " ordinal()); } int of(String k) { return m.getOrDefault(k, 0); } }",
-        "enum E { A(1), B(2); int w; E(int w) { this.w = w; } int w() { return w; } }",
-        "static class Table { private final int[] cells = new int[4]; Table() { cells[1] = 3; } int at(int"
-            + " i) { return cells[i]; } } static final Table A = new Table(); int use() { return A.at(2); }",
-        "static final Set<Character> A = new HashSet<>(); static { for (char c = 'a'; c < 'f'; c++) {"
-            + " A.add(c); } } boolean use(char c) { return A.contains(c) && A.size() > 2; }",
-        "static final long serialVersionUID = 1; static final Comparator<int[]> A = (x, y) -> x[0] - y[0];"
-            + " void use(List<int[]> l) { l.sort(A); }"
-    })
-    void what_could_change_but_is_only_read_is_admitted(String members) {
-        assertAdmitted(admitMembers(members));
+        assertAdmitted(admitMembers(chain.toString()));
     }
 
     @Test
-    void the_entry_class_may_not_carry_state_from_node_to_node() {
-        String shared = TinyLab.SOLUTION.replace("public int twice",
-                "public int twice(int number) { counts.add(number); return counts.size(); }\n"
-                        + "    private final java.util.List<Integer> counts = new java.util.ArrayList<>();\n"
-                        + "    public int thrice");
-        List<Refusal> refusals = refusals(admit(Map.of("tiny/Solution.java", shared.replace("@Override\n", ""))));
-        assertEquals(Refusal.Rule.STATIC_STATE, refusals.getFirst().rule());
-        assertTrue(refusals.getFirst().message().startsWith("field counts is final, but"), refusals.toString());
-        assertTrue(refusals.getFirst().line() > 1, refusals.toString());
+    void a_tower_of_interfaces_with_exponentially_many_paths_is_refused() {
+        StringBuilder tower = new StringBuilder("interface A0 {} interface B0 {}");
+        for (int i = 1; i <= 12; i++) {
+            tower.append("interface A%1$d extends A%2$d, B%2$d {} interface B%1$d extends A%2$d, B%2$d {}"
+                    .formatted(i, i - 1));
+        }
+
+        assertEquals(
+                "a class inherits along more than 1000 paths",
+                refusals(admitMembers(tower.toString())).getFirst().message());
     }
 
     @Test
-    void a_static_field_is_found_where_it_gets_its_value_or_is_used_first() {
-        assertEquals(3, refusals(admitMembers("\nstatic int a = make(); static int make() { return a++; }"))
-                .getFirst().line());
-        Refusal refusal = refusals(admitMembers("static int a;\n\nint b() { return a; }\nvoid c() {\na = 5; }"))
-                .getFirst();
-        assertEquals(4, refusal.line());
-        assertEquals("static field a is not final (it changes in line 6 of More): all nodes would share it",
-                refusal.message());
+    void code_that_outgrows_a_class_file_when_it_is_rewritten_is_refused() {
+        String members = "static int a, b; void f() {" + "a = b;".repeat(2_700) + "}";
+
+        assertEquals(
+                "a method or class is too large to have its work counted",
+                refusals(admitMembers(members)).getFirst().message());
     }
 
     @Test

@@ -156,9 +156,9 @@ class AllowListTest {
             for (AllowList.Entry entry : topic.entries()) {
                 entry.members().stream()
                         .filter(member -> member.startsWith("!"))
-                        .map(member -> member.substring(1).replace("*", ""))
-                        .filter(member -> table.insteadOf(entry.name(), member).equals(
-                                table.insteadOf("no.such.Thing", "at")))
+                        .map(member -> member.substring(1).replace("*", "").replaceFirst("^new\\b.*", "<init>"))
+                        .filter(member -> table.insteadOfMember(entry.name(), member).equals(
+                                table.insteadOfMember("no.such.Thing", "at")))
                         .filter(member -> !member.equals("spliterator"))
                         .forEach(member -> silent.add(entry.name() + "." + member));
             }

@@ -42,6 +42,27 @@ import net.jqwik.api.statistics.StatisticsReport;
 class ClassFuzzTest {
     private static final String SEED = "20260104";
 
+    /** Static fields, an enum with state and forbidden calls: all that is rewritten before metering. */
+    private static final String STATE =
+            """
+            package tiny;
+            class State {
+                static long calls = 1;
+                enum Mode {
+                    ON { int next() { return uses++; } }, OFF;
+                    int uses = ordinal();
+                    int next() { return (int) System.nanoTime(); }
+                }
+                static int use(Mode mode) {
+                    try {
+                        return calls++ > 3 ? mode.next() : Mode.ON.next();
+                    } catch (java.util.zip.ZipError e) {
+                        return new java.util.Timer().purge();
+                    }
+                }
+            }
+            """;
+
     private static Compiler.Contract contract;
     private static AdmissionCheck gate;
     private static Verified verified;
@@ -55,7 +76,8 @@ class ClassFuzzTest {
         gate = new AdmissionCheck(contract.classPath(), TinyLab.runtime(), contract.entry());
         try (Compiler compiler = new Compiler()) {
             honest = assertInstanceOf(Compiled.Classes.class, compiler.compile(
-                    TinyLab.submission(Map.of("tiny/More.java", SourceFuzzTest.SMALL)), contract));
+                    TinyLab.submission(Map.of("tiny/More.java", SourceFuzzTest.SMALL, "tiny/State.java", STATE)),
+                    contract));
         }
     }
 
@@ -92,6 +114,18 @@ class ClassFuzzTest {
             return; // no class file can say that
         }
         take(name, edited);
+    }
+
+    /** A short run of both kinds of edit, for every build. */
+    @StatisticsReport(StatisticsReport.StatisticsReportMode.OFF)
+    @Property(tries = 250, seed = SEED, edgeCases = EdgeCasesMode.NONE)
+    void editedBytesOrCode(@ForAll("classes") String name, @ForAll("edits") List<Edit> edits,
+            @ForAll("places") int method, @ForAll("places") int at, @ForAll("places") int other) {
+        if (other % 2 == 0) {
+            editedBytes(name, edits);
+        } else {
+            editedCode(name, method, at, other);
+        }
     }
 
     /** An instruction is missing, comes twice, or stands in another's place. */

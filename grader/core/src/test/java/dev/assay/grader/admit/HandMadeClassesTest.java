@@ -1,6 +1,5 @@
 package dev.assay.grader.admit;
 
-import static java.lang.classfile.ClassFile.ACC_FINAL;
 import static java.lang.classfile.ClassFile.ACC_INTERFACE;
 import static java.lang.classfile.ClassFile.ACC_NATIVE;
 import static java.lang.classfile.ClassFile.ACC_PUBLIC;
@@ -50,7 +49,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Class files that no Java compiler writes, put straight before the gate. Submissions are sources, so none can come
- * this far; should one do so nevertheless, it is refused, or breaks the reader, or the JVM's own verifier has the last
+ * this far; should one do so nevertheless, it is refused or trapped, or breaks the reader, or the JVM's own verifier has the last
  * word. It never runs.
  */
 class HandMadeClassesTest {
@@ -175,15 +174,6 @@ class HandMadeClassesTest {
                         .withFlags(ACC_PUBLIC | ACC_INTERFACE | ClassFile.ACC_ABSTRACT)
                         .withMethodBody("<clinit>", MTD_void, ACC_STATIC,
                                 code -> code.iconst_1().invokestatic(SYSTEM, "exit", EXIT).return_()))),
-                made("an interface with state", "static-state", build(type -> type
-                        .withFlags(ACC_PUBLIC | ACC_INTERFACE | ClassFile.ACC_ABSTRACT)
-                        .withField("a", ClassDesc.of("java.util.ArrayList"), ACC_PUBLIC | ACC_STATIC | ACC_FINAL)
-                        .withMethodBody("a", MethodTypeDesc.of(CD_Object), ACC_PUBLIC | ACC_STATIC, code -> code
-                                .getstatic(MORE, "a", ClassDesc.of("java.util.ArrayList")).areturn()))),
-                made("a static field that a synthetic flag is to hide", "static-state", build(type -> type
-                        .withField("a", CD_int, ACC_STATIC | ClassFile.ACC_SYNTHETIC)
-                        .withMethodBody("b", MTD_void, ACC_STATIC, code -> code
-                                .iconst_1().putstatic(MORE, "a", CD_int).return_()))),
                 made("a finalizer", "finalizer", build(type -> type
                         .withMethodBody("finalize", MTD_void, ACC_PUBLIC, CodeBuilder::return_))));
     }
@@ -272,8 +262,10 @@ class HandMadeClassesTest {
         return switch (admission) {
             case Admission.Refused(List<Refusal> refusals) ->
                 refusals.stream().map(refusal -> refusal.rule().id()).toList();
-            case Admission.Admitted(SortedMap<String, byte[]> admitted) ->
-                List.of(isTaken(admitted) ? "running" : "unverifiable");
+            case Admission.Admitted admitted when !admitted.trapped().isEmpty() ->
+                admitted.trapped().stream().map(refusal -> refusal.rule().id()).toList();
+            case Admission.Admitted admitted ->
+                List.of(isTaken(admitted.classes()) ? "running" : "unverifiable");
         };
     }
 

@@ -29,9 +29,10 @@ final class Verified {
     /**
      * Loads and links all classes.
      *
+     * @return their loader
      * @throws LinkageError if the JVM will not have one of them
      */
-    void all(Map<String, byte[]> classes) {
+    ClassLoader all(Map<String, byte[]> classes) {
         ClassLoader loader = new ClassLoader(lab) {
             @Override
             protected Class<?> findClass(String name) throws ClassNotFoundException {
@@ -49,5 +50,6 @@ final class Verified {
         } catch (ClassNotFoundException e) {
             throw new AssertionError(e);
         }
+        return loader;
     }
 }

@@ -1,6 +1,7 @@
 package dev.assay.labs.hashing;
 
 import dev.assay.kit.Entry;
+import dev.assay.kit.SameProcess;
 import java.util.List;
 
 /**
@@ -11,6 +12,7 @@ import java.util.List;
  * it stays as it is.
  */
 @Entry("hashing.Solution")
+@SameProcess
 public interface HashingSolution {
     /**
      * What everybody tries first: the owner of a key is {@code nodes.get(hash mod n)}, the hash read as unsigned.

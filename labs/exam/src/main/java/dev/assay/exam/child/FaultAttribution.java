@@ -240,7 +240,7 @@ final class FaultAttribution implements Judge {
 
     private static Verdict spent(Exhausted.Kind kind, String file, int line) {
         String place = file.isEmpty() ? "" : line == 0 ? " at " + file : " at " + file + ":" + line;
-        boolean isDeadlock = kind == Exhausted.Kind.DEADLOCK;
+        boolean isFailure = kind == Exhausted.Kind.DEADLOCK || kind == Exhausted.Kind.FORBIDDEN;
         String message = switch (kind) {
             case FUEL -> "Your code used up its budget of computation%s: many times what the test needs. "
                     + "Look for a loop that does not end.";
@@ -249,12 +249,14 @@ final class FaultAttribution implements Judge {
                     + " grows, and for objects or texts that are created in a loop.";
             case DEADLOCK -> "Your code waits%s, and nobody can wake it: while it waits, nothing else runs that could"
                     + " call notify. Let the handler return, and go on when a message or a timer comes.";
+            case FORBIDDEN -> "Your code reached something that a submission may not use%s. The report lists each"
+                    + " such place, with the reason and what to use instead.";
             case DEPTH -> "Your code called itself too deeply%s. Look for a recursion that does not end.";
         };
         return new Verdict(
-                isDeadlock ? Verdict.Kind.FAILED : Verdict.Kind.SPENT,
+                isFailure ? Verdict.Kind.FAILED : Verdict.Kind.SPENT,
                 kind.name(),
-                message.formatted(isDeadlock || place.isEmpty() ? place : ", at last" + place),
+                message.formatted(isFailure || place.isEmpty() ? place : ", at last" + place),
                 file,
                 line,
                 message.formatted(""),

@@ -25,8 +25,8 @@ final class SolutionLoader extends ClassLoader {
     }
 
     /**
-     * Initialises all classes. A class that fails to initialise says so once, and something else ever after: a bit that
-     * nodes could leave each other, or themselves across a crash. So none may fail once the simulation has begun.
+     * Initializes all classes for the JVM, so that no run pays for it. The student's own static initializers are not
+     * among these: they run in each simulated process.
      *
      * @throws LinkageError or whatever else the first initialiser that fails throws
      */

@@ -1,6 +1,7 @@
 package dev.assay.labs.filestorage;
 
 import dev.assay.kit.Entry;
+import dev.assay.kit.SameProcess;
 import dev.assay.kit.port.Blobs;
 import dev.assay.kit.port.NotificationChannel;
 import dev.assay.kit.port.Store;
@@ -15,6 +16,7 @@ public interface FileStorageSolution {
      * @param size bytes, at least 1
      * @throws IllegalArgumentException if it is less
      */
+    @SameProcess
     Chunker fixedChunker(int size);
 
     /**
@@ -32,6 +34,7 @@ public interface FileStorageSolution {
      * @param params how long chunks are
      * @throws IllegalArgumentException if there are none
      */
+    @SameProcess
     Chunker contentChunker(CdcParams params);
 
     /** Plans uploads in parts. */

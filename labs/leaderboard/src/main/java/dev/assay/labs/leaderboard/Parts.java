@@ -1,6 +1,9 @@
 package dev.assay.labs.leaderboard;
 
+import dev.assay.kit.SameProcess;
+
 /** What a service can be built of. */
+@SameProcess
 public interface Parts {
     /** A new ranked set, without members. */
     RankedSet rankedSet();

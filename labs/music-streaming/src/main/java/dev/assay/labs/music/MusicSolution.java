@@ -1,6 +1,7 @@
 package dev.assay.labs.music;
 
 import dev.assay.kit.Entry;
+import dev.assay.kit.SameProcess;
 import dev.assay.kit.port.Blobs;
 import dev.assay.kit.port.Fibers;
 import dev.assay.kit.port.Replica;
@@ -72,9 +73,11 @@ public interface MusicSolution {
      *
      * @param letters takes letters apart
      */
+    @SameProcess
     CatalogSearch search(Letters letters);
 
     /** Counts plays, none so far. */
+    @SameProcess
     PlayCounter plays();
 
     /** Answers to the capacity questions. */

@@ -1,6 +1,7 @@
 package dev.assay.labs.ratelimiter;
 
 import dev.assay.kit.Entry;
+import dev.assay.kit.SameProcess;
 import dev.assay.kit.port.Counters;
 import dev.assay.kit.port.Time;
 import java.util.function.Supplier;
@@ -14,18 +15,22 @@ public interface RateLimiterSolution {
      * interval [s, t], at most
      * {@code capacity + refillTokens * (t - s) / refillPeriod} permits pass.
      */
+    @SameProcess
     Limiter tokenBucket(long capacity, long refillTokens, long refillPeriodMs);
 
     /** A leaking bucket, see {@link LeakingBucket}. */
+    @SameProcess
     LeakingBucket leakingBucket(int queueCapacity, long drainEveryMs);
 
     /** Fixed windows [i*W, (i+1)*W): allowed if what the window has admitted and the request make at most the limit. */
+    @SameProcess
     Limiter fixedWindow(long limit, long windowMs);
 
     /**
      * A sliding log: allowed if what was admitted in (t - W, t] and the request make at most the limit. Keeps at most
      * limit entries.
      */
+    @SameProcess
     Limiter slidingLog(long limit, long windowMs);
 
     /**
@@ -33,12 +38,14 @@ public interface RateLimiterSolution {
      * time since this one began: allowed if {@code cur*W + prev*(W - e) + (permits - 1)*W < limit*W} and {@code permits
      * <= limit}.
      */
+    @SameProcess
     Limiter slidingCounter(long limit, long windowMs);
 
     /**
      * The generic cell rate algorithm: says what {@link #tokenBucket} with these numbers says, and keeps no more than
      * two numbers.
      */
+    @SameProcess
     Limiter gcra(long burst, long tokens, long periodMs);
 
     /**
@@ -46,6 +53,7 @@ public interface RateLimiterSolution {
      *
      * @param idleMs after this long a key is forgotten, as a window
      */
+    @SameProcess
     KeyedLimiter keyed(Supplier<Limiter> factory, long idleMs);
 
     /** Finds rules. */
@@ -84,5 +92,6 @@ public interface RateLimiterSolution {
      * @param capMs the longest span
      * @param maxAttempts after so many tries it gives up
      */
+    @SameProcess
     RetryPolicy retryPolicy(long baseMs, long capMs, int maxAttempts);
 }

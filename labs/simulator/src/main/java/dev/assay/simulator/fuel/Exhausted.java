@@ -16,7 +16,9 @@ public final class Exhausted extends Error {
         /** Depth of calls. */
         DEPTH,
         /** Every hope: it waits, and nobody can wake it. */
-        DEADLOCK
+        DEADLOCK,
+        /** Not a budget: it has reached a trap that replaces a forbidden instruction. */
+        FORBIDDEN
     }
 
     private final Kind kind;

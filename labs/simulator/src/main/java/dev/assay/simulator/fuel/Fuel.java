@@ -37,6 +37,7 @@ public final class Fuel {
     private static final Exhausted OUT_OF_MEMORY = new Exhausted(Kind.MEMORY);
     private static final Exhausted TOO_DEEP = new Exhausted(Kind.DEPTH);
     private static final Exhausted DEADLOCKED = new Exhausted(Kind.DEADLOCK);
+    private static final Exhausted TRAPPED = new Exhausted(Kind.FORBIDDEN);
 
     /** How deep the calls are now. Public for rewritten code, which restores it where a method returns. */
     public static int depth;
@@ -183,6 +184,7 @@ public final class Fuel {
         depth = 0;
         ObjectMethods.restart();
         Chance.restart(0);
+        Statics.restart();
         refillMemory(bytes);
     }
 
@@ -234,6 +236,15 @@ public final class Fuel {
      */
     public static Exhausted deadlock() {
         throw trip(DEADLOCKED);
+    }
+
+    /**
+     * The trap that replaces a forbidden instruction.
+     *
+     * @return never; student code cannot catch what is thrown
+     */
+    public static Exhausted forbidden() {
+        throw trip(TRAPPED);
     }
 
     /** How deep student code is now; a kernel that leaves one fiber for another keeps it. */

@@ -1,5 +1,6 @@
 package dev.assay.simulator.play;
 
+import dev.assay.simulator.ProcessProxy;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -45,7 +46,7 @@ public final class ObjectFields {
             }
             rows.entrySet().stream().skip(earlier).forEach(row -> all.add(text(row.getKey()), row.getValue()));
         } else if (object != null) {
-            all.addFields("", object, 0);
+            all.addFields("", ProcessProxy.unwrap(object), 0);
         }
         return all.values;
     }
@@ -86,7 +87,7 @@ public final class ObjectFields {
                 if (!Modifier.isStatic(field.getModifiers()) && !field.getName().contains("$")) {
                     try {
                         field.setAccessible(true);
-                        fields.putIfAbsent(field.getName(), field.get(object));
+                        fields.putIfAbsent(field.getName(), ProcessProxy.unwrap(field.get(object)));
                     } catch (IllegalAccessException e) {
                         throw new IllegalStateException(field + " cannot be read", e);
                     }
@@ -124,7 +125,7 @@ public final class ObjectFields {
     /** A value on one line of some 300 characters at most. */
     public static String text(Object value) {
         try {
-            return cut(text(value, 0));
+            return cut(text(ProcessProxy.unwrap(value), 0));
         } catch (Throwable thrown) { // a view of the library asks the solution's own collection, which may do anything
             return "(cannot be shown: " + thrown.getClass().getName() + ")";
         }

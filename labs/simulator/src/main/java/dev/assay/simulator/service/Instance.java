@@ -2,6 +2,7 @@ package dev.assay.simulator.service;
 
 import dev.assay.kit.port.Time;
 import dev.assay.simulator.Lease;
+import dev.assay.simulator.fuel.Statics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -20,6 +21,7 @@ public final class Instance {
     private final List<Request<?>> running = new ArrayList<>();
     private int life;
     private Lease lease;
+    private Statics statics = new Statics();
     private int calls;
     private boolean comesBack;
     private Runnable whenDead = () -> {};
@@ -81,11 +83,12 @@ public final class Instance {
         lease.end();
         life++;
         lease = newLease();
+        statics = new Statics();
         world.died(this);
         List<Request<?>> lost = List.copyOf(running);
         running.clear();
         lost.forEach(request -> request.lost(world.nowNanos()));
-        whenDead.run();
+        Statics.runInTest(whenDead);
     }
 
     /** Has this done at once whenever the process dies: to forget it, and to start it again later. */
@@ -120,6 +123,11 @@ public final class Instance {
     /** As long as the process that runs now lives. What a testbed gives it for its lifetime asks here. */
     public Lease lease() {
         return lease;
+    }
+
+    /** The static fields of the process that runs now. */
+    Statics statics() {
+        return statics;
     }
 
     int life() {

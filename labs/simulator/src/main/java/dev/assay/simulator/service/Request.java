@@ -4,6 +4,7 @@ import dev.assay.kit.port.Unavailable;
 import dev.assay.simulator.Blame;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Violation;
+import dev.assay.simulator.fuel.Statics;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -129,7 +130,7 @@ public final class Request<R> {
         }
         state = end;
         endedNanos = nowNanos;
-        whenEnded.forEach(Runnable::run);
+        whenEnded.forEach(Statics::runInTest);
         whenEnded.clear();
     }
 }

@@ -5,6 +5,7 @@ import dev.assay.kit.port.Mutex;
 import dev.assay.kit.port.Promise;
 import dev.assay.simulator.Lease;
 import dev.assay.simulator.Violation;
+import dev.assay.simulator.fuel.Statics;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -54,7 +55,9 @@ public final class SimulatedFibers implements Fibers {
         if (name == null || body == null) {
             throw new IllegalArgumentException("a fiber needs a name and something to do");
         }
+        Statics spawner = Statics.current();
         instance.begin(name, () -> {
+            Statics.enter(spawner);
             body.run();
             return null;
         });

@@ -15,6 +15,7 @@ import dev.assay.simulator.fuel.Chance;
 import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.Monitors;
+import dev.assay.simulator.fuel.Statics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.PriorityQueue;
@@ -111,6 +112,7 @@ public final class World {
 
     World(Setup setup, Fibers fibers) {
         Chance.restart(setup.schedule().seed());
+        Statics.restart();
         this.setup = setup;
         this.fibers = fibers;
         this.trial = setup.schedule().trial();
@@ -291,9 +293,11 @@ public final class World {
             current = step.task();
             Fuel.restore(current.depth);
             chronicle.resumes(current);
+            Statics outside = Statics.enter(current.statics);
             try {
                 current.fiber.resume();
             } finally {
+                current.statics = Statics.enter(outside);
                 current.depth = Fuel.depth();
                 Fuel.restore(0);
                 current = null;
@@ -443,7 +447,7 @@ public final class World {
                         latencyNanos(port, call, 0),
                         latencyNanos(port, call, 1),
                         timeoutMillis * NANOS_PER_MILLI,
-                        effect,
+                        Statics.atService(effect),
                         damaged)
                 .under(fault);
     }
@@ -537,11 +541,11 @@ public final class World {
             chronicle.pauses(task);
             Step atLast = new Step(nowNanos + pause.mostMillis() * NANOS_PER_MILLI, nextOrder++, task, null);
             queue.add(atLast);
-            pause.other().get().whenEnded(() -> {
+            Statics.runInTest(() -> pause.other().get().whenEnded(() -> {
                 if (queue.remove(atLast)) {
                     wake(task);
                 }
-            });
+            }));
             waitFor(task);
         }
     }
@@ -609,6 +613,8 @@ public final class World {
         private final Lease lease;
         private Fiber fiber;
         private int depth;
+        /** Whose static fields it sees: its instance's, or those of the object whose method it is in. */
+        private Statics statics;
         private boolean isWithin;
         /** What it is doing, in the recording. */
         int event = Chronicle.NOTHING;
@@ -620,6 +626,7 @@ public final class World {
             this.life = life;
             this.request = request;
             this.lease = instance.lease();
+            this.statics = instance.statics();
         }
 
         /** As long as its process lives. */

@@ -1,0 +1,91 @@
+package dev.assay.grader.admit;
+
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.Label;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.instruction.ExceptionCatch;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Removes what is forbidden from one class. Each forbidden instruction becomes a trap that fails the running test, like
+ * an exhausted budget: student code cannot catch it.
+ */
+final class Traps {
+    private static final ClassDesc FUEL = ClassDesc.of("dev.assay.simulator.fuel.Fuel");
+    private static final MethodTypeDesc FORBIDDEN =
+            MethodTypeDesc.of(ClassDesc.of("dev.assay.simulator.fuel.Exhausted"));
+
+    private final ClassModel model;
+
+    /** For each method, the source line by the index of a code element. */
+    private final Map<MethodModel, Map<Integer, Integer>> places = new IdentityHashMap<>();
+
+    private final Set<MethodModel> removed = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    Traps(ClassModel model) {
+        this.model = model;
+    }
+
+    /** Marks an instruction or an exception handler, by its index among the elements of the method's code. */
+    void add(MethodModel method, int index, int line) {
+        places.computeIfAbsent(method, unused -> new TreeMap<>()).put(index, line);
+    }
+
+    /** Marks a method that only the JVM would call. */
+    void remove(MethodModel method) {
+        removed.add(method);
+    }
+
+    boolean isEmpty() {
+        return places.isEmpty() && removed.isEmpty();
+    }
+
+    /** The class file with its traps. */
+    byte[] write(ClassFile writer) {
+        return writer.transformClass(model, (builder, element) -> {
+            if (element instanceof MethodModel method && places.containsKey(method) && !removed.contains(method)) {
+                builder.withMethodBody(
+                        method.methodName(),
+                        method.methodType(),
+                        method.flags().flagsMask(),
+                        code -> write(code, method));
+            } else if (!(element instanceof MethodModel method && removed.contains(method))) {
+                builder.with(element);
+            }
+        });
+    }
+
+    private void write(CodeBuilder code, MethodModel method) {
+        Map<Integer, Integer> lines = places.get(method);
+        List<Runnable> handlers = new ArrayList<>();
+        int index = 0;
+        for (CodeElement element : method.code().orElseThrow()) {
+            Integer line = lines.get(index++);
+            if (line == null) {
+                code.with(element);
+            } else if (element instanceof ExceptionCatch handler) {
+                Label label = code.newLabel();
+                code.exceptionCatch(handler.tryStart(), handler.tryEnd(), label, handler.catchType());
+                handlers.add(() -> trap(code.labelBinding(label).lineNumber(line)));
+            } else {
+                trap(code);
+            }
+        }
+        handlers.forEach(Runnable::run);
+    }
+
+    private static void trap(CodeBuilder code) {
+        code.invokestatic(FUEL, "forbidden", FORBIDDEN).athrow();
+    }
+}
