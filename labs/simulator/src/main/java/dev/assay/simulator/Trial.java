@@ -1,5 +1,6 @@
 package dev.assay.simulator;
 
+import dev.assay.simulator.fuel.CountedWork;
 import dev.assay.simulator.play.Controls;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -299,6 +300,7 @@ public final class Trial {
 
     /** An event is about to happen; breaks the run off if it has had more than anybody wants to see. */
     void eventHappens() {
+        CountedWork.event();
         if (this != PLAIN && ++events > mostEvents) {
             throw Abandoned.SIGNAL;
         }

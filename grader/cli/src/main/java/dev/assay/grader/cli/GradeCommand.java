@@ -243,6 +243,10 @@ final class GradeCommand implements Callable<Integer> {
                 List<Path> written = write(folder, content);
                 terminal.out().print(TerminalCard.render(card, terminal.style().of(path, out.toString())));
                 terminal.out().flush();
+                if (card.dependsOnMachine()) {
+                    terminal.say("warning: grading was stopped because it used far more CPU time than its counted work"
+                            + " explains. This grade depends on the machine; an instructor should review it.");
+                }
                 tellGitHub(content);
                 written.forEach(file -> terminal.say("wrote " + file));
                 yield exitCode(card);

@@ -6,6 +6,7 @@ import dev.assay.exam.protocol.Done;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.protocol.Frame;
+import dev.assay.exam.protocol.Overrun;
 import dev.assay.exam.protocol.Printed;
 import dev.assay.exam.protocol.Ready;
 import dev.assay.exam.protocol.Skipped;
@@ -39,6 +40,7 @@ final class ExaminationTranscript {
     private Optional<Ready> ready = Optional.empty();
     private Optional<Printed> printed = Optional.empty();
     private boolean isRunning;
+    private boolean isOverrun;
     private boolean isDone;
 
     /**
@@ -96,6 +98,7 @@ final class ExaminationTranscript {
             case Finished finished -> finish(finished);
             case Traced traced -> trace(traced);
             case Skipped skipped -> skip(skipped);
+            case Overrun overrun -> overrun(overrun);
             case Printed text -> {
                 if (outcomes.size() < tests.size() || printed.isPresent()) {
                     throw nonsense(frame);
@@ -192,9 +195,26 @@ final class ExaminationTranscript {
                 hasPassed ? "" : PrintableText.line(finished.hint(), MOST_MESSAGE_CHARS)));
     }
 
+    /** Ends the running test and all later ones. Between two tests the place belongs to the next one. */
+    private void overrun(Overrun overrun) throws Nonsense {
+        if (isOverrun || printed.isPresent() || overrun.line() < 0) {
+            throw nonsense(overrun);
+        }
+        isRunning = false;
+        isOverrun = true;
+        int first = outcomes.size();
+        String file = PrintableText.line(overrun.file(), MOST_FILE_CHARS);
+        for (int index = first; index < tests.size(); index++) {
+            LabManifest.Test test = tests.get(index);
+            add(test, index == first
+                    ? OverrunOutcomes.stopped(test.id(), file, overrun.line())
+                    : OverrunOutcomes.notRun(test.id()));
+        }
+    }
+
     /** A recording belongs to the test that has just ended, which has none yet. */
     private void trace(Traced traced) throws Nonsense {
-        if (isRunning || outcomes.isEmpty()) {
+        if (isRunning || isOverrun || outcomes.isEmpty()) {
             throw nonsense(traced);
         }
         Outcome last = outcomes.getLast();
@@ -229,6 +249,11 @@ final class ExaminationTranscript {
             passed.add(test.id());
         }
         progress.finished(test, outcome);
+    }
+
+    /** Whether the CPU-time backstop has ended the examination, and with it the child. */
+    boolean isOverrun() {
+        return isOverrun;
     }
 
     boolean isDone() {

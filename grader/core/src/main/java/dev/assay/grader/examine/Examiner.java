@@ -181,6 +181,9 @@ public final class Examiner {
                 patience.sign();
                 transcript.take(frame);
             }
+            if (transcript.isOverrun()) {
+                child.kill(); // so that it is not kept for the next solution
+            }
         } catch (IOException | ExaminationTranscript.Nonsense e) {
             throw failed(child, patience, e, transcript.where());
         }

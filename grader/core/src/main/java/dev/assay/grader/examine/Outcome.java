@@ -34,6 +34,9 @@ public record Outcome(
         Optional<FailedRun> trace,
         String statement,
         String hint) {
+    /** The rule of the tests that the CPU-time backstop stopped or kept from running. */
+    public static final String CPU_TIME = "CPU_TIME";
+
     /** An outcome without a statement and a hint. */
     public Outcome(
             String testId, Status status, String rule, String message, String file, int line, int schedule,

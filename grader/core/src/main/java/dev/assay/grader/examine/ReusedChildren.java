@@ -67,6 +67,7 @@ final class ReusedChildren implements ChildProcess.Source {
         private final ChildProcess child;
         private final String labId;
         private boolean isDone;
+        private volatile boolean isKilled;
 
         Kept(ChildProcess child, String labId) {
             this.child = child;
@@ -91,6 +92,7 @@ final class ReusedChildren implements ChildProcess.Source {
 
         @Override
         public void kill() {
+            isKilled = true;
             child.kill();
         }
 
@@ -107,7 +109,7 @@ final class ReusedChildren implements ChildProcess.Source {
 
         @Override
         public void close() {
-            if (!isDone || !keep(this)) {
+            if (!isDone || isKilled || !keep(this)) {
                 child.close();
             }
         }

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Ends a child that says nothing for too long, or never comes to an end. This is the only clock of an examination. It
+ * Ends a child that says nothing for too long, or never comes to an end. This is the only wall clock of an examination. It
  * protects the machine and never decides a verdict: a child that it ends is our trouble.
  */
 final class SilenceTimeout implements AutoCloseable {

@@ -18,7 +18,7 @@ public final class ScoreJson {
 
     /** The bytes of a score.json. */
     public static byte[] bytes(Scorecard card) {
-        return new Json()
+        Json json = new Json()
                 .put("schema", SCHEMA)
                 .put("lab", lab(card.lab()))
                 .put("grader", new Json()
@@ -49,8 +49,8 @@ public final class ScoreJson {
                         .put("line", one.line())
                         .put("rule", bounded(one.rule()))
                         .put("message", bounded(one.message()))
-                        .put("instead", bounded(one.instead())))
-                .bytes();
+                        .put("instead", bounded(one.instead())));
+        return (card.dependsOnMachine() ? json.put("dependsOnMachine", true) : json).bytes();
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.assay.grader.score;
 
+import dev.assay.grader.examine.Outcome;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -33,7 +34,7 @@ public record Scorecard(
         List<Refusal> refusals) {
 
     /** The rule of the tests that the CPU-time backstop stopped or kept from running. */
-    public static final String CPU_TIME = "CPU_TIME";
+    public static final String CPU_TIME = Outcome.CPU_TIME;
 
     /** Copies the lists. */
     public Scorecard {

@@ -22,6 +22,7 @@ import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.protocol.Finished.Status;
 import dev.assay.exam.protocol.Frame;
 import dev.assay.exam.protocol.FrameCodec;
+import dev.assay.exam.protocol.Overrun;
 import dev.assay.exam.protocol.Printed;
 import dev.assay.exam.protocol.Ready;
 import dev.assay.exam.protocol.ReplayOrder;
@@ -163,6 +164,24 @@ class ExaminerTest {
         assertEquals(Outcome.Status.SPENT, outcomes.of("B1").orElseThrow().status());
         verify(progress, times(4)).started(any(), anyInt(), anyInt());
         verify(progress, times(5)).finished(any(), any());
+    }
+
+    @Test
+    @DisplayName("keeps earlier verdicts when the CPU-time backstop strikes, and names the line only in the running test")
+    void overrun() throws IOException {
+        ChildProcess child = child(afterP1(new Started("A1"), new Overrun("sample/Solution.java", 12), PRINTED, new Done()));
+        when(source.start(eq(SampleLab.LAB), anyBoolean())).thenReturn(child);
+        List<Outcome> outcomes =
+                assertInstanceOf(ExaminationResult.Outcomes.class, examiner.examine(PAPER, progress)).outcomes();
+        assertEquals(
+                List.of("P1 PASSED  0", "A1 SPENT CPU_TIME 12", "A2 SPENT CPU_TIME 0", "B1 SPENT CPU_TIME 0",
+                        "B2 SPENT CPU_TIME 0"),
+                outcomes.stream()
+                        .map(one -> one.testId() + " " + one.status() + " " + one.rule() + " " + one.line())
+                        .toList());
+        assertTrue(outcomes.get(1).message().startsWith("Your code was stopped at sample/Solution.java:12 because"));
+        verify(child).kill();
+        verify(progress, never()).again(any());
     }
 
     @Test

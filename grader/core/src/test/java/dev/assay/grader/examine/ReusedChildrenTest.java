@@ -53,6 +53,16 @@ class ReusedChildrenTest {
     }
 
     @Test
+    @DisplayName("is not used again when it was killed after its last frame")
+    void killed() throws IOException {
+        ChildProcess child = children.start(SampleLab.LAB, false);
+        child.kill();
+        child.done();
+        child.close();
+        assertNotSame(child, children.start(SampleLab.LAB, false));
+    }
+
+    @Test
     @DisplayName("is ended when another lab's turn comes")
     void otherLab() throws IOException {
         ChildProcess child = children.start(SampleLab.LAB, false);

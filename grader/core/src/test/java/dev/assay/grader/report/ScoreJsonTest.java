@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonParser;
 import dev.assay.grader.admit.Refusal;
+import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.Diagnostic;
+import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.SampleLab;
 import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.SampleOutcomes;
@@ -140,6 +142,20 @@ class ScoreJsonTest {
         } catch (RuntimeException notEvenJson) {
             return true;
         }
+    }
+
+    @Test
+    void marksAGradeThatDependsOnTheMachineForEveryAudience() {
+        for (LabManifest.Test test : SampleLab.MANIFEST.tests()) {
+            Scorecard card = SampleOutcomes.SCORER.graded(SampleOutcomes.SUBMISSION, List.of(), SampleOutcomes.outcomes(
+                    new Outcome(test.id(), Outcome.Status.SPENT, Outcome.CPU_TIME, "Stopped.", "", 0, -1, 1, 0, "")));
+            for (Audience audience : Audience.values()) {
+                Scorecard shown = audience.of(card, SampleLab.MANIFEST);
+                assertTrue(text(shown).contains("\"dependsOnMachine\": true"), audience + " " + test.id());
+                assertTrue(ScoreJson.read(ScoreJson.bytes(shown)).dependsOnMachine());
+            }
+        }
+        assertFalse(text(mixed("Wrong.")).contains("dependsOnMachine"));
     }
 
     @Test

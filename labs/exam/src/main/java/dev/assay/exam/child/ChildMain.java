@@ -57,7 +57,9 @@ public final class ChildMain {
         try {
             switch (order.mode()) {
                 case EXAMINE, REPLAY -> {
-                    new Examination(order, channel).run();
+                    try (var _ = new CpuBackstop(channel, capture, order.seedFactor())) {
+                        new Examination(order, channel).run();
+                    }
                     channel.send(capture.printed());
                 }
                 case DISCOVER -> channel.send(discover(order));

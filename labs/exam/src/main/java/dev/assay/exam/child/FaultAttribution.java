@@ -148,7 +148,7 @@ final class FaultAttribution implements Judge {
                 && loader.getName().equals(SolutionLoader.SUBMISSION);
     }
 
-    private static boolean isStudents(StackTraceElement frame) {
+    static boolean isStudents(StackTraceElement frame) {
         return SolutionLoader.SUBMISSION.equals(frame.getClassLoaderName());
     }
 
@@ -263,7 +263,7 @@ final class FaultAttribution implements Judge {
                 "");
     }
 
-    private static String file(StackTraceElement frame) {
+    static String file(StackTraceElement frame) {
         String type = frame.getClassName();
         String folder = type.substring(0, type.lastIndexOf('.') + 1).replace('.', '/');
         return frame.getFileName() == null ? "" : folder + frame.getFileName();

@@ -5,4 +5,5 @@ package dev.assay.exam.protocol;
  * answers with the others, {@link Ready} first and {@link Done} last.
  */
 public sealed interface Frame
-        permits ExaminationOrder, Ready, Started, Finished, Traced, Skipped, Printed, Discovered, ChildFailed, Done {}
+        permits ExaminationOrder, Ready, Started, Finished, Traced, Skipped, Printed, Discovered, ChildFailed, Done,
+                Overrun {}

@@ -32,6 +32,7 @@ public final class FrameCodec {
     private static final int TROUBLE = 8;
     private static final int DONE = 9;
     private static final int TRACED = 10;
+    private static final int OVERRUN = 11;
 
     private FrameCodec() {}
 
@@ -81,6 +82,7 @@ public final class FrameCodec {
             case Discovered discovered -> discovered(sink, discovered);
             case ChildFailed trouble -> sink.type(TROUBLE).text(trouble.text(), MOST_MESSAGE_CHARS);
             case Done done -> sink.type(DONE);
+            case Overrun overrun -> sink.type(OVERRUN).text(overrun.file(), MOST_NAME_CHARS).count(overrun.line());
             case Traced traced -> TracedCodec.write(sink.type(TRACED), traced);
         }
         return sink.bytes();
@@ -189,6 +191,7 @@ public final class FrameCodec {
             case DISCOVERED -> discovered(source);
             case TROUBLE -> new ChildFailed(source.text(MOST_MESSAGE_CHARS));
             case DONE -> new Done();
+            case OVERRUN -> new Overrun(source.text(MOST_NAME_CHARS), source.count());
             case TRACED -> traced(source);
             default -> throw new MalformedFrame("there is no frame of type " + type);
         };

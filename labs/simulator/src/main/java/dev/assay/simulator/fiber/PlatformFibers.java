@@ -43,6 +43,7 @@ final class PlatformFibers implements Fibers {
 
         @Override
         public void resume() {
+            RunningFiber.set(thread);
             if (isStarted) {
                 hand(toFiber);
             } else {
@@ -50,6 +51,7 @@ final class PlatformFibers implements Fibers {
                 thread.start();
             }
             await(toKernel);
+            RunningFiber.set(null);
         }
 
         void stand() {

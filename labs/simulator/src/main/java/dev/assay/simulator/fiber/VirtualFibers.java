@@ -97,7 +97,9 @@ final class VirtualFibers implements Fibers {
             if (continuation == null) {
                 throw new IllegalStateException("a fiber was resumed that is not parked");
             }
+            RunningFiber.set(thread);
             continuation.run();
+            RunningFiber.set(null);
         }
 
         @Override

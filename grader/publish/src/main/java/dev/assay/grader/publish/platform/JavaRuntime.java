@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 public final class JavaRuntime {
     /** What the grader, the compiler's process and the child load. */
     private static final List<String> MODULES = List.of(
-            "java.base", "java.compiler", "java.logging", "java.management", "jdk.compiler", "jdk.unsupported",
-            "jdk.zipfs");
+            "java.base", "java.compiler", "java.logging", "java.management", "jdk.compiler", "jdk.management",
+            "jdk.unsupported", "jdk.zipfs");
 
     private final Path jdk;
     private final String processor;

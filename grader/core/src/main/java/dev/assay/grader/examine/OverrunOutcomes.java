@@ -1,0 +1,46 @@
+package dev.assay.grader.examine;
+
+import java.util.Optional;
+
+/** The outcomes of the tests that the CPU-time backstop has stopped or kept from running. */
+final class OverrunOutcomes {
+    private static final String CAUSE = "it used far more CPU time than its counted work explains.";
+    private static final String ADVICE = " Look for a loop that does not end, or for a library or lab call with very"
+            + " large arguments. This verdict depends on the machine; ask your instructor to review it.";
+    private static final String NOT_RUN = "This test was not run: grading stopped in an earlier test because " + CAUSE;
+
+    private OverrunOutcomes() {}
+
+    /** The test that was running, at a place in the student's code if {@code file} is not empty. */
+    static Outcome stopped(String testId, String file, int line) {
+        String place = file.isEmpty() ? "" : " at " + file + ":" + line;
+        return spent(testId, stoppedAt(place), file, line, 1, stoppedAt(""));
+    }
+
+    /** A later test. It names no place, which could reveal something about a hidden test. */
+    static Outcome notRun(String testId) {
+        return spent(testId, NOT_RUN, "", 0, 0, NOT_RUN);
+    }
+
+    private static String stoppedAt(String place) {
+        return "Your code was stopped" + place + " because " + CAUSE + ADVICE;
+    }
+
+    private static Outcome spent(
+            String testId, String message, String file, int line, int schedulesRun, String statement) {
+        return new Outcome(
+                testId,
+                Outcome.Status.SPENT,
+                Outcome.CPU_TIME,
+                message,
+                file,
+                line,
+                -1,
+                schedulesRun,
+                0,
+                "",
+                Optional.empty(),
+                statement,
+                "");
+    }
+}
