@@ -2,16 +2,24 @@ package dev.assay.exam;
 
 import dev.assay.simulator.ProcessProxy;
 import dev.assay.simulator.fuel.Statics;
+import java.io.PrintStream;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Modifier;
+import java.nio.ByteOrder;
+import java.nio.charset.Charset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Currency;
+import java.util.Date;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -19,7 +27,7 @@ import java.util.Set;
 
 /**
  * How much an object of a student's holds: the fields and array elements that can be reached from it, and what texts,
- * exceptions, records and the JDK's own collections and optionals have inside. A measure of memory that is the same on
+ * exceptions, records and the JDK's own objects have inside. A measure of memory that is the same on
  * every machine. One slot is a field or an element of an array, whatever its type, or four characters of a text: 64
  * bits, where it matters. What a test has handed in to work with, such as a clock or a store, counts one.
  */
@@ -27,6 +35,26 @@ public final class Footprint {
     private static final String METERED_LIBRARY = "dev.assay.lib.";
     /** Larger than any honest object; the walk ends here. */
     private static final long MOST_SLOTS = 10_000_000;
+
+    /** JDK classes whose fields are not followed: they lead to caches and other objects that the whole JVM shares. */
+    private static final Set<Class<?>> SHARED = Set.of(Class.class, Enum.class, Thread.class, Throwable.class,
+            ByteOrder.class, Charset.class, Currency.class, Date.class, DateTimeFormatter.class, Locale.class);
+
+    /**
+     * The fields of a JDK class that lead to data of its object, such as the array of a buffer. The grader opens the
+     * packages of all admitted classes that can hold a growing amount.
+     */
+    private static final ClassValue<List<Field>> JDK_REFERENCES = new ClassValue<>() {
+        @Override
+        protected List<Field> computeValue(Class<?> type) {
+            if (SHARED.contains(type) || !type.getModule().isOpen(type.getPackageName(), Footprint.class.getModule())) {
+                return List.of();
+            }
+            return Arrays.stream(type.getDeclaredFields())
+                    .filter(field -> !Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive())
+                    .toList();
+        }
+    };
 
     private static final int CHARACTERS_A_SLOT = 4;
     private static final List<Field> CARRIED = carried();
@@ -84,6 +112,9 @@ public final class Footprint {
         long slots = 0;
         for (Class<?> type = object.getClass(); type != null; type = type.getSuperclass()) {
             if (!isCounted(type, students)) {
+                if (type.getClassLoader() == null && !isOpaque(object)) {
+                    JDK_REFERENCES.get(type).forEach(field -> reach(value(field, object), seen, open));
+                }
                 continue;
             }
             for (Field field : type.getDeclaredFields()) {
@@ -171,6 +202,14 @@ public final class Footprint {
     private static boolean isCounted(Class<?> type, ClassLoader students) {
         return type.getClassLoader() == students
                 || type.getName().startsWith(METERED_LIBRARY)
-                || type.isRecord() && type.getClassLoader() != null;
+                || (type.isRecord() || Throwable.class.isAssignableFrom(type)) && type.getClassLoader() != null;
+    }
+
+    /** The JDK's texts and collections are measured by their {@link #content}, and {@code System.out} is shared. */
+    private static boolean isOpaque(Object object) {
+        return object instanceof PrintStream
+                || object.getClass().getClassLoader() == null
+                        && (object instanceof CharSequence || object instanceof Collection || object instanceof Map
+                                || object instanceof Map.Entry);
     }
 }

@@ -56,7 +56,16 @@ final class JvmChildProcess implements ChildProcess {
             "-Dfile.encoding=UTF-8",
             // Fibers are virtual threads on a scheduler of ours, and one that is dropped must not stay in a list.
             "--add-opens=java.base/java.lang=ALL-UNNAMED",
-            "-Djdk.trackAllThreads=false");
+            "-Djdk.trackAllThreads=false",
+            // Footprint reads the fields of admitted JDK classes that can hold data.
+            "--add-opens=java.base/java.io=ALL-UNNAMED",
+            "--add-opens=java.base/java.nio=ALL-UNNAMED",
+            "--add-opens=java.base/java.nio.charset=ALL-UNNAMED",
+            "--add-opens=java.base/java.text=ALL-UNNAMED",
+            "--add-opens=java.base/java.time.format=ALL-UNNAMED",
+            "--add-opens=java.base/java.util=ALL-UNNAMED",
+            "--add-opens=java.base/java.util.concurrent.atomic=ALL-UNNAMED",
+            "--add-opens=java.base/java.util.regex=ALL-UNNAMED");
 
     private final Process process;
     private final Optional<Path> folder;

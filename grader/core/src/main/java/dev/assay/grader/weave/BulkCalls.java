@@ -8,12 +8,10 @@ import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * Calls of the JDK that pay by the length of what goes in and comes out. They go through a small method of the calling
- * class, or, where an object is being constructed, pay in place.
+ * class; constructors, calls to {@code super} and inherited methods pay in place.
  */
 record BulkCalls(MethodPlan plan) {
     private static final ClassDesc BULK = ClassDesc.of("dev.assay.simulator.fuel.Bulk");
@@ -26,11 +24,11 @@ record BulkCalls(MethodPlan plan) {
     }
 
     void write(CodeBuilder code, InvokeInstruction call, Price price) {
-        if (call.name().equalsString(ConstantDescs.INIT_NAME)) {
-            construct(code, call, price);
+        String owner = call.owner().asInternalName();
+        if (call.opcode() == Opcode.INVOKESPECIAL || !plan.ownership().isPlainJdk(owner)) {
+            payInPlace(code, call, price);
             return;
         }
-        String owner = call.owner().asInternalName();
         MethodTypeDesc type = call.typeSymbol();
         MethodTypeDesc wrapped = call.opcode() == Opcode.INVOKESTATIC
                 ? type : type.insertParameterTypes(0, ClassDesc.ofInternalName(owner));
@@ -54,33 +52,27 @@ record BulkCalls(MethodPlan plan) {
         }
         body.invoke(call.opcode(), ClassDesc.ofInternalName(call.owner().asInternalName()),
                 call.name().stringValue(), call.typeSymbol(), call.isInterface());
-        ClassDesc result = wrapped.returnType();
+        payForResult(body, wrapped.returnType(), price);
+        body.return_(TypeKind.from(wrapped.returnType()));
+    }
+
+    private static void payForResult(CodeBuilder body, ClassDesc result, Price price) {
         if (price.result() && result.equals(ConstantDescs.CD_String)) {
             body.invokestatic(BULK, "made", MethodTypeDesc.of(ConstantDescs.CD_String, ConstantDescs.CD_String));
         } else if (price.result()) {
             body.dup().invokestatic(BULK, "madeArray", MethodTypeDesc.of(VOID, OBJECT));
         }
-        body.return_(TypeKind.from(result));
     }
 
-    /** The object lies on the stack, not yet constructed, so the arguments step aside. */
-    private void construct(CodeBuilder code, InvokeInstruction call, Price price) {
+    private void payInPlace(CodeBuilder code, InvokeInstruction call, Price price) {
         MethodTypeDesc type = call.typeSymbol();
-        List<Integer> slots = new ArrayList<>();
-        int next = plan.scratchSlot();
-        for (ClassDesc parameter : type.parameterList()) {
-            slots.add(next);
-            next += TypeKind.from(parameter).slotSize();
-        }
-        for (int i = type.parameterCount() - 1; i >= 0; i--) {
-            code.storeLocal(TypeKind.from(type.parameterType(i)), slots.get(i));
-        }
+        SavedArguments arguments = SavedArguments.save(code, type, plan.scratchSlot());
         for (int i = 0; i < type.parameterCount(); i++) {
-            FuelCharge.write(code, type.parameterType(i), slots.get(i), price.arguments(), price.room(i), price.rate());
+            FuelCharge.write(
+                    code, type.parameterType(i), arguments.slot(i), price.arguments(), price.room(i), price.rate());
         }
-        for (int i = 0; i < type.parameterCount(); i++) {
-            code.loadLocal(TypeKind.from(type.parameterType(i)), slots.get(i));
-        }
+        arguments.restore(code);
         CallSites.writePlain(code, call, plan.ownership());
+        payForResult(code, type.returnType(), price);
     }
 }

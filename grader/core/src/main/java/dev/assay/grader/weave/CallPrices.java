@@ -1,5 +1,6 @@
 package dev.assay.grader.weave;
 
+import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
@@ -39,6 +40,9 @@ final class CallPrices {
     static final String COPIED = "copied";
     /** The rate of what is decoded, and of the name that says how. */
     static final String CHARSET = "charset";
+    /** The rate of an object that becomes the message of an {@code AssertionError}. */
+    static final String DETAIL = "detail";
+    static final ClassDesc BUFFER = ClassDesc.of("java.nio.ByteBuffer");
     private static final ClassDesc IO_EXCEPTION = ClassDesc.of("java.io.IOException");
     private static final ClassDesc BYTES = ConstantDescs.CD_byte.arrayType();
     static final Set<String> DECIMALS = Set.of("java/lang/Double", "java/lang/Float");
@@ -65,12 +69,32 @@ final class CallPrices {
 
     private CallPrices() {}
 
+    /**
+     * The unmetered JDK class whose prices apply to a call: the class that the call names, or the one from which a
+     * student's class inherits the method. Null if the call does not lead into such a class.
+     */
+    static String pricedClass(ClassOwnership ownership, InvokeInstruction call) {
+        String owner = call.owner().asInternalName();
+        while (ownership.isStudent() && ownership.own().contains(owner)) {
+            Type type = ownership.hierarchy().type(owner);
+            if (type.methods().containsKey(call.name().stringValue() + call.type().stringValue())) {
+                return null;
+            }
+            owner = type.parent();
+        }
+        return ownership.isPlainJdk(owner) ? owner : null;
+    }
+
     /** The price of a call to a method of a class of the JDK, or null when the call's own weight says it all. */
     static Price of(String owner, String name, MethodTypeDesc type, boolean throwable) {
+        if (owner.equals("java/lang/AssertionError") && name.equals(ConstantDescs.INIT_NAME)
+                && type.parameterList().equals(List.of(ConstantDescs.CD_Object))) {
+            return new Price(false, true, NOWHERE, false, DETAIL, "text");
+        }
         if (throwable) {
             return ofThrowable(name, type);
         }
-        if (CHEAP_OWNERS.contains(owner) && !(owner.equals("java/lang/Enum") && name.equals("valueOf"))) {
+        if (CHEAP_OWNERS.contains(owner) && !name.equals("valueOf") && !type.returnType().isArray()) {
             return null;
         }
         if (owner.equals("java/lang/String") && name.equals(ConstantDescs.INIT_NAME)) {
@@ -111,7 +135,8 @@ final class CallPrices {
 
     private static String receiverRate(String name) {
         return switch (name) {
-            case "toUpperCase", "toLowerCase" -> "cases";
+            case "toUpperCase" -> "cases";
+            case "toLowerCase" -> "lowerCase";
             case "getBytes" -> "digits";
             case "stripIndent" -> "lines";
             default -> SLOW.contains(name) ? "digits" : "text";
@@ -122,7 +147,7 @@ final class CallPrices {
         if (DECIMALS.contains(owner)) {
             return "decimal";
         }
-        if (NUMBERS.contains(owner)) {
+        if (NUMBERS.contains(owner) || SLOW.contains(name)) {
             return "digits";
         }
         if (owner.equals("java/lang/String") && name.equals("getBytes")) {
@@ -149,7 +174,7 @@ final class CallPrices {
     }
 
     static boolean isBulky(ClassDesc type) {
-        return type.isArray() || isText(type);
+        return type.isArray() || isText(type) || type.equals(BUFFER);
     }
 
     static boolean isText(ClassDesc type) {

@@ -23,12 +23,14 @@ final class CallSites {
     private final ClassDraft type;
     private final ClassOwnership ownership;
     private final BulkCalls bulk;
+    private final LabCalls labCalls;
     private final LabBorder border;
 
     CallSites(MethodPlan plan) {
         type = plan.type();
         ownership = plan.ownership();
         bulk = new BulkCalls(plan);
+        labCalls = new LabCalls(plan);
         border = new LabBorder(ownership);
     }
 
@@ -45,7 +47,7 @@ final class CallSites {
             BulkCalls.payForClone(code);
             writePlain(code, call, ownership);
         } else if (!substituted(code, call) && !copied(code, call) && !priced(code, call)) {
-            writePlain(code, call, ownership);
+            labCalls.write(code, call);
             border.returned(code, call);
         }
     }
@@ -101,8 +103,8 @@ final class CallSites {
         String descriptor = call.type().stringValue();
         Substitute substitute = call.opcode() == Opcode.INVOKESPECIAL
                 ? Substitutes.ofSuper(ownership.hierarchy(), owner, name, descriptor)
-                : ownership.substitutes().find(owner, name, descriptor, call.opcode() == Opcode.INVOKESTATIC,
-                        ReceiverKind.of(ownership, owner));
+                : ownership.substitutes().find(ownership.hierarchy(), owner, name, descriptor,
+                        call.opcode() == Opcode.INVOKESTATIC, ReceiverKind.of(ownership, owner));
         if (substitute == null || substitute.owner().equals(type.name())) {
             return false;
         }
@@ -150,13 +152,13 @@ final class CallSites {
     // ------------------------------------------------------------------ calls that pay by length
 
     private boolean priced(CodeBuilder code, InvokeInstruction call) {
-        String owner = call.owner().asInternalName();
-        if (!ownership.isPlainJdk(owner) || call.isInterface()) {
+        String owner = CallPrices.pricedClass(ownership, call);
+        if (owner == null || call.isInterface()) {
             return false;
         }
         boolean ofSuper = call.opcode() == Opcode.INVOKESPECIAL && !call.name().equalsString(ConstantDescs.INIT_NAME);
-        Price price = ofSuper ? null : CallPrices.of(owner, call.name().stringValue(), call.typeSymbol(),
-                ownership.hierarchy().isSubtype(owner, "java/lang/Throwable"));
+        Price price = ofSuper && !ownership.isStudent() ? null : CallPrices.of(owner, call.name().stringValue(),
+                call.typeSymbol(), ownership.hierarchy().isSubtype(owner, "java/lang/Throwable"));
         if (price == null) {
             return false;
         }

@@ -34,6 +34,10 @@ final class FuelCharge {
             String ofArrays = rate.equals(CallPrices.COPIED) ? rate : isCharset ? "decoded" : "array";
             code.aload(slot)
                     .invokestatic(BULK, ofArrays, MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object));
+        } else if (pays && type.equals(CallPrices.BUFFER)) {
+            code.aload(slot).invokestatic(BULK, "buffer", MethodTypeDesc.of(ConstantDescs.CD_void, type));
+        } else if (rate.equals(CallPrices.DETAIL)) {
+            code.aload(slot).invokestatic(BULK, rate, MethodTypeDesc.of(type, type)).astore(slot);
         } else if (pays && CallPrices.isThrowable(type)) {
             code.aload(slot)
                     .invokestatic(BULK, rate, MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Throwable));

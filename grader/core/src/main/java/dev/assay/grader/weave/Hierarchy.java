@@ -27,6 +27,7 @@ final class Hierarchy {
     private final Optional<Hierarchy> beneath;
     private final Map<String, Optional<Type>> types = new ConcurrentHashMap<>();
     private final Map<String, Map<String, Method>> defaults = new ConcurrentHashMap<>();
+    private final Map<String, Set<String>> trivialMethods = new ConcurrentHashMap<>();
 
     /** @param more class bytes by internal name, null for a class that is not there */
     Hierarchy(Function<String, byte[]> more) {
@@ -79,6 +80,15 @@ final class Hierarchy {
             }
         }
         return Optional.ofNullable(bytes(name)).map(bytes -> Type.of(ClassFile.of().parse(bytes)));
+    }
+
+    /** The {@link TrivialMethods} of a lab's class. */
+    Set<String> trivialMethods(String name) {
+        if (beneath.isPresent()) {
+            return beneath.get().trivialMethods(name);
+        }
+        return trivialMethods.computeIfAbsent(
+                name, unused -> type(name) == null ? Set.of() : TrivialMethods.of(ClassFile.of().parse(bytes(name))));
     }
 
     /** Makes a class known that exists nowhere yet. */

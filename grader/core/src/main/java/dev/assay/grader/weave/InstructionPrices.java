@@ -32,6 +32,11 @@ record InstructionPrices(ClassOwnership ownership) {
     private static final Set<String> UNUSUAL = Set.of("toUnsignedString", "getName");
     /** What moves bytes moves many at once, and pays for their number. */
     private static final Set<String> BYTES = Set.of("java/io/", "java/nio/", "java/util/zip/");
+    /** Methods of streams that allocate a scratch buffer of up to 16 KB on every call. */
+    private static final Set<String> BUFFERING =
+            Set.of("transferTo", "readAllBytes", "readNBytes", "skip", "skipNBytes");
+    private static final int SCRATCH_BUFFER = 500;
+    private static final int PARSED_TIME = 2_000;
     private static final int FUNCTION = 100;
     /** A buffer of bytes checks its bounds, its order and whether its memory still lives. */
     private static final int BUFFER = 100;
@@ -57,9 +62,10 @@ record InstructionPrices(ClassOwnership ownership) {
     }
 
     private int ofCalled(InvokeInstruction call) {
-        String owner = call.owner().asInternalName();
-        if (!ownership.isPlainJdk(owner)) {
-            return call.isInterface() && ownership.isStudent() && ownership.isLab(owner) ? LAB : 0;
+        String owner = CallPrices.pricedClass(ownership, call);
+        if (owner == null) {
+            return call.isInterface() && ownership.isStudent() && ownership.isLab(call.owner().asInternalName())
+                    ? LAB : 0;
         }
         if (ownership.hierarchy().isSubtype(owner, "java/lang/Throwable")) {
             return call.name().equalsString(ConstantDescs.INIT_NAME) ? STACK_TRACE : 0;
@@ -92,6 +98,12 @@ record InstructionPrices(ClassOwnership ownership) {
         }
         if (owner.startsWith("java/nio/") && owner.endsWith("Buffer")) {
             return BUFFER;
+        }
+        if (owner.startsWith("java/io/") && BUFFERING.contains(name)) {
+            return SCRATCH_BUFFER;
+        }
+        if (owner.startsWith("java/time/") && name.equals("parse")) {
+            return PARSED_TIME;
         }
         if (BYTES.stream().anyMatch(owner::startsWith)) {
             return isBulky ? WHOLE_NUMBER : 0;

@@ -41,7 +41,9 @@ record LabBorder(ClassOwnership ownership) {
     /** A call has returned. */
     void returned(CodeBuilder code, InvokeInstruction call) {
         ClassDesc result = call.typeSymbol().returnType();
-        if (ownership.isStudent() && ownership.isLab(call.owner().asInternalName()) && crosses(result)) {
+        String owner = call.owner().asInternalName();
+        boolean isUnmetered = ownership.isLab(owner) || owner.startsWith("java/time/"); // Duration.getUnits()
+        if (ownership.isStudent() && isUnmetered && crosses(result)) {
             view(code, result);
         }
     }

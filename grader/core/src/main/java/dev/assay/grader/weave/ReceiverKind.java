@@ -12,7 +12,8 @@ enum ReceiverKind {
     THROWN;
 
     private static final Set<String> OPEN_CLASSES =
-            Set.of("java/lang/Object", "java/lang/Enum", "java/lang/Record", "java/util/Optional");
+            Set.of("java/lang/Object", "java/lang/Enum", "java/lang/Record", "java/util/Optional",
+                    "java/lang/Number", "java/nio/Buffer");
 
     static ReceiverKind of(ClassOwnership ownership, String owner) {
         Hierarchy hierarchy = ownership.hierarchy();

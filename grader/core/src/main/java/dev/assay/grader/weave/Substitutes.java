@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Methods that are called in place of the JDK's: those of the joining classes that say so, and a few whose outcome the
@@ -16,30 +17,19 @@ import java.util.Set;
  */
 final class Substitutes {
     private static final String IDENTITY = "dev/assay/simulator/fuel/ObjectMethods";
-    private static final String TEXT = "Ljava/lang/CharSequence;";
     private static final String ANNOTATION = "L" + Relocation.JOINING + "InPlaceOf;";
     /** These differ in the last bit between processors; StrictMath computes them in software. */
     private static final Set<String> INEXACT = Set.of(
             "sin", "cos", "tan", "asin", "acos", "atan", "atan2", "sinh", "cosh", "tanh", "exp", "expm1", "log",
             "log10", "log1p", "pow", "cbrt", "hypot");
 
-    /** Methods that are looked for in the class that declares them, whatever class the receiver is known by. */
-    private static final Map<String, String> DECLARED = Map.ofEntries(
-            Map.entry("wait()V", "java/lang/Object"), Map.entry("wait(J)V", "java/lang/Object"),
-            Map.entry("wait(JI)V", "java/lang/Object"), Map.entry("notify()V", "java/lang/Object"),
-            Map.entry("notifyAll()V", "java/lang/Object"),
-            Map.entry("printStackTrace()V", "java/lang/Throwable"),
-            Map.entry("printStackTrace(Ljava/io/PrintStream;)V", "java/lang/Throwable"),
-            Map.entry("printStackTrace(Ljava/io/PrintWriter;)V", "java/lang/Throwable"),
-            Map.entry("parallelStream()Ljava/util/stream/Stream;", "java/util/Collection"));
-
     /** A static method, by the names that it was compiled with. */
     record Substitute(String owner, String name, String descriptor) {}
 
     /** In place of static methods, by owner, name and descriptor. */
     private final Map<String, Substitute> ofStatic = new HashMap<>();
-    /** In place of instance methods, likewise, without the receiver. */
-    private final Map<String, Substitute> ofInstance = new HashMap<>();
+    /** In place of instance methods, by name and descriptor without the receiver, then by the receiver's type. */
+    private final Map<String, Map<String, Substitute>> ofInstance = new HashMap<>();
 
     /** @param joining the joining classes, as compiled */
     Substitutes(List<ClassModel> joining) {
@@ -62,8 +52,9 @@ final class Substitutes {
                 Substitute substitute = new Substitute(model.thisClass().asInternalName(), name, descriptor);
                 for (String owner : owners) {
                     ofStatic.put(owner + "." + name + descriptor, substitute);
-                    if (descriptor.startsWith("(L" + owner + ";") || descriptor.startsWith("(" + TEXT)) {
-                        ofInstance.put(owner + "." + name + withoutFirst(descriptor), substitute);
+                    if (descriptor.startsWith("(L" + owner + ";")) {
+                        ofInstance.computeIfAbsent(name + withoutFirst(descriptor), unused -> new TreeMap<>())
+                                .put(owner, substitute);
                     }
                 }
             }
@@ -75,11 +66,13 @@ final class Substitutes {
     }
 
     /**
-     * What to call in place of a method, or null for the method itself.
+     * What to call in place of a method, or null for the method itself. The substitute for an instance method applies
+     * to all subtypes of its receiver, the student's included.
      *
      * @param receivers what is known about the receiver
      */
-    Substitute find(String owner, String name, String descriptor, boolean isStatic, ReceiverKind receivers) {
+    Substitute find(
+            Hierarchy hierarchy, String owner, String name, String descriptor, boolean isStatic, ReceiverKind receivers) {
         if (isStatic && owner.equals("java/lang/Math") && INEXACT.contains(name)) {
             return new Substitute("java/lang/StrictMath", name, descriptor);
         }
@@ -115,8 +108,15 @@ final class Substitutes {
                 default -> {}
             }
         }
-        String declaring = isStatic ? owner : DECLARED.getOrDefault(name + descriptor, owner);
-        return (isStatic ? ofStatic : ofInstance).get(declaring + "." + name + descriptor);
+        if (isStatic) {
+            return ofStatic.get(owner + "." + name + descriptor);
+        }
+        for (Map.Entry<String, Substitute> each : ofInstance.getOrDefault(name + descriptor, Map.of()).entrySet()) {
+            if (hierarchy.isSubtype(owner, each.getKey())) {
+                return each.getValue();
+            }
+        }
+        return null;
     }
 
     /** What gives the value of a static field, or null for the field itself. */

@@ -34,7 +34,7 @@ public final class Copies {
     public Optional<String> missing(String owner, String name, String descriptor, boolean isStatic) {
         boolean isField = !descriptor.startsWith("(");
         if (relocation.isShared(owner) && (isField || !isStatic)
-                || substitutes.find(owner, name, descriptor, isStatic, ReceiverKind.KNOWN) != null) {
+                || substitutes.find(originals, owner, name, descriptor, isStatic, ReceiverKind.KNOWN) != null) {
             return Optional.empty();
         }
         String copy = relocation.isShared(owner) ? Relocation.companion(owner) : relocation.map(owner);

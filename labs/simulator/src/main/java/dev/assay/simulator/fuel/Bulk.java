@@ -1,6 +1,7 @@
 package dev.assay.simulator.fuel;
 
 import java.lang.reflect.Array;
+import java.nio.ByteBuffer;
 import java.util.Locale;
 import java.util.Set;
 
@@ -17,6 +18,9 @@ public final class Bulk {
     private static final int STEPS_A_DIGIT = 16;
     private static final int MOST_DIGITS = 1_100;
     private static final char FIRST_GROWING = '\u00df';
+    private static final char CAPITAL_SIGMA = '\u03a3';
+    private static final long BOUNDARY_STEPS = 1_000;
+    private static final long BOUNDARY_STEPS_PER_CHARACTER = 50;
     private static final int SEARCH_STEPS = 1_000_000;
     private static final Set<String> KNOWN_CHARSETS = Set.of("UTF-8", "UTF8", "UTF-16", "UTF-16BE", "UTF-16LE",
             "US-ASCII", "ASCII", "ISO-8859-1", "ISO8859_1", "LATIN1", "WINDOWS-1252", "CP1252");
@@ -99,6 +103,40 @@ public final class Bulk {
         }
     }
 
+    /**
+     * A text becomes lower case. Whether a capital sigma is final depends on word boundaries, which the JDK looks for at
+     * every position between the sigma and the nearest cased letters. Each search can scan the whole text.
+     */
+    public static void lowerCase(CharSequence text) {
+        cases(text);
+        int uncased = 0;
+        boolean isAfterSigma = false;
+        for (int at = 0, length = text == null ? 0 : text.length(); at < length; at++) {
+            char letter = text.charAt(at);
+            int searches = 0;
+            if (letter == CAPITAL_SIGMA) {
+                searches = uncased + 2;
+                uncased = 0;
+                isAfterSigma = true;
+            } else if (isCased(letter)) {
+                uncased = 0;
+                isAfterSigma = false;
+            } else {
+                searches = isAfterSigma ? 1 : 0;
+                uncased++;
+            }
+            if (searches > 0) {
+                Fuel.chargeLarge(searches * (BOUNDARY_STEPS + BOUNDARY_STEPS_PER_CHARACTER * length));
+            }
+        }
+    }
+
+    /** Latin and Greek letters; taking other cased letters for uncased ones only raises the price. */
+    private static boolean isCased(char letter) {
+        return letter >= 'a' && letter <= 'z' || letter >= 'A' && letter <= 'Z'
+                || letter >= '\u0391' && letter <= '\u03a1' || letter >= '\u03a4' && letter <= '\u03ce';
+    }
+
     private static boolean grows(char letter) {
         return letter == '\u00df' || letter == '\u0130' || letter == '\u0149' || letter == '\u01f0'
                 || letter == '\u0390' || letter == '\u03b0' || letter == '\u0587'
@@ -141,6 +179,22 @@ public final class Bulk {
         String message = cause == null ? null : cause.getMessage();
         if (message != null) {
             Fuel.allocate(GROWTH * (long) message.length());
+        }
+    }
+
+    /** Turns the detail of an {@code AssertionError} into text where that is counted. A cause stays what it is. */
+    public static Object detail(Object detail) {
+        if (detail instanceof Throwable cause) {
+            cause(cause);
+            return cause;
+        }
+        return detail == null ? null : ObjectMethods.text(detail);
+    }
+
+    /** The remaining bytes of a buffer go in. */
+    public static void buffer(ByteBuffer buffer) {
+        if (buffer != null) {
+            of(buffer.remaining());
         }
     }
 

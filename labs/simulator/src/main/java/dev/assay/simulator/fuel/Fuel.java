@@ -100,6 +100,13 @@ public final class Fuel {
         return outside;
     }
 
+    /** Like {@link #charge(int)}, for a price that may exceed an {@code int}; at least 0. */
+    static void chargeLarge(long steps) {
+        if ((left -= Math.min(steps, UNLIMITED / 2)) < 0) {
+            throw trip(OUT_OF_FUEL);
+        }
+    }
+
     /** An array is about to be made. A negative length is left to the JVM's own complaint. */
     public static void array(int length, int elementBytes) {
         allocate(ARRAY_HEADER_BYTES + (long) Math.max(length, 0) * elementBytes);

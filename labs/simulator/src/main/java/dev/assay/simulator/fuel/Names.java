@@ -1,12 +1,14 @@
 package dev.assay.simulator.fuel;
 
 import java.util.Map;
+import java.util.regex.Matcher;
 
 /** What classes are called where nothing is rewritten. Student code sees these names and no others. */
 public final class Names {
     /** Every metered copy's name is this and the original's. */
     private static final String COPIES = "dev.assay.lib.";
     private static final String JOINING = "dev.assay.simulator.fuel.library.";
+    private static final String LAMBDA = "$$Lambda";
     /** Classes that stand for others. */
     private static final Map<String, String> STAND_INS = Map.of(
             "MeteredViews$ListView", "java.util.ImmutableCollections$ListN",
@@ -37,7 +39,7 @@ public final class Names {
             element = element.componentType();
         }
         if (!isCopy(element)) {
-            return type.getSimpleName();
+            return withoutAddresses(type.getSimpleName());
         }
         // Copies do not say what they are nested in, so their simple name would be too long.
         String name = of(element);
@@ -53,16 +55,30 @@ public final class Names {
         return plain(type.toString());
     }
 
-    /** A text in which no copy is called a copy. */
+    /** In place of {@code type.getTypeName()}. */
+    public static String typeName(Class<?> type) {
+        Fuel.charge(NAME_STEPS);
+        return plain(type.getTypeName());
+    }
+
+    /** A text in which no copy is called a copy, and no lambda has an address, which differs between runs. */
     static String plain(String text) {
-        if (text == null || !text.contains(COPIES)) {
-            return text;
+        String named = withoutAddresses(text);
+        if (named == null || !named.contains(COPIES)) {
+            return named;
         }
-        String named = text;
         for (Map.Entry<String, String> each : STAND_INS.entrySet()) {
             named = named.replace(COPIES + JOINING + each.getKey(), each.getValue());
         }
         return named.replace(COPIES + JOINING, "java.util.concurrent.").replace(COPIES, "");
+    }
+
+    static String withoutAddresses(String text) {
+        if (text == null || !text.contains(LAMBDA + "/0x")) {
+            return text;
+        }
+        Fuel.charge(text.length());
+        return text.replaceAll("\\$\\$Lambda/0x\\p{XDigit}+", Matcher.quoteReplacement(LAMBDA));
     }
 
     /** What an exception says; the JVM tells of loaders and their addresses, which differ from run to run. */

@@ -41,7 +41,7 @@ public final class ObjectMethods {
             case null -> 0;
             case Identified student -> student.identity$();
             case Enum<?> constant -> constant.name().hashCode();
-            default -> object.getClass().getName().hashCode();
+            default -> Names.withoutAddresses(object.getClass().getName()).hashCode();
         };
     }
 
@@ -76,7 +76,7 @@ public final class ObjectMethods {
                     Fuel.charge(TEXT_STEPS);
                 }
                 String text = object.toString();
-                yield isUncounted ? Bulk.made(text) : text;
+                yield isUncounted ? Bulk.made(Names.plain(text)) : text;
             }
         };
     }
@@ -99,12 +99,18 @@ public final class ObjectMethods {
 
     /** In place of {@code thrown.getMessage()}: what the JVM itself says names classes as they are called here. */
     public static String message(Throwable thrown) {
-        return Names.message(thrown, thrown.getMessage());
+        return paidMessage(thrown, thrown.getMessage());
     }
 
     /** In place of {@code thrown.getLocalizedMessage()}. */
     public static String localizedMessage(Throwable thrown) {
-        return Names.message(thrown, thrown.getLocalizedMessage());
+        return paidMessage(thrown, thrown.getLocalizedMessage());
+    }
+
+    /** Some of the JDK's exceptions build their message again on every call. */
+    private static String paidMessage(Throwable thrown, String message) {
+        Bulk.text(message);
+        return Names.message(thrown, message);
     }
 
     /** The next object's number. */

@@ -19,9 +19,9 @@ public final class ByteBuffers {
         return buffer.array();
     }
 
-    public static ByteBuffer put(ByteBuffer buffer, ByteBuffer more) {
-        Bulk.of(more.remaining());
-        return buffer.put(more);
+    public static ByteBuffer put(ByteBuffer buffer, int index, ByteBuffer source, int offset, int length) {
+        Bulk.of(length);
+        return buffer.put(index, source, offset, length);
     }
 
     public static ByteBuffer compact(ByteBuffer buffer) {

@@ -5,6 +5,7 @@ import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.StandardCharsets;
 import java.nio.charset.UnsupportedCharsetException;
 import java.util.List;
+import java.util.Objects;
 
 /** The encodings that every Java has, by name. */
 @InPlaceOf("java/nio/charset/Charset")
@@ -23,11 +24,20 @@ public final class Charsets {
         if (name.isEmpty()) {
             throw new IllegalCharsetNameException(name);
         }
+        Charset charset = forName(name, null);
+        if (charset == null) {
+            throw new UnsupportedCharsetException(name);
+        }
+        return charset;
+    }
+
+    public static Charset forName(String name, Charset fallback) {
+        Objects.requireNonNull(name);
         for (Charset charset : KNOWN) {
             if (charset.name().equalsIgnoreCase(name) || charset.aliases().contains(name)) {
                 return charset;
             }
         }
-        throw new UnsupportedCharsetException(name);
+        return fallback;
     }
 }

@@ -11,6 +11,10 @@ public final class ClassNames {
         return Names.of(type);
     }
 
+    public static String getTypeName(Class<?> type) {
+        return Names.typeName(type);
+    }
+
     public static String toString(Class<?> type) {
         return Names.text(type);
     }

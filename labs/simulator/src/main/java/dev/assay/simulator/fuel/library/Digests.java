@@ -2,6 +2,7 @@ package dev.assay.simulator.fuel.library;
 
 import dev.assay.simulator.fuel.Bulk;
 import dev.assay.simulator.fuel.Fuel;
+import java.nio.ByteBuffer;
 import java.util.UUID;
 import java.util.zip.Checksum;
 
@@ -21,7 +22,12 @@ public final class Digests {
     }
 
     public static void update(Checksum sum, byte[] bytes, int offset, int length) {
-        Bulk.array(bytes);
+        Bulk.of(length);
         sum.update(bytes, offset, length);
+    }
+
+    public static void update(Checksum sum, ByteBuffer bytes) {
+        Bulk.buffer(bytes);
+        sum.update(bytes);
     }
 }

@@ -1,5 +1,6 @@
 package dev.assay.simulator.fuel.library;
 
+import dev.assay.simulator.fuel.Bulk;
 import dev.assay.simulator.fuel.Fuel;
 import java.util.AbstractCollection;
 import java.util.AbstractList;
@@ -117,11 +118,13 @@ public final class MeteredViews {
 
         @Override
         public void add(int index, E element) {
+            Bulk.of(inner.size() - index);
             inner.add(index, element);
         }
 
         @Override
         public E remove(int index) {
+            Bulk.of(inner.size() - index);
             return inner.remove(index);
         }
     }

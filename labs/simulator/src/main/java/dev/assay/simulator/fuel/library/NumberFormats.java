@@ -4,10 +4,11 @@ import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.JdkNumbers;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.text.DecimalFormat;
+import java.text.Format;
+import java.text.NumberFormat;
 
 /** Numbers by a pattern. The JDK does not count what that costs, so each has a round price. */
-@InPlaceOf({"java/text/DecimalFormat", "java/text/NumberFormat", "java/text/Format"})
+@InPlaceOf({"java/text/NumberFormat", "java/text/Format"})
 public final class NumberFormats {
     private static final int STEPS = 1_500;
     private static final int BYTES = 1_000;
@@ -15,17 +16,17 @@ public final class NumberFormats {
 
     private NumberFormats() {}
 
-    public static String format(DecimalFormat format, double value) {
+    public static String format(NumberFormat format, double value) {
         Fuel.charge(STEPS, BYTES);
         return format.format(value);
     }
 
-    public static String format(DecimalFormat format, long value) {
+    public static String format(NumberFormat format, long value) {
         Fuel.charge(STEPS, BYTES);
         return format.format(value);
     }
 
-    public static String format(DecimalFormat format, Object value) {
+    public static String format(Format format, Object value) {
         Fuel.charge(STEPS, BYTES);
         return switch (value) {
             case BigInteger whole -> format(format, new BigDecimal(whole));

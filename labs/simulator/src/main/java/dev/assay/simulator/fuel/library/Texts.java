@@ -61,6 +61,11 @@ public final class Texts {
         };
     }
 
+    public static void getChars(CharSequence text, int begin, int end, char[] to, int at) {
+        Bulk.of(end - begin);
+        text.getChars(begin, end, to, at);
+    }
+
     public static String valueOf(Object value) {
         return value == null ? "null" : value.toString();
     }
@@ -174,6 +179,13 @@ public final class Texts {
         return search(text, part, from);
     }
 
+    public static int indexOf(String text, String part, int begin, int end) {
+        if (begin < 0 || begin > end || end > text.length()) {
+            return text.indexOf(part, begin, end); // throws the JDK's exception
+        }
+        return search(text, part, begin, end);
+    }
+
     public static boolean contains(String text, CharSequence part) {
         return search(text, part.toString(), 0) >= 0;
     }
@@ -212,10 +224,14 @@ public final class Texts {
         text.setLength(length);
     }
 
-    /** The JDK's search is quadratic for texts that repeat themselves, so every comparison pays. */
     private static int search(String text, String part, int from) {
-        int start = Math.min(Math.max(from, 0), text.length());
-        int last = text.length() - part.length();
+        return search(text, part, from, text.length());
+    }
+
+    /** The JDK's search is quadratic for texts that repeat themselves, so every comparison pays. */
+    private static int search(String text, String part, int from, int end) {
+        int start = Math.min(Math.max(from, 0), end);
+        int last = end - part.length();
         if (part.isEmpty()) {
             return start;
         }

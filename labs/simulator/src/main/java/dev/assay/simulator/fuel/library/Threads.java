@@ -1,5 +1,7 @@
 package dev.assay.simulator.fuel.library;
 
+import dev.assay.simulator.fuel.StudentThread;
+
 /**
  * The one thread that student code can name is its own. Nobody else is there to ask whether it was interrupted, so an
  * interruption leaves no trace.
@@ -7,6 +9,10 @@ package dev.assay.simulator.fuel.library;
 @InPlaceOf("java/lang/Thread")
 public final class Threads {
     private Threads() {}
+
+    public static Thread currentThread() {
+        return StudentThread.current();
+    }
 
     public static void interrupt(Thread thread) {}
 
@@ -16,14 +22,6 @@ public final class Threads {
 
     public static boolean interrupted() {
         return false;
-    }
-
-    public static String getName(Thread thread) {
-        return "main";
-    }
-
-    public static String toString(Thread thread) {
-        return "Thread[#1,main,5,main]";
     }
 
     public static long threadId(Thread thread) {

@@ -1,0 +1,138 @@
+package dev.assay.grader.weave;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.admit.AdmittedJdk;
+import dev.assay.grader.weave.CallPrices.Price;
+import java.io.IOException;
+import java.lang.constant.ClassDesc;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.BaseStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Every admitted overload of unmetered JDK code has a stand-in, or a price for each operand that can be large. */
+class AdmittedOverloadsTest {
+    private static final List<Class<?>> SIZED = List.of(
+            CharSequence.class, ByteBuffer.class, Collection.class, Map.class, BaseStream.class);
+
+    private final AdmittedJdk jdk = new AdmittedJdk();
+    private final JdkCalls calls;
+
+    AdmittedOverloadsTest() throws IOException {
+        calls = new JdkCalls();
+    }
+
+    @Test
+    void everyOperandThatCanBeLargeIsChargedFor() throws Exception {
+        Set<String> unpriced = new TreeSet<>();
+        int overloads = 0;
+        for (Class<?> type : calls.unmeteredClasses()) {
+            for (Executable member : jdk.members(type)) {
+                overloads++;
+                if (!calls.hasStandIn(type, member) && !isFullyPriced(type, member)) {
+                    unpriced.add(JdkCalls.label(member.getDeclaringClass(), member));
+                }
+            }
+        }
+        assertTrue(overloads > 3_000, overloads + " overloads");
+        ReviewedList.assertExplains("flat-priced-calls.txt", unpriced);
+    }
+
+    @Test
+    void aCallWithTwoTextsIsKnownToBeLinearOrHasAStandIn() throws Exception {
+        Set<String> pairs = new TreeSet<>();
+        for (Class<?> type : calls.unmeteredClasses()) {
+            for (Executable member : jdk.members(type)) {
+                long texts = Stream.concat(receiver(type, member), Arrays.stream(member.getParameterTypes()))
+                        .filter(CharSequence.class::isAssignableFrom)
+                        .count();
+                if (texts > 1 && !calls.hasStandIn(type, member)) {
+                    pairs.add(JdkCalls.label(type, member));
+                }
+            }
+        }
+        ReviewedList.assertExplains("linear-calls.txt", pairs);
+    }
+
+    @Test
+    void noSupertypeBypassesAPriceOrAStandIn() throws Exception {
+        Set<String> bypasses = new TreeSet<>();
+        List<Class<?>> admitted = jdk.classes();
+        for (Class<?> type : calls.unmeteredClasses()) {
+            for (Class<?> supertype : admitted) {
+                if (supertype == type || !supertype.isAssignableFrom(type)) {
+                    continue;
+                }
+                for (Executable member : jdk.members(supertype)) {
+                    if (member instanceof Method
+                            && !Modifier.isStatic(member.getModifiers())
+                            && isMetered(type, member)
+                            && !isMetered(supertype, member)) {
+                        bypasses.add(JdkCalls.label(supertype, member) + " on a " + type.getSimpleName());
+                    }
+                }
+            }
+        }
+        // A name is returned as it is, and texts cannot be cloned.
+        bypasses.removeIf(call -> call.startsWith("Enum.name ") || call.startsWith("Object.clone "));
+        assertEquals(Set.of(), bypasses);
+    }
+
+    /** {@code ObjectMethods} must repeat these for receivers typed {@code Object}, which ChargesTest checks. */
+    @Test
+    void theStandInsForMethodsOfObjectAreTheKnownOnes() throws Exception {
+        Set<String> standIns = new TreeSet<>();
+        for (Class<?> type : jdk.classes()) {
+            for (Executable member : jdk.members(type)) {
+                if (List.of("toString", "hashCode", "equals").contains(member.getName())
+                        && !Modifier.isStatic(member.getModifiers())
+                        && calls.hasStandIn(type, member, ReceiverKind.KNOWN)) {
+                    standIns.add(JdkCalls.label(type, member));
+                }
+            }
+        }
+        assertEquals(Set.of("ByteBuffer.equals Object", "ByteBuffer.hashCode", "Class.toString"), standIns);
+    }
+
+    private boolean isMetered(Class<?> owner, Executable member) {
+        return calls.hasStandIn(owner, member) || JdkCalls.price(owner, member) != null;
+    }
+
+    private static boolean isFullyPriced(Class<?> type, Executable member) {
+        Price price = JdkCalls.price(type, member);
+        if (receiver(type, member).anyMatch(AdmittedOverloadsTest::isSized) && (price == null || !price.receiver())) {
+            return false;
+        }
+        if (member instanceof Method method && isSized(method.getReturnType()) && method.getReturnType() != type) {
+            boolean isMeasurable = method.getReturnType().isArray() || method.getReturnType() == String.class;
+            if (price == null || !price.result() || !isMeasurable) {
+                return false;
+            }
+        }
+        return Arrays.stream(member.getParameterTypes())
+                .filter(parameter -> isSized(parameter) || parameter == Object.class)
+                .allMatch(parameter -> price != null
+                        && price.arguments()
+                        && (CallPrices.isBulky(ClassDesc.ofDescriptor(parameter.descriptorString()))
+                                || price.rate().equals(CallPrices.DETAIL)));
+    }
+
+    private static Stream<Class<?>> receiver(Class<?> type, Executable member) {
+        return member instanceof Method && !Modifier.isStatic(member.getModifiers()) ? Stream.of(type) : Stream.empty();
+    }
+
+    private static boolean isSized(Class<?> type) {
+        return type.isArray() || SIZED.stream().anyMatch(sized -> sized.isAssignableFrom(type));
+    }
+}

@@ -1,0 +1,74 @@
+package dev.assay.grader.weave;
+
+import dev.assay.grader.admit.AdmittedJdk;
+import dev.assay.grader.compile.TinyLab;
+import dev.assay.grader.weave.CallPrices.Price;
+import java.io.IOException;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Modifier;
+import java.util.List;
+import java.util.Set;
+
+/** How the weaver treats a student's call of an admitted member, given the type that the call names. */
+final class JdkCalls {
+    private final ClassOwnership ownership;
+
+    JdkCalls() throws IOException {
+        ClassPath runtime = ClassPath.of(List.of(TinyLab.runtime()));
+        Hierarchy hierarchy = new Hierarchy(runtime::bytes);
+        ownership = new ClassOwnership(
+                hierarchy,
+                new Relocation(hierarchy),
+                LibraryRelocator.substitutes(runtime),
+                CodeOwner.STUDENT,
+                Set.of());
+    }
+
+    /** The admitted classes whose own, unmetered code runs. Behind an interface is one of them, or metered code. */
+    List<Class<?>> unmeteredClasses() throws ClassNotFoundException {
+        return new AdmittedJdk()
+                .classes().stream()
+                        .filter(type -> !type.isInterface() && ownership.isPlainJdk(internalName(type)))
+                        .toList();
+    }
+
+    boolean hasStandIn(Class<?> owner, Executable member) {
+        return hasStandIn(owner, member, ReceiverKind.of(ownership, internalName(owner)));
+    }
+
+    boolean hasStandIn(Class<?> owner, Executable member, ReceiverKind receivers) {
+        return ownership
+                        .substitutes()
+                        .find(
+                                ownership.hierarchy(),
+                                internalName(owner),
+                                AdmittedJdk.name(member),
+                                AdmittedJdk.descriptor(member).descriptorString(),
+                                Modifier.isStatic(member.getModifiers()),
+                                receivers)
+                != null;
+    }
+
+    /** Null if the call has a flat price only. */
+    static Price price(Class<?> owner, Executable member) {
+        return owner.isInterface()
+                ? null
+                : CallPrices.of(
+                        internalName(owner),
+                        AdmittedJdk.name(member),
+                        AdmittedJdk.descriptor(member),
+                        Throwable.class.isAssignableFrom(owner));
+    }
+
+    /** For example {@code String.indexOf String,int}. */
+    static String label(Class<?> owner, Executable member) {
+        String signature = AdmittedJdk.descriptor(member).displayDescriptor();
+        return (owner.getSimpleName() + "." + AdmittedJdk.name(member) + " "
+                        + signature.substring(1, signature.indexOf(')')))
+                .strip();
+    }
+
+    private static String internalName(Class<?> type) {
+        return type.getName().replace('.', '/');
+    }
+}
