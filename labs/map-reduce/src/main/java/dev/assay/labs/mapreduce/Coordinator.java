@@ -34,7 +34,8 @@ public interface Coordinator {
      *
      * @param id of an attempt that was handed out
      * @param files of a map, one file for each partition, in the order of the partitions, under names that the worker
-     *     has chosen; of a reduce, an empty list. The coordinator may keep the list, and cannot change it
+     *     has chosen (empty partitions may share a file); of a reduce, an empty list. The coordinator may keep the
+     *     list, and cannot change it
      */
     void finished(long id, List<String> files);
 }

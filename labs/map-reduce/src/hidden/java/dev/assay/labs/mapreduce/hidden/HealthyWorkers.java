@@ -9,31 +9,23 @@ import dev.assay.labs.mapreduce.Pair;
 import dev.assay.labs.mapreduce.testbed.MapReduceSystem;
 import dev.assay.labs.mapreduce.testbed.Workload;
 import dev.assay.simulator.Schedule;
-import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.World;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** The student's workers with the reference's coordinator, where nothing goes wrong. */
 @Part(id = "A", title = "Workers without trouble")
 final class HealthyWorkers {
-    /** Its hash code is the least int, whose absolute value is negative. */
-    private static final String LEAST_HASH = "polygenelubricants";
-
     private static MapReduceSystem computed(
             MapReduceSolution solution, Schedule schedule, Workload workload, String... workers) {
-        World world = new World(MapReduceSystem.setup(solution, schedule));
-        return new MapReduceSystem(world, workload, Submission.reference(MapReduceSolution.class), solution)
-                .start(workers)
-                .awaitResult();
+        return system(solution, schedule, workload).start(workers).awaitResult();
     }
 
-    /** A reduce that shows all of its values, whatever their order. */
-    static String joined(List<String> values) {
-        return values.stream().sorted().collect(Collectors.joining("+"));
+    private static MapReduceSystem system(MapReduceSolution solution, Schedule schedule, Workload workload) {
+        World world = new World(MapReduceSystem.setup(solution, schedule));
+        return new MapReduceSystem(world, workload, Submission.reference(MapReduceSolution.class), solution);
     }
 
     @Test
@@ -50,28 +42,26 @@ final class HealthyWorkers {
 
     @Test
     @Check(id = "A2", title = "Two workers make an index of the lines in which each word occurs", points = 3,
-            hint = "The partition depends on the key alone. Two workers at the same moment need different file names.",
+            hint = "The partition depends on the key alone. Two workers at the same moment need different file names."
+                    + " The id of an attempt can be any long.",
             keeps = "It is the plainest job with two workers, and with different values for one key.")
     void index(MapReduceSolution solution, Schedules schedules) {
         // Two inputs of equal size keep the workers in step, so that they write at the same moments in both phases.
         Workload workload = Workload.wordCount(3, "oak ash elm fir\nyew oak pine", "pine yew fir\nelm ash oak oak")
-                .withFunctions((place, line) -> Workload.eachWord(line, place), (_, places) -> joined(places));
-        schedules.forEach(schedule -> computed(solution, schedule, workload, "a", "b"));
+                .withFunctions((place, line) -> Workload.eachWord(line, place), (_, places) -> Workload.joined(places));
+        schedules.forEach(schedule -> {
+            computed(solution, schedule, workload, "a", "b");
+            system(solution, schedule, workload).withWideIds().start("a", "b").awaitResult();
+        });
     }
 
     @Test
     @Check(id = "A3", title = "400 keys are spread over ten partitions", points = 4,
             hint = "Hash the whole key. A hash code can be any int, and Math.abs does not make every int positive.")
     void spread(MapReduceSolution solution, Schedules schedules) {
-        Workload workload = Workload.wordCount(10, String.join(" ", Workload.numbered("p/", 399, ".htm")), LEAST_HASH);
-        schedules.forEach(schedule -> {
-            for (int size : computed(solution, schedule, workload, "a").outputSizes()) {
-                if (size < 10 || size > 120) {
-                    throw new Violation("spread",
-                            "One of ten partitions gets " + size + " of 400 keys; each has to get 10 to 120.");
-                }
-            }
-        });
+        Workload workload =
+                Workload.wordCount(10, String.join(" ", Workload.numbered("p/", 399, ".htm")), Workload.LEAST_HASH);
+        schedules.forEach(schedule -> computed(solution, schedule, workload, "a").requireEvenPartitions());
     }
 
     @Test
@@ -79,7 +69,7 @@ final class HealthyWorkers {
             hint = "Empty texts, blanks, capitals and equal hash codes are nothing special. Sort by String.compareTo.")
     void texts(MapReduceSolution solution, Schedules schedules) {
         List<Pair> pairs = new ArrayList<>();
-        for (String key : List.of("b", "", "a b", "a", " a", "A", "Aa", "BB", "9", "10", "a\tb\n", "a,b:c=d", "ä")) {
+        for (String key : Workload.AWKWARD_TEXTS) {
             pairs.add(new Pair(key, " " + key));
         }
         pairs.addAll(List.of(new Pair("none", ""), new Pair("b", ""), new Pair("b", "x"), new Pair("b", "x")));
@@ -88,7 +78,7 @@ final class HealthyWorkers {
                 Workload workload = Workload.wordCount(partitions)
                         .withInputs(List.of(pairs, pairs.subList(0, 4)))
                         .withFunctions((key, value) -> List.of(new Pair(key, value)),
-                                (key, values) -> key.equals("none") ? "" : "<" + joined(values) + ">");
+                                (key, values) -> key.equals("none") ? "" : "<" + Workload.joined(values) + ">");
                 computed(solution, schedule, workload, "a");
             }
         });

@@ -1,6 +1,6 @@
 package dev.assay.labs.mapreduce.hidden;
 
-import dev.assay.labs.mapreduce.testbed.MapReduceSystem;
+import dev.assay.labs.mapreduce.testbed.Trouble;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Fault;
@@ -21,12 +21,8 @@ import java.util.stream.Stream;
  * appends finish a task. All is calm after 30 s and four pauses of 23 s at the latest.
  */
 final class RandomTrouble {
-    static final List<Fault> DEATHS = List.of(new Fault.CrashBefore(), new Fault.CrashAfter());
-    static final List<Fault> LOSSES =
-            List.of(new Fault.LostRequest(), new Fault.LostReply(), new Fault.Refused(), new Fault.LateEffect(1_000));
-
     private static final List<Fault> DEATHS_AND_PAUSES = Stream.<Fault>concat(
-            DEATHS.stream(), Stream.of(4_000, 11_000, 23_000).map(Fault.Pause::new)).toList();
+            Trouble.DEATHS.stream(), Stream.of(4_000, 11_000, 23_000).map(Fault.Pause::new)).toList();
     private static final int MOMENTS_A_WORKER = 4;
     private static final long LAST_MOMENT_MILLIS = 30_000;
     private static final int LOSS_PERMILLE = 150;
@@ -39,16 +35,12 @@ final class RandomTrouble {
 
     private RandomTrouble(World.Setup setup) {
         schedule = setup.schedule();
-        losses = Faults.sometimes(schedule, LOSS_PERMILLE, LOSSES);
+        losses = Faults.sometimes(schedule, LOSS_PERMILLE, Trouble.LOSSES);
         world = new World(setup.withFaults(this::faultAt));
     }
 
     static World world(World.Setup setup) {
         return new RandomTrouble(setup).world;
-    }
-
-    static boolean canBeLost(PortCall call) {
-        return call.port().equals(MapReduceSystem.COORDINATOR);
     }
 
     private Fault faultAt(PortCall call) {
@@ -57,7 +49,7 @@ final class RandomTrouble {
             schedule.trial().faultIsDrawn(call);
             return DEATHS_AND_PAUSES.get(schedule.stream("kind", coming.remove()).nextInt(DEATHS_AND_PAUSES.size()));
         }
-        return canBeLost(call) && world.nowMillis() < LAST_LOSS_MILLIS ? losses.at(call) : Faults.NONE;
+        return Trouble.canBeLost(call) && world.nowMillis() < LAST_LOSS_MILLIS ? losses.at(call) : Faults.NONE;
     }
 
     private Queue<Long> drawMoments(String worker) {

@@ -25,19 +25,26 @@ final class ScriptedCoordinator {
 
     @Test
     @Check(id = "B1", title = "Three maps and twelve reduces, reported in another order", points = 5,
-            hint = "A phase ends with its last report. Reduce number p gets file number p of each map's report.")
+            hint = "A phase ends with its last report. Reduce number p gets file number p of each map's report,"
+                    + " in which empty partitions may share a file.")
     void order(MapReduceSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> CoordinatorScript.play(solution, schedule, 3, 12, script -> {
-            for (int phase = 0; phase < 2; phase++) {
-                for (Task task : script.takeAll().reversed()) {
-                    script.ask();
-                    script.report(task);
+        schedules.forEach(schedule -> {
+            CoordinatorScript.play(solution, schedule, 3, 12, script -> {
+                for (int phase = 0; phase < 2; phase++) {
+                    for (Task task : script.takeAll().reversed()) {
+                        script.ask();
+                        script.report(task);
+                    }
                 }
-            }
-            for (int worker = 0; worker < 20; worker++) {
-                script.ask();
-            }
-        }));
+                for (int worker = 0; worker < 20; worker++) {
+                    script.ask();
+                }
+            });
+            CoordinatorScript.play(solution, schedule, 2, 3, script -> {
+                script.reportEmpty(script.take());
+                script.doAllDue();
+            });
+        });
     }
 
     @Test
@@ -189,19 +196,8 @@ final class ScriptedCoordinator {
     void random(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("script");
-            CoordinatorScript.play(solution, schedule, 2 + random.nextInt(4), 1 + random.nextInt(4), script -> {
-                List<Task> attempts = new ArrayList<>(List.of(script.take()));
-                for (int step = 0; step < 60; step++) {
-                    switch (random.nextInt(6)) {
-                        case 0 -> script.pass(random.nextLong(1, 14_000));
-                        case 1 -> script.report(attempts.get(random.nextInt(attempts.size())));
-                        case 2 -> script.report(attempts.getLast());
-                        default -> script.ask().ifPresent(attempts::add);
-                    }
-                }
-                script.pass(DUE_MILLIS);
-                script.doAllDue();
-            });
+            CoordinatorScript.play(solution, schedule, 2 + random.nextInt(4), 1 + random.nextInt(4),
+                    script -> script.actAtRandom(random, 60));
         });
     }
 }

@@ -6,21 +6,16 @@ import dev.assay.exam.Schedules;
 import dev.assay.exam.Submission;
 import dev.assay.labs.mapreduce.MapReduceSolution;
 import dev.assay.labs.mapreduce.testbed.MapReduceSystem;
+import dev.assay.labs.mapreduce.testbed.Trouble;
+import dev.assay.labs.mapreduce.testbed.VaryingJob;
 import dev.assay.labs.mapreduce.testbed.Workload;
 import dev.assay.simulator.Schedule;
-import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Explorer;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.PortCall;
 import dev.assay.simulator.service.World;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
@@ -54,9 +49,9 @@ final class TroubledWorkers {
         Workload oneTaskAPhase = Workload.wordCount(1, Workload.words(4));
         schedules.forEach(schedule -> {
             Explorer explorer = explorer(solution, schedule);
-            explorer.everyCallOf(TRIED, RandomTrouble.DEATHS,
+            explorer.everyCallOf(TRIED, Trouble.DEATHS,
                     world -> system(world, LONG_FILES, solution).start("a", "b").awaitResult());
-            explorer.everyCallOf(TRIED, RandomTrouble.DEATHS,
+            explorer.everyCallOf(TRIED, Trouble.DEATHS,
                     world -> system(world, oneTaskAPhase, solution).startAndReplace(1_000, "a").awaitResult());
         });
     }
@@ -79,7 +74,7 @@ final class TroubledWorkers {
             keeps = "It tries each loss at every call, and asks that no work is repeated.")
     void losses(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> explorer(solution, schedule).everyCallOf(
-                TRIED.and(RandomTrouble::canBeLost), RandomTrouble.LOSSES,
+                TRIED.and(Trouble::canBeLost), Trouble.LOSSES,
                 world -> system(world, SHORT_FILES, solution).start("a").awaitResult().requireNothingComputedTwice()));
     }
 
@@ -90,23 +85,9 @@ final class TroubledWorkers {
                     + "come from two attempts?")
     void varying(MapReduceSolution solution, Schedules schedules) {
         List<Fault> faults = List.of(new Fault.CrashAfter(), PAUSES.getLast());
-        int keys = 12;
         schedules.forEach(schedule -> explorer(solution, schedule).everyCallOf(TRIED, faults, world -> {
-            Set<String> answers = new HashSet<>();
-            Workload workload = Workload.wordCount(3, Workload.words(keys)).withFunctions((_, line) -> {
-                String answer = "call " + answers.size();
-                answers.add(answer);
-                return Workload.eachWord(line, answer);
-            }, (_, values) -> HealthyWorkers.joined(values));
-            Collection<String> values = system(world, workload, solution).start("a", "b").awaitOutputs().values();
-            if (values.size() != keys) {
-                throw new Violation("result", "The outputs hold " + values.size() + " keys; map gives " + keys + ".");
-            }
-            Set<String> different = new TreeSet<>(values);
-            if (different.size() > 1 || !answers.containsAll(different)) {
-                throw new Violation("mixed",
-                        "The outputs must hold what one call of map has given for a line, but hold " + different + ".");
-            }
+            VaryingJob job = new VaryingJob(12);
+            job.awaitResult(system(world, job.workload(3), solution).start("a", "b"));
         }));
     }
 
@@ -119,9 +100,7 @@ final class TroubledWorkers {
             for (String method : List.of("next", "finished")) {
                 for (Fault fault : List.of(new Fault.LostRequest(), new Fault.Refused())) {
                     // 120 tries of at most 200 + 1,000 ms end within half of the deadline.
-                    List<Fault> left = new ArrayList<>(Collections.nCopies(120, fault));
-                    Faults faults = call ->
-                            call.operation().startsWith(method) && !left.isEmpty() ? left.removeLast() : Faults.NONE;
+                    Faults faults = Trouble.outage(method, fault, 120);
                     World world = new World(MapReduceSystem.setup(solution, schedule).withFaults(faults));
                     system(world, SHORT_FILES, solution).start("a").awaitResult();
                 }

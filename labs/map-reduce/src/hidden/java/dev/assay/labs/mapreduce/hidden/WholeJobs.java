@@ -51,10 +51,10 @@ final class WholeJobs {
         schedules.forEach(schedule -> {
             MapReduceSystem system = computed(solution, new World(MapReduceSystem.setup(solution, schedule)), workload);
             if (!overlap(system.callsOf("map"))) {
-                throw new Violation("parallel", "Four workers never map two different inputs at the same time.");
+                throw Violation.of("parallel", "Four workers never map two different inputs at the same time.");
             }
             if (!overlap(system.callsOf("reduce"))) {
-                throw new Violation("parallel", "Four workers never reduce two different keys at the same time.");
+                throw Violation.of("parallel", "Four workers never reduce two different keys at the same time.");
             }
         });
     }
