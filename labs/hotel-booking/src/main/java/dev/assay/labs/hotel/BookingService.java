@@ -17,10 +17,10 @@ import java.util.OptionalInt;
  *
  * <p><b>At rest</b> (two minutes after the last fault, and ten seconds after the last hold's end): confirmed
  * reservations have paid {@code totalCents}, once; all others have paid nothing in the end, but for those canceled too
- * late for a refund; no authorization is open; nothing is being paid for; no hold has outlived its end. A reservation
- * never has two payments that are authorized or captured: not if a request to the provider that got no answer takes
- * effect minutes later, and not if nobody could go on with a payment for more than the day after which the provider has
- * forgotten its key.
+ * late for a refund; no authorization is open; nothing is being paid for; no hold has outlived its end; the provider is
+ * no longer called. A reservation never has two payments that are authorized or captured: not if a request to the
+ * provider that got no answer takes effect minutes later, and not if nobody could go on with a payment for more than
+ * the day after which the provider has forgotten its key.
  *
  * <p><b>Failures.</b> A {@link PortException} may escape: the client asks again, with the same arguments. A {@link
  * TxAborted} may not: whoever lost a race tries again himself.

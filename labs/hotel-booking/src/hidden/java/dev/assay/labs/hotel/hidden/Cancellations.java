@@ -1,8 +1,8 @@
 package dev.assay.labs.hotel.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.hotel.CancelReply;
 import dev.assay.labs.hotel.HoldReply;
@@ -15,6 +15,7 @@ import dev.assay.labs.hotel.testbed.CardBank;
 import dev.assay.labs.hotel.testbed.Hotel;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
+import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Client.Conversation;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
 final class Cancellations {
     private static final LocalDate FIRST = Scenes.day(4);
     private static final long PRICE = 20_100;
+    private static final long LATE_CAPTURE_MILLIS = 40_000;
 
     /** Captures of the instance that is called so. */
     private static final BiPredicate<Trigger, PortCall> LOST_CAPTURE =
@@ -84,7 +86,36 @@ final class Cancellations {
                 stage.hotel().answer(stage.hotel().pay(0, "r1", "visa"));
                 canceled(stage.hotel(), stage.play(hotel -> hotel.cancel(0, "r1")));
             });
+            captureOvertakesVoid(solution, schedule);
         });
+    }
+
+    /** The capture is delayed, and takes effect just before the void: whatever was read earlier is out of date. */
+    private static void captureOvertakesVoid(HotelSolution solution, Schedule schedule) {
+        Hotel[] now = new Hotel[1];
+        long[] capturedAt = new long[1];
+        Faults faults = call -> {
+            if (call.operation().startsWith("capture") && capturedAt[0] == 0) {
+                capturedAt[0] = now[0].now() + LATE_CAPTURE_MILLIS;
+                return new Fault.LateEffect(LATE_CAPTURE_MILLIS);
+            }
+            boolean isEarlyVoid = call.operation().startsWith("cancel") && now[0].now() <= capturedAt[0];
+            return isEarlyVoid ? new Fault.Pause(capturedAt[0] + 1 - now[0].now()) : Faults.NONE;
+        };
+        Hotel hotel = Scenes.hotel(solution, schedule, faults, 0, 3).open();
+        now[0] = hotel;
+        Payments.held(hotel, "r1");
+        hotel.pay(0, "r1", "visa");
+        hotel.runFor(1_000);
+        Request<CancelReply> cancel = hotel.cancel(1, "r1");
+        hotel.runFor(LATE_CAPTURE_MILLIS);
+        try {
+            canceled(hotel, cancel);
+        } catch (Violation violation) {
+            String fault = "a delayed capture took effect just before the void arrived";
+            throw violation.during(fault, fault).withHint("What find said may be out of date when your void arrives."
+                    + " Only the answer to the void says whether you have to refund.");
+        }
     }
 
     /** The guest asks an instance to cancel, at every moment of what another one does. */
@@ -124,18 +155,22 @@ final class Cancellations {
     }
 
     private static void canceled(Hotel hotel, Request<?> played) {
-        Scenes.requireNotAborted(played);
+        Hotel.requireNotAborted(played);
         hotel.tick(true);
         hotel.settle();
         CancelReply again = hotel.answer(hotel.cancel(1, "r1"));
         hotel.settle();
         long refund = hotel.psp().payments().isEmpty() ? 0 : PRICE;
-        Expect.equal(
-                "cancel", "The answer to who cancels in time, in the end", new CancelReply.Canceled(refund), again);
-        Expect.equal("cancel", "The rooms reserved after all was canceled", 0, hotel.night(FIRST).reserved());
-        Expect.equal(
+        Require.equal(
                 "cancel",
-                "The answer to who pays for it then",
+                "The answer to a guest who cancels in time, in the end",
+                new CancelReply.Canceled(refund),
+                again);
+        Require.equal(
+                "cancel", "The number of rooms reserved after the cancellation", 0, hotel.night(FIRST).reserved());
+        Require.equal(
+                "cancel",
+                "The answer to a payment for a canceled reservation",
                 PayReply.CANCELED,
                 hotel.answer(hotel.pay(0, "r1", "visa")));
     }
@@ -158,7 +193,11 @@ final class Cancellations {
             Faults faults = call -> isBad[0] ? weather.at(call) : Faults.NONE;
             Hotel hotel = Scenes.hotel(solution, schedule, faults, 0, 3).open();
             Payments.held(hotel, "r1");
-            Expect.equal("pay", "The answer to who pays", PayReply.CONFIRMED, hotel.answer(hotel.pay(0, "r1", "visa")));
+            Require.equal(
+                    "pay",
+                    "The answer to a guest who pays",
+                    PayReply.CONFIRMED,
+                    hotel.answer(hotel.pay(0, "r1", "visa")));
             isBad[0] = true;
             List<Conversation<CancelReply>> cancels = new ArrayList<>();
             for (int i = 0; i < 2; i++) {
@@ -170,16 +209,18 @@ final class Cancellations {
             weather.clear();
             hotel.settle();
             for (Conversation<CancelReply> cancel : cancels) {
-                Expect.equal(
+                Require.equal(
                         "cancel",
-                        "The answer to who cancels, each time",
+                        "The answer to a guest who cancels, each time",
                         new CancelReply.Canceled(PRICE),
                         hotel.answer("cancel", cancel));
             }
             long refunded = hotel.psp().payments("r1").getFirst().refundedMinor();
-            Expect.that(
+            Require.that(
                     "cancel",
                     refunded == PRICE,
+                    "A guest canceled twice in time while the provider was failing, and was not refunded exactly the"
+                            + " full price.",
                     "Refunded " + Hotel.dollars(refunded) + " of " + Hotel.dollars(PRICE) + ".");
         });
         givenBackLater(solution, true);
@@ -213,8 +254,13 @@ final class Cancellations {
         hotel.runFor(20_000);
         int calls = hotel.world().calls().size() - before;
         // Ten ticks of each instance, and one more of each at the edge of the span.
-        Expect.that("cost", calls <= 22 * 3, "Minutes after an interrupted payment has come to rest nothing is due, and"
-                + " 20 ticks made " + calls + " calls; three for each are allowed.");
+        Require.that(
+                "cost",
+                calls <= 22 * 3,
+                "Minutes after an interrupted payment had finished, ticks made more than three calls each although"
+                        + " nothing was due.",
+                "Minutes after an interrupted payment has come to rest nothing is due, and 20 ticks made " + calls
+                        + " calls; three for each are allowed.");
     }
 
     // ------------------------------------------------------------------------------------------------------- D7
@@ -259,34 +305,51 @@ final class Cancellations {
         capturesUntil[0] = deadline + 80_000;
         hotel.runFor(deadline - 50_000 - hotel.now());
         HoldRequest stay = Hotel.stay("r1", Scenes.day(1), 2, 2);
-        Expect.that("hold", hotel.answer(hotel.hold(0, stay)) instanceof HoldReply.Held,
-                "There are rooms enough, and the guest gets none.");
+        Require.that(
+                "hold",
+                hotel.answer(hotel.hold(0, stay)) instanceof HoldReply.Held,
+                "A guest was refused although enough rooms were free.");
         PayReply reply = hotel.answer("pay", hotel.insist(0, any -> hotel.pay(any, "r1", card)));
         if (!isCaptured && (reply == PayReply.IN_PROGRESS || hotel.now() > deadline + after)) {
             return; // who captures before he confirms has nothing to cancel yet, who waits for it has no time left
         }
-        Expect.equal("pay", "The answer to who pays", PayReply.CONFIRMED, reply);
+        Require.equal("pay", "The answer to a guest who pays", PayReply.CONFIRMED, reply);
         hotel.runFor(deadline + after - hotel.now());
         CancelReply expected = new CancelReply.Canceled(after <= 0 ? 2 * PRICE : 0);
         CancelReply told = hotel.answer("cancel", hotel.insist(0, any -> hotel.cancel(any, "r1")));
         if (after <= 0) {
-            Expect.equal("cancel", "Until the end of the free time, this moment included, the answer to who cancels",
-                    expected, told);
+            Require.equal(
+                    "cancel",
+                    "The answer to a cancellation at or just before the end of the free period",
+                    expected,
+                    told);
         } else {
-            Expect.equal("cancel", "After the end of the free time, the answer to who cancels", expected, told);
+            Require.equal("cancel", "The answer to a cancellation after the end of the free period", expected, told);
         }
-        Expect.equal("cancel", "The answer to who cancels again a second later", expected, laterAgain(hotel));
-        Expect.equal("cancel", "The rooms reserved after all was canceled", 0, hotel.night(Scenes.day(1)).reserved());
+        Require.equal(
+                "cancel",
+                "The answer to a repeated cancellation shortly after the end of the free period",
+                expected,
+                laterAgain(hotel));
+        Require.equal(
+                "cancel",
+                "The number of rooms reserved after the cancellation",
+                0,
+                hotel.night(Scenes.day(1)).reserved());
         Payments.held(hotel, "r2");
         hotel.tick(true);
         hotel.runFor(70_000);
         Status other = hotel.reservation("r2").status();
         if (isCaptured) {
-            Expect.equal("expiry", "Ten seconds after the end of another guest's hold, its status", Status.EXPIRED,
-                    other);
+            Require.equal(
+                    "expiry", "The status of another guest's hold ten seconds after its end", Status.EXPIRED, other);
         } else {
-            Expect.equal("expiry", "Ten seconds after the end of another guest's hold, while the provider refuses to"
-                    + " capture, its status", Status.EXPIRED, other);
+            Require.equal(
+                    "expiry",
+                    "The status of another guest's hold ten seconds after its end, while the provider refuses every"
+                            + " capture call,",
+                    Status.EXPIRED,
+                    other);
         }
         hotel.runFor(10_000);
         hotel.settle();
@@ -319,16 +382,18 @@ final class Cancellations {
                 String card = random.chance(250) ? CardBank.DECLINED : "visa";
                 Conversation<HoldReply> hold =
                         hotel.insist(server, any -> hotel.hold(any, Hotel.stay(id, FIRST, 2, 1)));
-                Expect.that(
+                Require.that(
                         "hold",
                         hotel.answer("hold", hold) instanceof HoldReply.Held,
-                        "There are rooms enough, and a guest gets none.");
+                        "A guest was refused although enough rooms were free.");
                 all.add(hold);
                 Conversation<PayReply> pay = hotel.insist(1 - server, any -> hotel.pay(any, id, card));
                 PayReply reply = hotel.answer("pay", pay);
-                Expect.that(
+                Require.that(
                         "pay",
                         Payments.fits(card, reply),
+                        "While the store was failing, the answer to a payment did not match what the bank did with the"
+                                + " card.",
                         "A guest whose card is '" + card + "' is told " + reply + ".");
                 all.add(pay);
             }
@@ -336,11 +401,12 @@ final class Cancellations {
             hotel.runFor(20_000);
             weather.clear();
             hotel.settle();
-            all.forEach(conversation -> conversation.tries().forEach(Scenes::requireNotAborted));
+            all.forEach(conversation -> conversation.tries().forEach(Hotel::requireNotAborted));
             CancelReply end = hotel.answer(hotel.cancel(0, "r0"));
-            Expect.that(
+            Require.that(
                     "cancel",
                     end instanceof CancelReply.Declined || end.equals(new CancelReply.Canceled(PRICE)),
+                    "A guest who canceled in time after store failures was not promised the full refund.",
                     "A guest cancels in time, and is told " + end + ".");
             hotel.settle();
         });

@@ -1,8 +1,8 @@
 package dev.assay.labs.hotel.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.labs.hotel.Estimates;
 import dev.assay.labs.hotel.HotelSolution;
 import org.junit.jupiter.api.Test;
@@ -11,7 +11,11 @@ import org.junit.jupiter.api.Test;
 @Part(id = "Q", title = "Capacity questions")
 final class Capacity {
     private static void within(double expected, double tolerance, double answer, String sentence) {
-        Expect.that("estimate", Math.abs(answer - expected) <= tolerance, sentence);
+        Require.that(
+                "estimate",
+                Math.abs(answer - expected) <= tolerance,
+                "An estimate is outside the tolerance that Estimates states for it.",
+                sentence);
     }
 
     @Test

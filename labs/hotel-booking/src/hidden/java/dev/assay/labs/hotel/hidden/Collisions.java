@@ -1,8 +1,8 @@
 package dev.assay.labs.hotel.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.hotel.HoldReply;
 import dev.assay.labs.hotel.HoldRequest;
@@ -54,18 +54,21 @@ final class Collisions {
         hotel.tick(true);
         if (insists) {
             HoldReply reply = hotel.answer("hold", hotel.insist(0, server -> hotel.hold(server, stay)));
-            Expect.that(
+            Require.that(
                     "hold",
                     reply instanceof HoldReply.Held,
+                    "A client repeated its hold request after a crash and was not told Held, although enough rooms were"
+                            + " free.",
                     "A client asks again after a crash and is told " + reply + ".");
         }
         hotel.runFor(80_000);
         for (int i = 0; i < 3; i++) {
-            Expect.that(
+            Require.that(
                     "I1",
                     hotel.night(FIRST.plusDays(i)).reserved() == 0,
-                    "Long after the end of a hold, " + hotel.night(FIRST.plusDays(i)).reserved()
-                            + " rooms are still reserved for " + FIRST.plusDays(i) + ".");
+                    "Rooms were still reserved long after the end of a hold whose request was interrupted by a crash.",
+                    "Long after the end of a hold, " + hotel.night(FIRST.plusDays(i)).reserved() + " rooms are still"
+                            + " reserved for " + FIRST.plusDays(i) + ".");
         }
         hotel.requireRest();
     }
@@ -126,11 +129,13 @@ final class Collisions {
     private static void finish(Hotel hotel, HoldRequest taker) {
         hotel.answer(hotel.cancel(1, "r1"));
         HoldReply reply = hotel.answer(hotel.hold(1, taker));
-        Expect.that(
+        Require.that(
                 "hold",
                 reply instanceof HoldReply.Held,
+                "A guest was refused after a concurrent cancellation had freed the rooms.",
                 "All rooms were given back, and a guest is told " + reply + ".");
-        Expect.equal("cancel", "The status of who canceled", Status.CANCELED, hotel.reservation("r1").status());
+        Require.equal(
+                "cancel", "The status of a guest who canceled", Status.CANCELED, hotel.reservation("r1").status());
     }
 
     // ------------------------------------------------------------------------------------------------------- B7
@@ -165,9 +170,11 @@ final class Collisions {
                     trigger -> stage(solution, schedule, trigger, before, 5_000),
                     stage -> {
                         HoldReply reply = stage.hotel().answer(stage.play(hotel -> hotel.hold(0, taker)));
-                        Expect.that(
+                        Require.that(
                                 "hold",
                                 reply instanceof HoldReply.Held || newTotal < 2,
+                                "A guest was refused during an adjust, although rooms were free both before and after"
+                                        + " it.",
                                 "A guest is told " + reply + " although rooms are free before and after.");
                         stage.hotel().runFor(5_000);
                         adjusted(stage.hotel(), newTotal, stage.hotel().answer(adjust(stage.hotel(), 1, newTotal)));
@@ -182,31 +189,41 @@ final class Collisions {
     private static void adjusted(Hotel hotel, int newTotal, OptionalInt answer) {
         hotel.runFor(5_000);
         NightRow night = hotel.night(FIRST.plusDays(1));
-        Expect.equal("adjust", "The rooms of a night after maintenance", newTotal, night.total());
+        Require.equal(
+                "adjust",
+                "The total of a night after an adjust that ran concurrently with a hold",
+                newTotal,
+                night.total());
         long reservations = hotel.reservations().stream()
                 .filter(row -> row.status() == Status.PENDING_HOLD)
                 .mapToLong(row -> row.request().rooms())
                 .sum();
-        Expect.that(
+        Require.that(
                 "adjust",
                 night.reserved() == reservations,
-                "A maintenance change erased a reservation: " + night.reserved()
-                        + " rooms are reserved, and reservations have " + reservations + ".");
+                "After an adjust that ran concurrently with a hold, the night's reserved count did not match its"
+                        + " reservations.",
+                "A maintenance change erased a reservation: " + night.reserved() + " rooms are reserved, and"
+                        + " reservations have " + reservations + ".");
         int above = answer.orElseThrow(
-                () -> new Violation("adjust", "A change of a night that is on sale is answered with nothing."));
+                () -> Violation.of("adjust", "adjust returned an empty result for a night that is on sale."));
         int heldBeforeTheChange = 2;
         long sure = Math.max(0, heldBeforeTheChange - hotel.witness().capacity(night));
         long most = Math.max(0, night.reserved() - hotel.witness().capacity(night));
-        Expect.that("adjust", above >= sure && above <= most, "After a change to " + newTotal + " rooms, " + above
-                + " rooms are said to be sold above the "
-                + "capacity; there are " + most + ".");
+        Require.that(
+                "adjust",
+                above >= sure && above <= most,
+                "adjust returned the wrong number of rooms sold above the new capacity, which includes overbooking.",
+                "After a change to " + newTotal + " rooms, " + above + " rooms are said to be sold above the capacity;"
+                        + " there are " + most + ".");
         HoldReply next = hotel.answer(hotel.hold(0, Hotel.stay("r9", FIRST.plusDays(1), 1, 1)));
         boolean isFree = night.reserved() < hotel.witness().capacity(night);
-        Expect.that(
+        Require.that(
                 "adjust",
                 isFree == (next instanceof HoldReply.Held),
-                "After maintenance " + night.reserved() + " of "
-                        + hotel.witness().capacity(night) + " rooms are reserved, and a guest is told " + next + ".");
+                "After an adjust, the answer to a new hold did not match the night's new capacity.",
+                "After maintenance " + night.reserved() + " of " + hotel.witness().capacity(night)
+                        + " rooms are reserved, and a guest is told " + next + ".");
     }
 
     // ------------------------------------------------------------------------------------------------------- B8
@@ -240,17 +257,21 @@ final class Collisions {
                     .runUntil(
                             () -> requests.stream().allMatch(request -> request.state() != Request.State.RUNNING),
                             120_000);
-            requests.forEach(Scenes::requireNotAborted);
+            requests.forEach(Hotel::requireNotAborted);
             requests.forEach(hotel::answer);
             long held = requests.stream()
                     .filter(request -> request.result() instanceof HoldReply.Held)
                     .count();
-            Expect.that(
-                    "hold", held >= 2, "Eight rooms, six of them taken, and six new guests: " + held + " got a room.");
+            Require.that(
+                    "hold",
+                    held >= 2,
+                    "While other guests were canceling, fewer new guests got a room than there were rooms free from the"
+                            + " start.",
+                    "Eight rooms, six of them taken, and six new guests: " + held + " got a room.");
             for (int i = 0; i < 6; i++) {
-                Expect.equal(
+                Require.equal(
                         "cancel",
-                        "The status of who canceled",
+                        "The status of a guest who canceled",
                         Status.CANCELED,
                         hotel.reservation("old" + i).status());
             }

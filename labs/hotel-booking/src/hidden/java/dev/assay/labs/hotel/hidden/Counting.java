@@ -1,8 +1,8 @@
 package dev.assay.labs.hotel.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.kit.port.Row;
 import dev.assay.labs.hotel.HoldReply;
@@ -49,11 +49,18 @@ final class Counting {
                 capacity(stays, total, overbookBp);
             }
         }
-        Expect.refused("capacity(-1, 0)", IllegalArgumentException.class, () -> stays.capacity(-1, 0));
-        Expect.refused(
-                "capacity(1000000001, 0)", IllegalArgumentException.class, () -> stays.capacity(1_000_000_001, 0));
-        Expect.refused("capacity(10, -1)", IllegalArgumentException.class, () -> stays.capacity(10, -1));
-        Expect.refused("capacity(10, 5001)", IllegalArgumentException.class, () -> stays.capacity(10, 5_001));
+        Require.refused(
+                "capacity() with a negative total", IllegalArgumentException.class, () -> stays.capacity(-1, 0));
+        Require.refused(
+                "capacity() with a total above the maximum",
+                IllegalArgumentException.class,
+                () -> stays.capacity(1_000_000_001, 0));
+        Require.refused(
+                "capacity() with negative basis points", IllegalArgumentException.class, () -> stays.capacity(10, -1));
+        Require.refused(
+                "capacity() with basis points above the maximum",
+                IllegalArgumentException.class,
+                () -> stays.capacity(10, 5_001));
 
         nights(stays, LocalDate.of(2026, 2, 27), 3);
         nights(stays, LocalDate.of(2028, 2, 28), 2);
@@ -63,21 +70,25 @@ final class Counting {
         nights(stays, LocalDate.of(2026, 10, 24), 3);
         nights(stays, LocalDate.of(2026, 1, 1), 365);
         LocalDate date = LocalDate.of(2026, 5, 1);
-        Expect.refused("A stay without nights", IllegalArgumentException.class, () -> stays.nights(date, date));
-        Expect.refused(
-                "A stay that ends before it begins",
+        Require.refused(
+                "nights() for a stay without nights", IllegalArgumentException.class, () -> stays.nights(date, date));
+        Require.refused(
+                "nights() for a stay that ends before it begins",
                 IllegalArgumentException.class,
                 () -> stays.nights(date, date.minusDays(1)));
-        Expect.refused("A stay from null", IllegalArgumentException.class, () -> stays.nights(null, date));
-        Expect.refused("A stay to null", IllegalArgumentException.class, () -> stays.nights(date, null));
+        Require.refused(
+                "nights() with a null check-in", IllegalArgumentException.class, () -> stays.nights(null, date));
+        Require.refused(
+                "nights() with a null check-out", IllegalArgumentException.class, () -> stays.nights(date, null));
     }
 
     private static void capacity(Stays stays, int total, int overbookBp) {
         long expected = (long) total * (10_000 + overbookBp) / 10_000;
         long actual = stays.capacity(total, overbookBp);
-        Expect.that(
+        Require.that(
                 "capacity",
                 actual == expected,
+                "capacity() did not return exactly floor(total * (10000 + overbookBp) / 10000).",
                 "capacity(" + total + ", " + overbookBp + "): expected " + expected + ", got " + actual + ".");
     }
 
@@ -89,11 +100,20 @@ final class Counting {
         LocalDate checkOut = checkIn.plusDays(count);
         List<LocalDate> actual = stays.nights(checkIn, checkOut);
         if (count > 5) {
-            Expect.that("nights", expected.equals(actual), "From " + checkIn + " to " + checkOut + " there are " + count
-                    + " nights, one for each date; the list has " + (actual == null ? 0 : actual.size())
-                    + ", or other dates.");
+            Require.that(
+                    "nights",
+                    expected.equals(actual),
+                    "For a long stay, nights() did not return each date from check-in up to, but not including,"
+                            + " check-out.",
+                    "From " + checkIn + " to " + checkOut + " there are " + count + " nights, one for each date; the"
+                            + " list has " + (actual == null ? 0 : actual.size()) + ", or other dates.");
         } else {
-            Expect.equal("nights", "The list of nights from " + checkIn + " to " + checkOut, expected, actual);
+            Require.equal(
+                    "nights",
+                    "The list of nights of a short stay (which may cross the end of a month or year, or a leap day)",
+                    "The list of nights from " + checkIn + " to " + checkOut,
+                    expected,
+                    actual);
         }
     }
 
@@ -110,9 +130,10 @@ final class Counting {
         Stays stays = solution.stays();
         List<NightRow> three = List.of(new NightRow(10, 3, 100), new NightRow(5, 0, 300), new NightRow(20, 12, 200));
         int sold = stays.roomsLeft(three, 0);
-        Expect.that(
+        Require.that(
                 "rooms",
                 sold == 5,
+                "roomsLeft() did not return the number of rooms left in the fullest night of the stay.",
                 "7, 5 and 8 rooms left: a stay over all three nights can be sold 5 times, you said " + sold + ".");
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("nights");
@@ -132,47 +153,50 @@ final class Counting {
                 cents += night.rateCents() * rooms;
                 walks = Math.max(walks, Math.max(0, reserved - total));
             }
-            Expect.equal(
+            Require.equal(
                     "rooms",
-                    "The rooms left over " + nights + ", overbooked by " + overbookBp + " basis points,",
+                    "The result of roomsLeft() for nights that may be overbooked or oversold",
+                    "The number of rooms left over " + nights + ", overbooked by " + overbookBp + " basis points,",
                     (int) least,
                     stays.roomsLeft(List.copyOf(nights), overbookBp));
-            Expect.equal(
+            Require.equal(
                     "price",
+                    "The result of price() for nights with different rates",
                     "The price of " + rooms + " rooms over " + nights,
                     cents,
                     stays.price(List.copyOf(nights), rooms));
-            Expect.equal(
+            Require.equal(
                     "walks",
+                    "The result of overCapacityWalks()",
                     "If everybody comes, the guests without a room in the worst of " + nights,
                     (int) walks,
                     stays.overCapacityWalks(List.copyOf(nights)));
         });
         List<NightRow> dear = List.of(new NightRow(10, 3, Long.MAX_VALUE / 3), new NightRow(10, 3, 1));
-        Expect.equal("price", "A price that just fits in a long", Long.MAX_VALUE / 3 * 2 + 2, stays.price(dear, 2));
-        Expect.refused(
-                "A price whose product is more than a long", ArithmeticException.class, () -> stays.price(dear, 4));
+        Require.equal("price", "A price that just fits in a long", Long.MAX_VALUE / 3 * 2 + 2, stays.price(dear, 2));
+        Require.refused(
+                "price() with a product that overflows a long", ArithmeticException.class, () -> stays.price(dear, 4));
         NightRow half = new NightRow(10, 3, Long.MAX_VALUE / 2);
-        Expect.refused(
-                "A price whose sum is more than a long",
+        Require.refused(
+                "price() with a sum that overflows a long",
                 ArithmeticException.class,
                 () -> stays.price(List.of(half, half, half), 1));
-        Expect.refused("The price of no rooms", IllegalArgumentException.class, () -> stays.price(three, 0));
-        Expect.refused("The price of no nights", IllegalArgumentException.class, () -> stays.price(List.of(), 1));
-        Expect.refused(
-                "The rooms left over no nights", IllegalArgumentException.class, () -> stays.roomsLeft(List.of(), 0));
-        Expect.refused("The rooms left over null", IllegalArgumentException.class, () -> stays.roomsLeft(null, 0));
-        Expect.refused("The price of null", IllegalArgumentException.class, () -> stays.price(null, 1));
-        Expect.refused(
-                "The guests without a room in null",
+        Require.refused("price() for zero rooms", IllegalArgumentException.class, () -> stays.price(three, 0));
+        Require.refused("price() for an empty list", IllegalArgumentException.class, () -> stays.price(List.of(), 1));
+        Require.refused(
+                "roomsLeft() for an empty list", IllegalArgumentException.class, () -> stays.roomsLeft(List.of(), 0));
+        Require.refused("roomsLeft() for a null list", IllegalArgumentException.class, () -> stays.roomsLeft(null, 0));
+        Require.refused("price() for a null list", IllegalArgumentException.class, () -> stays.price(null, 1));
+        Require.refused(
+                "overCapacityWalks() for a null list",
                 IllegalArgumentException.class,
                 () -> stays.overCapacityWalks(null));
-        Expect.refused(
-                "The rooms left, overbooked by 5001",
+        Require.refused(
+                "roomsLeft() with basis points above the maximum",
                 IllegalArgumentException.class,
                 () -> stays.roomsLeft(three, 5_001));
-        Expect.refused(
-                "The guests without a room in no nights",
+        Require.refused(
+                "overCapacityWalks() for an empty list",
                 IllegalArgumentException.class,
                 () -> stays.overCapacityWalks(List.of()));
     }
@@ -204,15 +228,15 @@ final class Counting {
                 hotel.answer(hold);
                 requireWindow(hotel, first, known);
                 int rows = hotel.store().rows(Schema.INVENTORY).size();
-                Expect.equal(
+                Require.equal(
                         "roll",
-                        "What two instances say that they have made at the same time, together",
+                        "The sum of the counts returned by two concurrent calls of roll",
                         rows - known.size(),
                         made);
                 known = known(hotel);
-                Expect.equal(
+                Require.equal(
                         "roll",
-                        "What roll says that it has made, when nothing was missing",
+                        "The count that roll returned when no night was missing",
                         0,
                         hotel.answer(roll(hotel, 0, first)));
             }
@@ -229,7 +253,10 @@ final class Counting {
             requireWindow(hotel, Hotel.TODAY, known);
         });
         Hotel bare = Scenes.hotel(solution, any, Faults.none(), 0, 3).open().tick(false);
-        Expect.equal("roll", "What roll says that it has made, when there is no room type", 0,
+        Require.equal(
+                "roll",
+                "The count that roll returned when there was no room type",
+                0,
                 bare.answer(roll(bare, 0, Hotel.TODAY)));
         HotelConfig nineDays = new HotelConfig(0, 60_000, 86_400_000, 30, 9);
         Hotel large = Scenes.hotel(solution, any, Scenes.setup(solution, any), nineDays, 3, new CardBank());
@@ -243,11 +270,18 @@ final class Counting {
         large.answer(roll(large, 0, Hotel.TODAY));
         requireWindow(large, Hotel.TODAY, before);
         HoldReply late = large.answer(large.hold(0, Hotel.stay("late", Scenes.day(1), 1, 1)));
-        Expect.that("roll", early instanceof HoldReply.Rejected && late instanceof HoldReply.Held,
+        Require.that(
+                "roll",
+                early instanceof HoldReply.Rejected && late instanceof HoldReply.Held,
+                "A hold for a night must be rejected before roll has created that night, and must succeed afterwards."
+                        + " One of the two answers was different.",
                 "A guest asks for a night before roll has made it and is told " + early + "; after it another one is"
                         + " told " + late + ".");
         large.store().seed(Schema.ROOM_TYPES, Schema.roomTypeId(100, 1), new RoomTypeRow(4, 8_000));
-        Expect.equal("roll", "Nine days are on sale. What roll makes, again on the same day, for a new room type", 9,
+        Require.equal(
+                "roll",
+                "The count that a second roll on the same day returned after a room type had been added",
+                9,
                 large.answer(roll(large, 0, Hotel.TODAY)));
         Request<Boolean> refusal = large.server(0).request("roll null", service -> {
             try {
@@ -257,7 +291,7 @@ final class Counting {
                 return true;
             }
         });
-        Expect.that(
+        Require.that(
                 "refusal",
                 large.answer(refusal),
                 "roll(null) must be refused with IllegalArgumentException, but it was accepted.");
@@ -291,31 +325,36 @@ final class Counting {
                 String id = type.id() + "/" + today.plusDays(i);
                 NightRow night = now.get(id);
                 if (night == null) {
-                    throw new Violation("roll", "roll(" + today + ") left out " + today.plusDays(i) + " of one of "
-                            + hotel.store().rows(Schema.ROOM_TYPES).size()
-                            + " room types.");
+                    throw Violation.of(
+                            "roll",
+                            "After roll, a night of the sales window was missing for one of the room types.",
+                            "roll(" + today + ") left out " + today.plusDays(i) + " of one of "
+                                    + hotel.store().rows(Schema.ROOM_TYPES).size() + " room types.");
                 }
                 NightRow before = known.get(id);
                 if (before == null) {
-                    Expect.that(
+                    Require.that(
                             "roll",
                             night.total() == type.value().rooms() && night.rateCents() == type.value().rateCents(),
+                            "roll created a night whose total or rate differs from that of its room type.",
                             "The night " + today.plusDays(i) + " was missing, and roll has made it one of "
                                     + night.total() + " rooms at " + Hotel.dollars(night.rateCents())
                                     + "; its room type has " + type.value().rooms() + " at "
                                     + Hotel.dollars(type.value().rateCents()) + ".");
                 } else {
-                    Expect.that(
+                    Require.that(
                             "roll",
                             night.total() == before.total() && night.rateCents() == before.rateCents(),
+                            "roll changed the total or the rate of a night that already existed.",
                             "The night " + today.plusDays(i) + " was there before roll, with " + before.total()
                                     + " rooms at " + Hotel.dollars(before.rateCents()) + "; after it there are "
                                     + night.total() + " at " + Hotel.dollars(night.rateCents()) + ".");
-                    Expect.that(
+                    Require.that(
                             "roll",
                             night.reserved() >= before.reserved(),
-                            "Of the night " + today.plusDays(i) + " " + before.reserved()
-                                    + " rooms were reserved before roll; after it there are " + night.reserved() + ".");
+                            "roll lowered the reserved count of a night that already existed.",
+                            "Of the night " + today.plusDays(i) + " " + before.reserved() + " rooms were reserved"
+                                    + " before roll; after it there are " + night.reserved() + ".");
                 }
             }
         }
@@ -323,9 +362,10 @@ final class Counting {
         long after = now.keySet().stream().filter(id -> !known.containsKey(id)
                 && id.substring(id.lastIndexOf('/') + 1).compareTo(today.plusDays(hotel.config().windowDays()
                         + 1L).toString()) >= 0).count();
-        Expect.that(
+        Require.that(
                 "roll",
                 after == 0,
+                "roll created nights beyond the end of the sales window.",
                 "roll(" + today + ") made " + after + " nights after the end of the window, for " + most
                         + " room types.");
     }

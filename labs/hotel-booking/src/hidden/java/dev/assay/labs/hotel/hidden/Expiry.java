@@ -1,8 +1,8 @@
 package dev.assay.labs.hotel.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.hotel.CancelReply;
 import dev.assay.labs.hotel.HoldReply;
@@ -28,9 +28,10 @@ final class Expiry {
     /** A hold; when it ends. */
     static long held(Hotel hotel, int server, String id, int nights, int rooms) {
         HoldReply reply = hotel.answer(hotel.hold(server, Hotel.stay(id, FIRST, nights, rooms)));
-        Expect.that(
+        Require.that(
                 "hold",
                 reply instanceof HoldReply.Held,
+                "A valid hold request was refused although enough rooms were free.",
                 "There are rooms enough, and the guest of " + id + " is told " + reply + ".");
         return ((HoldReply.Held) reply).expiresAt();
     }
@@ -57,46 +58,47 @@ final class Expiry {
             }
             hotel.runFor(ends.get(0) - 500 - hotel.now());
             for (int i = 0; i < 3; i++) {
-                Expect.equal(
+                Require.equal(
                         "expiry",
+                        "The status of a hold shortly before its end",
                         "Before its end, the status of hold r" + i,
                         Status.PENDING_HOLD,
                         hotel.reservation("r" + i).status());
             }
             hotel.runFor(ends.get(2) - 500 - hotel.now());
-            Expect.equal(
+            Require.equal(
                     "pay",
-                    "The answer to who pays half a second before the end",
+                    "The answer to a guest who pays half a second before the end",
                     PayReply.CONFIRMED,
                     hotel.answer(hotel.pay(0, "r2", "visa")));
             for (int i = 0; i < 2; i++) {
                 hotel.runFor(Math.max(0, ends.get(i) + 10_000 - hotel.now()));
-                Expect.that(
+                Require.that(
                         "expiry",
                         hotel.reservation("r" + i).status() == Status.EXPIRED,
-                        "The hold r" + i + " ended " + (hotel.now() - ends.get(i)) / 1_000
-                                + " s ago and still has its rooms: it is " + hotel.reservation("r" + i).status()
-                                + ".");
+                        "A hold had not expired ten seconds after its end.",
+                        "The hold r" + i + " ended " + (hotel.now() - ends.get(i)) / 1_000 + " s ago and still has its"
+                                + " rooms: it is " + hotel.reservation("r" + i).status() + ".");
             }
             hotel.settle();
-            Expect.equal(
+            Require.equal(
                     "expiry",
-                    "The rooms reserved when only one guest has paid",
+                    "The number of rooms reserved when only one guest has paid",
                     hotel.reservation("r2").request().rooms(),
                     hotel.night(FIRST).reserved());
-            Expect.equal(
+            Require.equal(
                     "expiry",
-                    "The answer to the request of a hold that has ended",
+                    "The answer to a repeated request for a hold that has expired",
                     new HoldReply.Already(Status.EXPIRED),
                     hotel.answer(hotel.hold(0, hotel.reservation("r0").request())));
-            Expect.equal(
+            Require.equal(
                     "expiry",
-                    "The answer to who pays for it",
+                    "The answer to a payment for an expired hold",
                     PayReply.EXPIRED,
                     hotel.answer(hotel.pay(1, "r0", "visa")));
-            Expect.equal(
+            Require.equal(
                     "expiry",
-                    "The answer to who cancels it",
+                    "The answer to the cancellation of an expired hold",
                     new CancelReply.Refused(Status.EXPIRED),
                     hotel.answer(hotel.cancel(0, "r0")));
         });
@@ -111,20 +113,28 @@ final class Expiry {
             held(hotel, i % 2, "r" + i, 1, 1);
         }
         for (int i = 0; i < 12; i++) {
-            Expect.equal("pay", "The answer to who pays in time", PayReply.CONFIRMED,
+            Require.equal(
+                    "pay",
+                    "The answer to a guest who pays in time",
+                    PayReply.CONFIRMED,
                     hotel.answer(hotel.pay(i % 2, "r" + i, "visa")));
-            Expect.equal("cancel", "The answer to who cancels a hold", new CancelReply.Canceled(0),
+            Require.equal(
+                    "cancel",
+                    "The answer to a guest who cancels a hold",
+                    new CancelReply.Canceled(0),
                     hotel.answer(hotel.cancel(i % 2, "r" + (12 + i))));
         }
         hotel.runFor(1_000);
-        idle(hotel);
+        hotel.requireCheapTicks();
         hotel.runFor(HOLD_MILLIS + 10_000 - 25_000);
         int reserved = hotel.night(FIRST).reserved();
-        Expect.that(
+        Require.that(
                 "expiry",
                 reserved == 12,
+                "Ten seconds after many holds had ended at the same moment, the rooms reserved were not just those of"
+                        + " the guests who had paid.",
                 "12 guests have paid, and 86 holds ended ten seconds ago; " + reserved + " rooms are reserved.");
-        idle(hotel);
+        hotel.requireCheapTicks();
     }
 
     /** One instance, and more holds that end at the same moment than a page for each tick would get through. */
@@ -137,22 +147,13 @@ final class Expiry {
         }
         hotel.tick(true).runFor(HOLD_MILLIS + 10_000);
         int reserved = hotel.night(FIRST).reserved();
-        Expect.that("expiry", reserved == 0, "Hundreds of holds ended at the same moment, and the store answers at"
-                + " once. Ten seconds later " + reserved + " of them still have their rooms.");
-    }
-
-    /** 24 s: twelve ticks of each instance. */
-    private static void idle(Hotel hotel) {
-        int calls = hotel.world().calls().size();
-        long rows = hotel.store().rowsRead();
-        hotel.runFor(24_000);
-        int more = hotel.world().calls().size() - calls;
-        int known = hotel.reservations().size();
-        Expect.that("cost", more <= 24 * 3, "There are " + known + " reservations and nothing is due: 24 ticks made "
-                + more + " calls; three for each are allowed.");
-        long read = hotel.store().rowsRead() - rows;
-        Expect.that("cost", read <= 24 * 10, "There are " + known + " reservations and nothing is due: 24 ticks read "
-                + read + " rows; ten for each are allowed.");
+        Require.that(
+                "expiry",
+                reserved == 0,
+                "Ten seconds after hundreds of holds had ended at the same moment, some still had their rooms, although"
+                        + " the store answered at once.",
+                "Hundreds of holds ended at the same moment, and the store answers at once. Ten seconds later "
+                        + reserved + " of them still have their rooms.");
     }
 
     // ------------------------------------------------------------------------------------------------------- C2
@@ -201,22 +202,25 @@ final class Expiry {
                     case IN_PROGRESS -> status == Status.CONFIRMED || status == Status.CANCELED;
                     case NOT_FOUND, INVALID -> false;
                 };
-                Expect.that(
+                Require.that(
                         "I4",
                         fits,
+                        "The answer to a payment made close to the end of the hold contradicts the final status of the"
+                                + " reservation.",
                         "A guest who paid at about the end of his hold was told " + reply + "; the reservation is "
                                 + status + ".");
                 long began = Hotel.MIDNIGHT + pay.tries().getFirst().beganNanos() / 1_000_000;
                 long expiresAt = hotel.reservation(id).expiresAt();
-                Expect.that(
+                Require.that(
                         "pay",
                         began < expiresAt || reply == PayReply.EXPIRED,
-                        "A guest paid " + (began - expiresAt)
-                                + " ms after the end of his hold and was told "
-                                + reply + ".");
-                Expect.that(
+                        "A guest who paid after the end of the hold was not told EXPIRED.",
+                        "A guest paid " + (began - expiresAt) + " ms after the end of his hold and was told " + reply
+                                + ".");
+                Require.that(
                         "pay",
                         began > expiresAt - 100 || reply != PayReply.EXPIRED,
+                        "A guest who paid before the end of the hold was told EXPIRED.",
                         "A guest paid " + (expiresAt - began) + " ms before the end of his hold and was told EXPIRED.");
             }
         });

@@ -1,8 +1,8 @@
 package dev.assay.labs.hotel.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.hotel.HoldReply;
 import dev.assay.labs.hotel.HoldReply.Code;
@@ -60,33 +60,34 @@ final class Holds {
             NightRow common = hotel.night(FIRST.plusDays(1));
             long turnedAway = 0;
             for (Request<HoldReply> hold : holds) {
-                Scenes.requireNotAborted(hold);
+                Hotel.requireNotAborted(hold);
                 if (hotel.answer(hold) instanceof HoldReply.SoldOut soldOut) {
                     turnedAway++;
                     NightRow named = hotel.night(soldOut.night());
-                    Expect.that(
+                    Require.that(
                             "sold out",
                             named.reserved() >= capacity,
-                            "A guest was told that " + soldOut.night()
-                                    + " is sold out; " + named.reserved()
-                                    + " of " + capacity + " rooms are sold.");
+                            "During a rush, a guest was told SoldOut for a night that still had rooms.",
+                            "A guest was told that " + soldOut.night() + " is sold out; " + named.reserved() + " of "
+                                    + capacity + " rooms are sold.");
                 }
             }
-            Expect.that(
+            Require.that(
                     "sold out",
                     common.reserved() == capacity,
-                    "The night " + FIRST.plusDays(1) + ": " + common.reserved()
-                            + " of " + capacity
-                            + " rooms sold, " + turnedAway + " guests were told SoldOut.");
+                    "More guests asked than there were rooms, but the night was not sold exactly to its capacity.",
+                    "The night " + FIRST.plusDays(1) + ": " + common.reserved() + " of " + capacity + " rooms sold, "
+                            + turnedAway + " guests were told SoldOut.");
             long most = 0;
             for (int i = 0; i < guests; i++) {
                 most = Math.max(most, hotel.server(i).instance().calls() - before[i]);
             }
-            Expect.that(
+            Require.that(
                     "cost",
                     most <= 10 * (capacity + 2),
-                    "With " + guests + " guests for " + capacity + " rooms, a hold took " + most
-                            + " calls of the store; at most " + 10 * (capacity + 2) + " are allowed.");
+                    "During a rush, one hold made more than 10 * (capacity + 2) store calls.",
+                    "With " + guests + " guests for " + capacity + " rooms, a hold took " + most + " calls of the"
+                            + " store; at most " + 10 * (capacity + 2) + " are allowed.");
         });
     }
 
@@ -122,20 +123,21 @@ final class Holds {
                 hotel.answer(holds.get(i));
             }
             for (int i = 0; i < holds.size(); i++) {
-                Scenes.requireNotAborted(holds.get(i));
+                Hotel.requireNotAborted(holds.get(i));
                 if (holds.get(i).result() instanceof HoldReply.SoldOut soldOut) {
                     int left = 11 - hotel.night(soldOut.night()).reserved();
-                    Expect.that(
+                    Require.that(
                             "sold out",
                             left < stays.get(i).rooms(),
+                            "A group was told SoldOut for a night that still had enough rooms for it.",
                             "A guest of " + stays.get(i).rooms() + " rooms was told that " + soldOut.night()
                                     + " is sold out; " + left + " are left.");
                     LocalDate before = stays.get(i).checkIn();
-                    Expect.that(
+                    Require.that(
                             "sold out",
-                            before.equals(soldOut.night())
-                                    || before.plusDays(1).equals(soldOut.night())
-                                            && stays.get(i).checkOut().isAfter(soldOut.night()),
+                            before.equals(soldOut.night()) || before.plusDays(1).equals(soldOut.night())
+                                    && stays.get(i).checkOut().isAfter(soldOut.night()),
+                            "SoldOut named a night that is not part of the requested stay.",
                             "A guest was told of the night " + soldOut.night() + ", which he did not ask for.");
                 }
             }
@@ -170,14 +172,16 @@ final class Holds {
             }
             for (int i = 0; i < holds.size(); i++) {
                 HoldReply reply = hotel.answer("hold", holds.get(i));
-                holds.get(i).tries().forEach(Scenes::requireNotAborted);
-                Expect.that(
+                holds.get(i).tries().forEach(Hotel::requireNotAborted);
+                Require.that(
                         "hold",
                         reply instanceof HoldReply.Held,
-                        "Four rooms for four guests, each of whom asks twice; one is told " + reply
-                                + ", though his other request holds his room, or will.");
+                        "A guest who sent the same request twice was refused, although there was a room for every"
+                                + " guest.",
+                        "Four rooms for four guests, each of whom asks twice; one is told " + reply + ", though his"
+                                + " other request holds his room, or will.");
                 if (i % 2 == 1) {
-                    Expect.equal(
+                    Require.equal(
                             "hold",
                             "The answer to the same request from another instance",
                             hotel.answer("hold", holds.get(i - 1)),
@@ -186,8 +190,12 @@ final class Holds {
             }
             weather.clear();
             int reserved = hotel.night(FIRST.plusDays(1)).reserved();
-            Expect.that(
-                    "hold", reserved == 4, "Four guests asked twice each for one room; " + reserved + " are reserved.");
+            Require.that(
+                    "hold",
+                    reserved == 4,
+                    "Every guest sent the same request twice, and the rooms were not reserved exactly once for each"
+                            + " guest.",
+                    "Four guests asked twice each for one room; " + reserved + " are reserved.");
             HoldRequest first = stays.getFirst();
             List<HoldRequest> others = List.of(
                     new HoldRequest(
@@ -204,31 +212,33 @@ final class Holds {
                     new HoldRequest("r0", first.guest(), 1, 2, first.checkIn(), first.checkOut(), 1),
                     new HoldRequest("r0", first.guest(), 1, 1, first.checkIn().minusDays(1), first.checkOut(), 1));
             HoldRequest other = others.get(random.nextInt(others.size()));
-            Expect.equal(
+            Require.equal(
                     "hold",
-                    "The answer to another request with the id of the first",
+                    "The answer to a different request that reuses a reservation id",
                     new HoldReply.Rejected(Code.ID_REUSED),
                     hotel.answer(hotel.hold(0, other)));
             hotel.answer(hotel.cancel(0, "r0"));
-            Expect.equal(
+            Require.equal(
                     "hold",
                     "The answer to a request whose reservation was canceled",
                     new HoldReply.Already(Status.CANCELED),
                     hotel.answer(hotel.hold(1, first)));
             HoldRequest late = Hotel.stay("late", first.checkIn(), 2, 2);
-            Expect.that(
+            Require.that(
                     "hold",
                     hotel.answer(hotel.hold(1, late)) instanceof HoldReply.SoldOut,
-                    "A guest of two rooms holds them although one is left.");
+                    "A guest who asked for more rooms than were left was not told SoldOut.");
             hotel.answer(hotel.cancel(0, "r1"));
             HoldReply again = hotel.answer(hotel.hold(1, late));
             boolean fits = hotel.night(first.checkIn()).reserved() <= 4
                     && hotel.night(first.checkIn().plusDays(1)).reserved() <= 4;
-            Expect.that(
+            Require.that(
                     "hold",
                     fits && again instanceof HoldReply.Held,
-                    "A guest was told SoldOut and asks again with the same id after rooms "
-                            + "were given back; he is told " + again + ".");
+                    "A guest who had been told SoldOut repeated the request after rooms were freed, and did not get"
+                            + " them.",
+                    "A guest was told SoldOut and asks again with the same id after rooms were given back; he is told "
+                            + again + ".");
         });
         for (int call = 0; call < 8; call++) {
             overtaken(solution, call);
@@ -247,8 +257,13 @@ final class Holds {
         hotel.runFor(20);
         for (Conversation<HoldReply> hold : List.of(slow, hotel.insist(1, at -> hotel.hold(at, stay)))) {
             HoldReply reply = hotel.answer("hold", hold);
-            Expect.that("hold", reply instanceof HoldReply.Held,
-                    "A guest asks twice for the last room and is told " + reply + ", though it is held for that guest.");
+            Require.that(
+                    "hold",
+                    reply instanceof HoldReply.Held,
+                    "A guest sent the same request for the last room to two instances and was refused by one, although"
+                            + " the room was held for that guest.",
+                    "A guest asks twice for the last room and is told " + reply
+                            + ", though it is held for that guest.");
         }
     }
 }

@@ -1,8 +1,8 @@
 package dev.assay.labs.hotel.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.hotel.CancelReply;
 import dev.assay.labs.hotel.HoldReply;
@@ -100,19 +100,25 @@ final class LatePayments {
         hotel.tick(true);
         hotel.runFor(5_000);
         Status status = hotel.reservation("r1").status();
-        Expect.that("I4", status != Status.EXPIRED || hotel.psp().payments().isEmpty(),
+        Require.that("I4", status != Status.EXPIRED || hotel.psp().payments().isEmpty(),
                 "A reservation has expired although its payment had begun: the provider knows of a payment.");
-        Expect.that("I4", reply != PayReply.CONFIRMED || status == Status.CONFIRMED,
+        Require.that(
+                "I4",
+                reply != PayReply.CONFIRMED || status == Status.CONFIRMED,
+                "A guest was told CONFIRMED, but the reservation was not confirmed.",
                 "A guest was told CONFIRMED; the reservation is " + status + ".");
-        Expect.that(
+        Require.that(
                 "I4",
                 reply != PayReply.EXPIRED || status == Status.EXPIRED,
+                "A guest was told EXPIRED, but the reservation had not expired.",
                 "A guest was told EXPIRED; the reservation is " + status + ".");
         hotel.settle();
         Status end = hotel.reservation("r1").status();
-        Expect.that(
+        Require.that(
                 "I4",
                 end == Status.EXPIRED || end == (card.equals("visa") ? Status.CONFIRMED : Status.CANCELED),
+                "After a payment ran concurrently with a tick, the final status of the reservation did not match what"
+                        + " the bank did with the card.",
                 "A reservation that was paid for with the card '" + card + "' ends as " + end + ".");
     }
 
@@ -140,25 +146,35 @@ final class LatePayments {
                 long end = Expiry.held(hotel, 0, "r1", 2, 2);
                 hotel.runFor(end + late - hotel.now());
                 PayReply reply = hotel.answer(hotel.pay(1, "r1", "visa"));
-                Expect.that(
+                Require.that(
                         "pay",
                         reply == (late < 0 ? PayReply.CONFIRMED : PayReply.EXPIRED),
+                        "A payment must succeed until the last millisecond before expiresAt, and be answered EXPIRED"
+                                + " from expiresAt on, even if no tick has run. The answer was different.",
                         "Pay " + late + " ms after the hold expired returned " + reply + ".");
-                Expect.equal(
+                Require.equal(
                         "pay",
+                        "The status after a payment just before, at or after the end of an unswept hold",
                         "The status after a payment " + late + " ms after the end",
                         late < 0 ? Status.CONFIRMED : Status.EXPIRED,
                         hotel.reservation("r1").status());
-                Expect.equal(
+                Require.equal(
                         "pay",
-                        "The rooms reserved after a payment " + late + " ms after the end",
+                        "The number of rooms reserved after a payment just before, at or after the end of an unswept"
+                                + " hold",
+                        "The number of rooms reserved after a payment " + late + " ms after the end",
                         late < 0 ? 2 : 0,
                         hotel.night(FIRST).reserved());
-                Expect.equal("pay", "The answer to who asks again", reply, hotel.answer(hotel.pay(0, "r1", "visa")));
+                Require.equal(
+                        "pay",
+                        "The answer to a repeated payment near the end of the hold",
+                        reply,
+                        hotel.answer(hotel.pay(0, "r1", "visa")));
                 hotel.tick(true);
                 hotel.settle();
-                Expect.equal(
+                Require.equal(
                         "pay",
+                        "The number of payments at the provider after a guest paid near the end of the hold",
                         "The payments made " + late + " ms after the end",
                         late < 0 ? 1 : 0,
                         hotel.psp().payments().size());
@@ -175,8 +191,11 @@ final class LatePayments {
         long untilLast = Expiry.held(hotel, 0, "r1", 2, 2) - 1 - hotel.now();
         sweepLater(hotel, untilLast);
         hotel.runFor(untilLast);
-        Expect.equal("expiry", "After a tick one millisecond before the end of a hold, its status",
-                Status.PENDING_HOLD, hotel.reservation("r1").status());
+        Require.equal(
+                "expiry",
+                "The status of a hold after a tick one millisecond before its end",
+                Status.PENDING_HOLD,
+                hotel.reservation("r1").status());
     }
 
     /** A hold has ended and nobody has swept it: its guest asks for it again, or cancels it. */
@@ -187,24 +206,34 @@ final class LatePayments {
         if (cancels) {
             CancelReply reply = hotel.answer(hotel.cancel(1, "r1"));
             Status status = hotel.reservation("r1").status();
-            Expect.that(
+            Require.that(
                     "cancel",
                     reply.equals(new CancelReply.Canceled(0)) && status == Status.CANCELED
                             || reply.equals(new CancelReply.Refused(Status.EXPIRED)) && status == Status.EXPIRED,
+                    "Canceling an ended but unswept hold must give Canceled(0) with status CANCELED, or"
+                            + " Refused(EXPIRED) with status EXPIRED. It gave neither.",
                     "A guest cancels a hold that has ended and that nobody has swept, and is told " + reply
                             + "; the reservation is " + status + ".");
-            Expect.equal("cancel", "The rooms reserved after a hold that had ended was canceled", 0,
+            Require.equal(
+                    "cancel",
+                    "The number of rooms reserved after a hold that had ended was canceled",
+                    0,
                     hotel.night(FIRST).reserved());
         } else {
             long cents = hotel.reservation("r1").totalCents();
             HoldReply reply = hotel.answer(hotel.hold(1, hotel.reservation("r1").request()));
-            Expect.that(
+            Require.that(
                     "hold",
                     reply.equals(new HoldReply.Held(cents, end)) || reply.equals(new HoldReply.Already(Status.EXPIRED)),
+                    "A repeated request for an ended but unswept hold must get the original Held, or Already(EXPIRED)."
+                            + " It got neither.",
                     "A guest asks again for a hold that ended at " + end + " and that nobody has swept, and is told "
                             + reply + ".");
-            Expect.equal("pay", "The answer to who asks again for a hold that has ended, and then pays",
-                    PayReply.EXPIRED, hotel.answer(hotel.pay(0, "r1", "visa")));
+            Require.equal(
+                    "pay",
+                    "The answer to a guest who asks again for a hold that has ended, and then pays",
+                    PayReply.EXPIRED,
+                    hotel.answer(hotel.pay(0, "r1", "visa")));
         }
         hotel.tick(true);
         hotel.settle();

@@ -1,8 +1,8 @@
 package dev.assay.labs.hotel.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.hotel.CancelReply;
 import dev.assay.labs.hotel.HoldReply;
@@ -31,9 +31,10 @@ final class Payments {
     /** A hold of one room for two nights. */
     static void held(Hotel hotel, String id) {
         HoldReply reply = hotel.answer(hotel.hold(0, Hotel.stay(id, FIRST, 2, 1)));
-        Expect.that(
+        Require.that(
                 "hold",
                 reply instanceof HoldReply.Held,
+                "A valid hold request was refused although enough rooms were free.",
                 "There are rooms enough, and the guest of " + id + " is told " + reply + ".");
     }
 
@@ -92,40 +93,56 @@ final class Payments {
             weather.clear();
             hotel.settle();
             PayReply toOther = hotel.answer("pay", other);
-            Expect.that("pay", fits(cards.get("r4"), toOther), "A guest whose card is '" + cards.get("r4")
-                    + "' asks again with another card and is told " + toOther + ".");
+            Require.that(
+                    "pay",
+                    fits(cards.get("r4"), toOther),
+                    "A guest paid again with another card, and the answer did not match the outcome for the first"
+                            + " card.",
+                    "A guest whose card is '" + cards.get("r4") + "' asks again with another card and is told "
+                            + toOther + ".");
             for (Conversation<CancelReply> cancel : cancels) {
                 CancelReply reply = hotel.answer("cancel", cancel);
                 Status status = hotel.reservation(canceled).status();
-                Expect.that("cancel", reply.equals(new CancelReply.Refused(Status.PENDING_PAYMENT))
-                        || reply instanceof CancelReply.Canceled && status == Status.CANCELED
-                        || reply instanceof CancelReply.Declined && cards.get(canceled).equals(CardBank.DECLINED),
+                Require.that(
+                        "cancel",
+                        reply.equals(new CancelReply.Refused(Status.PENDING_PAYMENT))
+                                || reply instanceof CancelReply.Canceled && status == Status.CANCELED
+                                || reply instanceof CancelReply.Declined
+                                && cards.get(canceled).equals(CardBank.DECLINED),
+                        "The answer to a cancellation contradicts the final status of the reservation, after the"
+                                + " provider had lost or delayed calls.",
                         "A guest cancels and is told " + reply + "; the reservation ends as " + status + ".");
             }
             cards.forEach((id, card) -> {
                 PayReply reply = hotel.answer("pay", pays.get(id));
                 Status status = hotel.reservation(id).status();
-                Expect.that(
+                Require.that(
                         "pay",
                         fits(card, reply) || id.equals(canceled),
+                        "While the provider lost or delayed calls, the answer to a payment did not match what the bank"
+                                + " did with the card.",
                         "A guest whose card is '" + card + "' was told " + reply + ".");
-                Expect.that(
+                Require.that(
                         "pay",
                         status == becomes(card) || id.equals(canceled),
+                        "After the provider had lost or delayed calls, the final status of a reservation did not match"
+                                + " what the bank did with the card.",
                         "A guest's card is '" + card + "', and the reservation ends as " + status + ".");
                 PayReply again = hotel.answer(hotel.pay(1, id, "another"));
                 boolean isTrue = again == PayReply.CONFIRMED && status == Status.CONFIRMED
                         || again == PayReply.DECLINED && card.equals(CardBank.DECLINED)
                         || again == PayReply.CANCELED && status == Status.CANCELED && !card.equals(CardBank.DECLINED);
-                Expect.that(
+                Require.that(
                         "pay",
                         isTrue,
+                        "A guest paid again after the payment had finished, and the answer did not report how it had"
+                                + " ended.",
                         "A guest whose card is '" + card + "' asks again at the end and is told " + again
                                 + "; the reservation is " + status + ".");
                 if (card.equals(CardBank.DECLINED)) {
-                    Expect.equal(
+                    Require.equal(
                             "cancel",
-                            "The answer to who cancels after his card was declined",
+                            "The answer to a guest who cancels after the card was declined",
                             new CancelReply.Declined(),
                             hotel.answer(hotel.cancel(0, id)));
                 }
@@ -153,9 +170,11 @@ final class Payments {
         }
         isOut[0] = false;
         hotel.tick(true).settle();
-        hotel.reservations().forEach(row -> Expect.equal("pay",
-                "The status of a reservation that was paid for while the provider refused every call, in the end,",
-                Status.CONFIRMED, row.status()));
+        hotel.reservations().forEach(row -> Require.equal(
+                "pay",
+                "The final status of a reservation that was paid for while the provider refused every call",
+                Status.CONFIRMED,
+                row.status()));
     }
 
     /** The request to authorize arrives long after it was made, and after whoever has asked again. */
@@ -172,11 +191,14 @@ final class Payments {
         hotel.pay(0, "r1", "visa");
         hotel.runFor(5_000);
         HoldReply again = hotel.answer(hotel.hold(1, Hotel.stay("r1", FIRST, 2, 1)));
-        Expect.that("hold", again instanceof HoldReply.Already,
+        Require.that(
+                "hold",
+                again instanceof HoldReply.Already,
+                "A repeated hold request for a reservation that was being paid for was not answered with Already.",
                 "A guest asks for his hold again while it is being paid for, and is told " + again + ".");
         hotel.runFor(late);
         hotel.settle();
-        Expect.equal("pay", "The status of a reservation whose first authorization arrived late", Status.CONFIRMED,
+        Require.equal("pay", "The status of a reservation whose first authorization arrived late", Status.CONFIRMED,
                 hotel.reservation("r1").status());
     }
 
@@ -196,26 +218,33 @@ final class Payments {
             held(hotel, "r1");
             held(hotel, "r2");
             PayReply reply = hotel.answer(hotel.pay(0, "r1", CardBank.REFUSED));
-            Expect.that("pay", reply == PayReply.CANCELED, "Capture was refused, and the guest is told " + reply + ".");
-            Expect.equal(
+            Require.that(
+                    "pay",
+                    reply == PayReply.CANCELED,
+                    "The bank refused to capture, and the guest was not told CANCELED.",
+                    "Capture was refused, and the guest is told " + reply + ".");
+            Require.equal(
                     "pay", "The answer to a good card", PayReply.CONFIRMED, hotel.answer(hotel.pay(1, "r2", "visa")));
             hotel.settle();
             Status status = hotel.reservation("r1").status();
-            Expect.that(
-                    "pay", status == Status.CANCELED, "Capture was refused but the reservation stays " + status + ".");
-            Expect.equal(
+            Require.that(
+                    "pay",
+                    status == Status.CANCELED,
+                    "The bank refused to capture, and the reservation was not canceled.",
+                    "Capture was refused but the reservation stays " + status + ".");
+            Require.equal(
                     "I1",
-                    "The rooms reserved when one of two guests could not pay",
+                    "The number of rooms reserved when one of two guests could not pay",
                     1,
                     hotel.night(FIRST).reserved());
-            Expect.equal(
+            Require.equal(
                     "cancel",
-                    "The answer to who cancels after the bank refused",
+                    "The answer to a guest who cancels after the bank refused",
                     new CancelReply.Canceled(0),
                     hotel.answer(hotel.cancel(0, "r1")));
-            Expect.equal(
+            Require.equal(
                     "pay",
-                    "The answer to who pays again after the bank refused",
+                    "The answer to a guest who pays again after the bank refused",
                     PayReply.CANCELED,
                     hotel.answer(hotel.pay(0, "r1", "visa")));
             hotel.settle();
@@ -226,9 +255,10 @@ final class Payments {
     /** Authorized and captured are two steps: nobody pays before his reservation is confirmed. */
     private static void requireManual(Hotel hotel) {
         long captures = hotel.psp().asked().stream().filter(asked -> asked.operation().equals("capture")).count();
-        Expect.that(
+        Require.that(
                 "pay",
                 captures >= 2,
+                "Authorization and capture must be two separate calls, but an authorized payment got no capture call.",
                 "Two cards were authorized, and the provider was asked " + captures + " times to capture.");
     }
 }

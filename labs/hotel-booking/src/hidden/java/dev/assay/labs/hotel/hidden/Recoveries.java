@@ -1,8 +1,8 @@
 package dev.assay.labs.hotel.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.kit.port.PspStatus;
 import dev.assay.labs.hotel.CancelReply;
@@ -65,9 +65,10 @@ final class Recoveries {
         Hotel hotel = paid(solution, schedule, trigger, card, 0);
         if (insists) {
             PayReply reply = hotel.answer("pay", hotel.insist(1, any -> hotel.pay(any, "r1", card)));
-            Expect.that(
+            Require.that(
                     "pay",
                     Payments.fits(card, reply),
+                    "A guest paid again after a crash, and the answer did not match what the bank did with the card.",
                     "After a crash a guest whose card is '" + card + "' is told " + reply + ".");
         }
         rest(hotel, card, insists);
@@ -78,7 +79,11 @@ final class Recoveries {
         hotel.runFor(120_000);
         int asked = hotel.psp().asked().size();
         hotel.runFor(60_000);
-        Expect.equal("pay", "What the provider is asked after all is done", 0, hotel.psp().asked().size() - asked);
+        Require.equal(
+                "pay",
+                "The number of provider calls after the payment had finished",
+                0,
+                hotel.psp().asked().size() - asked);
     }
 
     /**
@@ -89,7 +94,8 @@ final class Recoveries {
     private static void refunded(HotelSolution solution, Schedule schedule, Trigger trigger, long idleMillis) {
         Hotel hotel = Scenes.hotel(solution, schedule, trigger, 0, 3).open().tick(false);
         Payments.held(hotel, "r1");
-        Expect.equal("pay", "The answer to who pays", PayReply.CONFIRMED, hotel.answer(hotel.pay(0, "r1", "visa")));
+        Require.equal(
+                "pay", "The answer to a guest who pays", PayReply.CONFIRMED, hotel.answer(hotel.pay(0, "r1", "visa")));
         trigger.arm();
         Request<CancelReply> cancel = hotel.cancel(0, "r1");
         hotel.world().runUntil(() -> cancel.state() != Request.State.RUNNING, 60_000);
@@ -121,10 +127,17 @@ final class Recoveries {
         hotel.runFor(60_000);
         hotel.settle();
         Status end = hotel.reservation("r1").status();
-        Expect.that("pay", end == Payments.becomes(card) || end == Status.EXPIRED && !isTold,
-                "Two minutes after a crash the reservation of a guest whose card is '" + card
-                + "' is " + end + ".");
-        Expect.equal("I1", "The rooms reserved", end == Status.CONFIRMED ? 1 : 0, hotel.night(FIRST).reserved());
+        Require.that(
+                "pay",
+                end == Payments.becomes(card) || end == Status.EXPIRED && !isTold,
+                "Two minutes after a crash during a payment, the status of the reservation did not match what the bank"
+                        + " did with the card.",
+                "Two minutes after a crash the reservation of a guest whose card is '" + card + "' is " + end + ".");
+        Require.equal(
+                "I1",
+                "The number of rooms reserved after recovery from a crash during a payment",
+                end == Status.CONFIRMED ? 1 : 0,
+                hotel.night(FIRST).reserved());
     }
 
     /** Without faults: what a payment may cost, and what keys and references it uses. */
@@ -135,28 +148,50 @@ final class Recoveries {
             hotel.store().seed(Schema.INVENTORY, Schema.nightId(1, 1, FIRST.plusDays(i)), new NightRow(3, 1, 99_999));
         }
         HoldReply again = hotel.answer(hotel.hold(1, Hotel.stay("r1", FIRST, 2, 1)));
-        Expect.that("hold", again instanceof HoldReply.Held held && held.totalCents() == 20_100,
-                "Nights that were held for 201.00 have become dearer; who asks for his hold again is told " + again
-                        + ".");
+        Require.that(
+                "hold",
+                again instanceof HoldReply.Held held && held.totalCents() == 20_100,
+                "After the rates had changed, a repeated hold request was not answered with Held at the original"
+                        + " price.",
+                "Nights that were held for 201.00 have become more expensive; a guest who repeats the hold request is"
+                        + " told " + again + ".");
         int before = hotel.world().calls().size();
-        Expect.equal("pay", "The answer to who pays", PayReply.CONFIRMED, hotel.answer(hotel.pay(0, "r1", "visa")));
+        Require.equal(
+                "pay", "The answer to a guest who pays", PayReply.CONFIRMED, hotel.answer(hotel.pay(0, "r1", "visa")));
         List<PortCall> calls = hotel.world().calls().subList(before, hotel.world().calls().size());
         long ofStore = calls.stream().filter(call -> call.port().equals("store")).count();
-        Expect.that("cost", ofStore <= 24, "A payment took " + ofStore + " calls of the store; 24 are allowed.");
-        Expect.that("cost", calls.size() - ofStore <= 2, "A payment took " + (calls.size() - ofStore)
-                + " calls of the provider; two are allowed.");
-        Expect.equal("pay", "When a payment is answered, its status at the provider", PspStatus.CAPTURED,
+        Require.that(
+                "cost",
+                ofStore <= 24,
+                "A payment without faults made more than 24 store calls.",
+                "A payment took " + ofStore + " calls of the store; 24 are allowed.");
+        Require.that(
+                "cost",
+                calls.size() - ofStore <= 2,
+                "A payment without faults made more than two provider calls.",
+                "A payment took " + (calls.size() - ofStore) + " calls of the provider; two are allowed.");
+        Require.equal(
+                "pay",
+                "The status of a payment at the provider when pay returns",
+                PspStatus.CAPTURED,
                 hotel.psp().payments("r1").getFirst().status());
         int asked = hotel.psp().asked().size();
-        Expect.equal(
+        Require.equal(
                 "pay",
-                "The answer to who pays twice",
+                "The answer to a guest who pays twice",
                 PayReply.CONFIRMED,
                 hotel.answer(hotel.pay(1, "r1", "mastercard")));
-        Expect.equal("hold", "The answer to who asks for his hold again after he has paid",
-                new HoldReply.Already(Status.CONFIRMED), hotel.answer(hotel.hold(0, Hotel.stay("r1", FIRST, 2, 1))));
+        Require.equal(
+                "hold",
+                "The answer to a repeated hold request after payment",
+                new HoldReply.Already(Status.CONFIRMED),
+                hotel.answer(hotel.hold(0, Hotel.stay("r1", FIRST, 2, 1))));
         hotel.tick(true).runFor(60_000);
-        Expect.equal("pay", "What the provider is asked after all is done", 0, hotel.psp().asked().size() - asked);
+        Require.equal(
+                "pay",
+                "The number of provider calls after the payment had finished",
+                0,
+                hotel.psp().asked().size() - asked);
         hotel.requireRest();
     }
 

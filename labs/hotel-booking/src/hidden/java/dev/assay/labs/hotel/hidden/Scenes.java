@@ -1,7 +1,6 @@
 package dev.assay.labs.hotel.hidden;
 
 import dev.assay.exam.Submission;
-import dev.assay.kit.port.TxAborted;
 import dev.assay.labs.hotel.HotelConfig;
 import dev.assay.labs.hotel.HotelSolution;
 import dev.assay.labs.hotel.Stays;
@@ -85,8 +84,7 @@ final class Scenes {
         for (int k = 0; k < Math.min(calls.size(), MOST_CALLS); k++) {
             if (hasEffect(calls.get(k))) {
                 for (Fault crash : List.of(new Fault.CrashBefore(), new Fault.CrashAfter())) {
-                    Trigger trigger = new Trigger("a", k, crash);
-                    Explorer.tryOne(schedule, () -> scene.accept(trigger));
+                    tryFault(schedule, calls, k, crash, scene);
                 }
             }
         }
@@ -113,8 +111,16 @@ final class Scenes {
         };
         List<PortCall> calls = count(play);
         for (int k = 0; k < Math.min(calls.size(), MOST_CALLS); k++) {
-            Trigger trigger = new Trigger("a", k, new Fault.PauseFor(() -> other.apply(now[0]), mostMillis));
-            Explorer.tryOne(schedule, () -> play.accept(trigger));
+            tryFault(schedule, calls, k, new Fault.PauseFor(() -> other.apply(now[0]), mostMillis), play);
+        }
+    }
+
+    /** Plays a scene with a fault at one of its calls. A failure names that fault. */
+    private static void tryFault(Schedule schedule, List<PortCall> calls, int k, Fault fault, Consumer<Trigger> scene) {
+        try {
+            Explorer.tryOne(schedule, () -> scene.accept(new Trigger("a", k, fault)));
+        } catch (Violation violation) {
+            throw violation.during(Fault.kinds(List.of(fault)), fault.inWords(calls.get(k)));
         }
     }
 
@@ -144,13 +150,5 @@ final class Scenes {
                 || operation.startsWith("replace")
                 || operation.startsWith("delete")
                 || operation.startsWith("transact");
-    }
-
-    /** A request may fail when a port does, but not because it lost a race. */
-    static void requireNotAborted(Request<?> request) {
-        if (request.failure() instanceof TxAborted aborted) {
-            throw new Violation("I8", "The request '" + request.what() + "' threw " + aborted.getClass().getSimpleName()
-                    + ": take row locks in one order or try again.");
-        }
     }
 }

@@ -1,8 +1,8 @@
 package dev.assay.labs.hotel.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Submission;
 import dev.assay.exam.Work;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 @Part(id = "E", title = "Search")
 final class Searching {
     private static final int DAYS = 14;
-    private static final long[] HOTELS = {5, 16, 5_033};
+    private static final long[] HOTELS = {5, 16, (1L << 32) + 5};
 
     /** What the view has to know. */
     private static final class Model {
@@ -85,8 +85,9 @@ final class Searching {
             long type = 1 + random.nextInt(2);
             LocalDate checkIn = Scenes.day(random.nextInt(DAYS));
             LocalDate checkOut = checkIn.plusDays(1 + random.nextInt(4));
-            Expect.equal(
+            Require.equal(
                     "offer",
+                    "The offer for a stay, after a stream of changes,",
                     when + ", the offer of hotel " + hotel + ", type " + type + ", from " + checkIn + " to " + checkOut,
                     model.offer(hotel, type, checkIn, checkOut),
                     view.offer(hotel, type, checkIn, checkOut));
@@ -99,8 +100,9 @@ final class Searching {
                     }
                 }
             }
-            Expect.equal(
+            Require.equal(
                     "search",
+                    "The list that hotelsWith returned after a stream of changes",
                     when + ", the hotels with " + rooms + " rooms from " + checkIn + " to " + checkOut,
                     List.copyOf(hotels),
                     view.hotelsWith(checkIn, checkOut, rooms));
@@ -151,17 +153,25 @@ final class Searching {
         });
         SearchView view = view(solution, 0);
         LocalDate day = Scenes.day(1);
-        Expect.refused("A change that is null", IllegalArgumentException.class, () -> view.apply(null));
-        Expect.refused("A change without a night", IllegalArgumentException.class, () ->
-                view.apply(new NightChanged(1, 1, null, 1, 1, 1, 1)));
-        Expect.refused("An offer from null", IllegalArgumentException.class, () -> view.offer(1, 1, null, day));
-        Expect.refused("An offer without nights", IllegalArgumentException.class, () -> view.offer(1, 1, day, day));
-        Expect.refused("A search that ends before it begins", IllegalArgumentException.class, () ->
-                view.hotelsWith(day, day.minusDays(1), 1));
-        Expect.refused(
-                "A search from null", IllegalArgumentException.class, () -> view.hotelsWith(null, day, 1));
-        Expect.refused(
-                "A search for no rooms",
+        Require.refused("apply() with a null change", IllegalArgumentException.class, () -> view.apply(null));
+        Require.refused(
+                "apply() with a change whose night is null",
+                IllegalArgumentException.class,
+                () -> view.apply(new NightChanged(1, 1, null, 1, 1, 1, 1)));
+        Require.refused(
+                "offer() with a null check-in", IllegalArgumentException.class, () -> view.offer(1, 1, null, day));
+        Require.refused(
+                "offer() for a stay without nights", IllegalArgumentException.class, () -> view.offer(1, 1, day, day));
+        Require.refused(
+                "hotelsWith() for a stay that ends before it begins",
+                IllegalArgumentException.class,
+                () -> view.hotelsWith(day, day.minusDays(1), 1));
+        Require.refused(
+                "hotelsWith() with a null check-in",
+                IllegalArgumentException.class,
+                () -> view.hotelsWith(null, day, 1));
+        Require.refused(
+                "hotelsWith() for zero rooms",
                 IllegalArgumentException.class,
                 () -> view.hotelsWith(day, day.plusDays(1), 0));
     }
@@ -198,16 +208,13 @@ final class Searching {
                         change.roomTypeId(),
                         change.night(),
                         change.night().plusDays(1));
-                Expect.that(
+                Require.that(
                         "version",
                         offer.isPresent() && offer.get().totalCents() == newest.rateCents(),
-                        "An older version of "
-                                + change.night()
-                                + " replaced a newer one: version " + newest.version() + " is the newest, at "
-                                + Hotel.dollars(newest.rateCents())
-                                + "; the offer is "
-                                + offer.map(one -> Hotel.dollars(one.totalCents()))
-                                        .orElse("none") + ".");
+                        "After changes had arrived out of order, the view did not show the highest version of a night.",
+                        "An older version of " + change.night() + " replaced a newer one: version " + newest.version()
+                                + " is the newest, at " + Hotel.dollars(newest.rateCents()) + "; the offer is "
+                                + offer.map(one -> Hotel.dollars(one.totalCents())).orElse("none") + ".");
             }
             compare("After a stream in disorder", view, model, random, 10);
             stream.subList(0, random.nextInt(stream.size())).forEach(view::apply);
@@ -300,23 +307,29 @@ final class Searching {
         fill(large, 40);
         Work fromSmall = Work.of(() -> offers(small));
         Work fromLarge = Work.of(() -> offers(large));
-        Expect.that(
+        Require.that(
                 "cost",
                 !fromSmall.isCounted() || fromLarge.stepsPerStepOf(fromSmall) <= 3,
-                "Offers over 30 nights cost " + Math.round(fromLarge.stepsPerStepOf(fromSmall))
-                        + " times as much with forty hotels as with one.");
+                "An offer became much more expensive to compute when the view contained more hotels.",
+                "Offers over 30 nights cost " + Math.round(fromLarge.stepsPerStepOf(fromSmall)) + " times as much with"
+                        + " forty hotels as with one.");
         SearchView longer = view(solution, 0);
         change(longer, 1, 0, 1_200, 1);
         Work fromLonger = Work.of(() -> offers(longer));
-        Expect.that(
+        Require.that(
                 "cost",
                 !fromSmall.isCounted() || fromLonger.stepsPerStepOf(fromSmall) <= 3,
-                "Offers over 30 nights cost " + Math.round(fromLonger.stepsPerStepOf(fromSmall))
-                        + " times as much with 1,200 nights of a room type as with 60.");
+                "An offer became much more expensive to compute when its room type had more nights on sale.",
+                "Offers over 30 nights cost " + Math.round(fromLonger.stepsPerStepOf(fromSmall)) + " times as much"
+                        + " with 1,200 nights of a room type as with 60.");
         Work ofSmall = Work.of(() -> news(small, 1));
         Work ofLarge = Work.of(() -> news(large, 20));
-        Expect.that("cost", !ofSmall.isCounted() || ofLarge.stepsPerStepOf(ofSmall) <= 3, "Changes cost "
-                + Math.round(ofLarge.stepsPerStepOf(ofSmall)) + " times as much with forty hotels as with one.");
+        Require.that(
+                "cost",
+                !ofSmall.isCounted() || ofLarge.stepsPerStepOf(ofSmall) <= 3,
+                "Applying a change became much more expensive when the view contained more hotels.",
+                "Changes cost " + Math.round(ofLarge.stepsPerStepOf(ofSmall)) + " times as much with forty hotels as"
+                        + " with one.");
     }
 
     private static void fill(SearchView view, int hotels) {

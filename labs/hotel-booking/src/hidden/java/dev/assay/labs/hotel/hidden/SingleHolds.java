@@ -1,8 +1,8 @@
 package dev.assay.labs.hotel.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.hotel.BookingService;
 import dev.assay.labs.hotel.CancelReply;
@@ -59,61 +59,67 @@ final class SingleHolds {
             HoldReply reply = hotel.answer(hotel.hold(0, Hotel.stay("r1", FIRST, nights, rooms)));
             int calls = server.instance().calls() - before;
             long price = rooms * (10_050L * (nights - 1) + 20_001);
-            Expect.that(
+            Require.that(
                     "hold",
                     reply instanceof HoldReply.Held held && held.totalCents() == price,
-                    "The hold of " + rooms
-                            + " rooms for " + nights
-                            + " nights, one of them at 200.01 and the others at 100.50, is answered " + reply
-                            + "; they cost "
-                            + Hotel.dollars(price) + ".");
+                    "A hold over nights with different rates was not answered with Held at the sum of the rates times"
+                            + " the number of rooms.",
+                    "The hold of " + rooms + " rooms for " + nights + " nights, one of them at 200.01 and the others"
+                            + " at 100.50, is answered " + reply + "; they cost " + Hotel.dollars(price) + ".");
             long expiresAt = ((HoldReply.Held) reply).expiresAt();
-            Expect.that(
+            Require.that(
                     "hold",
                     expiresAt >= began + 60_000 && expiresAt <= hotel.now() + 60_000,
+                    "A hold did not end HotelConfig.holdMillis after it was made.",
                     "A hold of 60 s ends " + (expiresAt - hotel.now()) + " ms after its answer.");
-            Expect.equal(
+            Require.equal(
                     "hold",
                     "The status of a hold",
                     Status.PENDING_HOLD,
                     hotel.reservation("r1").status());
             for (int i = 0; i < 8; i++) {
                 int reserved = hotel.night(FIRST.plusDays(i)).reserved();
-                Expect.that(
+                Require.that(
                         "nights",
                         i != nights || reserved == 0,
+                        "A hold reserved rooms for the night of its check-out date.",
                         "The check-out day " + FIRST.plusDays(i) + " was reserved.");
-                Expect.equal("nights", "The rooms reserved on " + FIRST.plusDays(i), i < nights ? rooms : 0, reserved);
+                Require.equal(
+                        "nights",
+                        "The number of rooms reserved on a night after a single hold",
+                        "The number of rooms reserved on " + FIRST.plusDays(i),
+                        i < nights ? rooms : 0,
+                        reserved);
             }
-            Expect.that(
+            Require.that(
                     "cost",
                     calls <= 3 * nights + 8,
-                    "A hold of " + nights + " nights took " + calls + " calls of the store; at most " + (3 * nights + 8)
-                            + " are allowed.");
-            Expect.equal(
+                    "A hold of n nights made more than 3n + 8 store calls, without contention or faults.",
+                    "A hold of " + nights + " nights took " + calls + " calls of the store; at most "
+                            + (3 * nights + 8) + " are allowed.");
+            Require.equal(
                     "hold",
                     "The answer to the same request again",
                     reply,
                     hotel.answer(hotel.hold(1, Hotel.stay("r1", FIRST, nights, rooms))));
-            Expect.equal(
+            Require.equal(
                     "hold",
-                    "The answer to another guest, for whom the first night has just enough rooms and the second one"
-                            + " too few",
+                    "The answer to a guest whose first night has just enough rooms and whose second night has too few",
                     new HoldReply.SoldOut(FIRST.plusDays(1)),
                     hotel.answer(hotel.hold(1, Hotel.stay("r2", FIRST, 3, 6 - rooms))));
-            Expect.equal(
+            Require.equal(
                     "hold",
-                    "The answer to another guest, who wants more rooms than each of his nights has",
+                    "The answer to a guest who wants more rooms than any night of the stay has",
                     new HoldReply.SoldOut(FIRST),
                     hotel.answer(hotel.hold(1, Hotel.stay("r3", FIRST, 3, 7))));
-            Expect.equal(
+            Require.equal(
                     "status",
                     "The status of an unknown reservation",
                     Optional.empty(),
                     hotel.answer(server.request("status", service -> service.status("nobody"))));
-            Expect.equal(
+            Require.equal(
                     "status",
-                    "The status of a hold, when asked",
+                    "The result of status() for a hold",
                     Optional.of(Status.PENDING_HOLD),
                     hotel.answer(hotel.server(1).request("status", service -> service.status("r1"))));
         });
@@ -153,8 +159,12 @@ final class SingleHolds {
         invalid.add(new HoldRequest("r1", "g", 1, 1, FIRST, out, HoldRequest.MOST_ROOMS + 1));
         for (HoldRequest request : invalid) {
             Request<HoldReply> asked = hotel.server(0).request("hold " + request, service -> service.hold(request));
-            Expect.equal(
-                    "refusal", "The answer to " + request, new HoldReply.Rejected(Code.INVALID), hotel.answer(asked));
+            Require.equal(
+                    "refusal",
+                    "The answer to a hold request that breaks one of the rules in HoldRequest",
+                    "The answer to " + request,
+                    new HoldReply.Rejected(Code.INVALID),
+                    hotel.answer(asked));
         }
         rejected(hotel, Code.NOT_ON_SALE, Hotel.stay("n1", Scenes.day(2), 2, 1));
         rejected(hotel, Code.NOT_ON_SALE, Hotel.stay("n2", Scenes.day(9), 3, 1));
@@ -163,47 +173,80 @@ final class SingleHolds {
         largest(hotel);
         firstRoomType(hotel);
         HoldReply most = hotel.answer(hotel.hold(0, Hotel.stay(longest, FIRST, 8, 6)));
-        Expect.that("hold", most instanceof HoldReply.Held,
+        Require.that(
+                "hold",
+                most instanceof HoldReply.Held,
+                "A valid request with an id of the maximum length, for the last rooms of all nights on sale, was"
+                        + " refused.",
                 "The last six rooms for all eight nights on sale are free; the answer is " + most + ".");
         for (int total : new int[] {-1, 1_000_000_001}) {
-            Expect.that("refusal", isRefused(hotel, service -> service.adjust(1, 1, FIRST, total) == null),
+            Require.that(
+                    "refusal",
+                    isRefused(hotel, service -> service.adjust(1, 1, FIRST, total) == null),
+                    "adjust accepted a total outside its range. It must throw IllegalArgumentException.",
                     "adjust to " + total + " rooms must be refused with IllegalArgumentException.");
-            Expect.that("refusal", isRefused(hotel, service -> service.adjust(3, 1, FIRST, total) == null),
+            Require.that(
+                    "refusal",
+                    isRefused(hotel, service -> service.adjust(3, 1, FIRST, total) == null),
+                    "adjust accepted a total outside its range for a night that is not on sale. It must throw"
+                            + " IllegalArgumentException in that case too.",
                     "adjust to " + total + " rooms must be refused with IllegalArgumentException, also for a night"
                             + " that is not on sale.");
         }
-        Expect.that("refusal", isRefused(hotel, service -> service.adjust(1, 1, null, 5) == null),
-                "adjust of the night null must be refused with IllegalArgumentException.");
-        Expect.that("refusal", isRefused(hotel, service -> service.adjust(-1, 1, FIRST, 5) == null),
-                "adjust of the hotel -1 must be refused with IllegalArgumentException.");
-        Expect.that("refusal", isRefused(hotel, service -> service.adjust(1, -1, FIRST, 5) == null),
-                "adjust of the room type -1 must be refused with IllegalArgumentException.");
-        Expect.equal("adjust", "The answer to a change of a night that is not on sale", OptionalInt.empty(),
+        Require.that(
+                "refusal",
+                isRefused(hotel, service -> service.adjust(1, 1, null, 5) == null),
+                "adjust accepted a null night. It must throw IllegalArgumentException.");
+        Require.that(
+                "refusal",
+                isRefused(hotel, service -> service.adjust(-1, 1, FIRST, 5) == null),
+                "adjust accepted a negative hotel id. It must throw IllegalArgumentException.");
+        Require.that(
+                "refusal",
+                isRefused(hotel, service -> service.adjust(1, -1, FIRST, 5) == null),
+                "adjust accepted a negative room type id. It must throw IllegalArgumentException.");
+        Require.equal("adjust", "The answer to a change of a night that is not on sale", OptionalInt.empty(),
                 hotel.answer(hotel.server(0).request("adjust", service -> service.adjust(3, 1, FIRST, 5))));
         for (String id : new String[] {null, "", "r 1", "unknown", longest + "x"}) {
-            Expect.equal(
+            Require.equal(
                     "refusal",
-                    "The answer to who pays for the id " + id,
+                    "The answer to a payment for a null, malformed or unknown id",
+                    "The answer to a guest who pays for the id " + id,
                     PayReply.NOT_FOUND,
                     hotel.answer(hotel.pay(0, id, "visa")));
-            Expect.equal("refusal", "The answer to who cancels the id " + id, new CancelReply.NotFound(),
+            Require.equal(
+                    "refusal",
+                    "The answer to a cancellation for a null, malformed or unknown id",
+                    "The answer to a guest who cancels the id " + id,
+                    new CancelReply.NotFound(),
                     hotel.answer(hotel.cancel(0, id)));
         }
         for (String id : List.of("", "r 1", longest + "x")) {
-            Expect.equal("status", "The status of '" + id + "', which can be no reservation's id,", Optional.empty(),
+            Require.equal(
+                    "status",
+                    "The result of status() for a malformed id",
+                    "The status of '" + id + "', which can be no reservation's id,",
+                    Optional.empty(),
                     hotel.answer(hotel.server(0).request("status", service -> service.status(id))));
         }
         for (String card : new String[] {null, "", "  "}) {
-            Expect.equal("refusal", "The answer to who pays with the card '" + card + "'", PayReply.INVALID,
+            Require.equal(
+                    "refusal",
+                    "The answer to a payment with a null or blank card",
+                    "The answer to a guest who pays with the card '" + card + "'",
+                    PayReply.INVALID,
                     hotel.answer(hotel.pay(0, longest, card)));
         }
-        Expect.equal(
+        Require.equal(
                 "refusal",
-                "The status after payments that were none",
+                "The status of a hold after payments with an invalid card",
                 Status.PENDING_HOLD,
                 hotel.reservation(longest).status());
         statuses(hotel, longest, Status.PENDING_HOLD);
-        Expect.equal("cancel", "The answer to who cancels a hold", new CancelReply.Canceled(0),
+        Require.equal(
+                "cancel",
+                "The answer to a guest who cancels a hold",
+                new CancelReply.Canceled(0),
                 hotel.answer(hotel.cancel(0, longest)));
         statuses(hotel, longest, Status.CANCELED);
     }
@@ -214,12 +257,22 @@ final class SingleHolds {
         HoldRequest request =
                 new HoldRequest("Group-1", "g", 0, 7, checkIn, checkIn.plusDays(25), HoldRequest.MOST_ROOMS);
         HoldReply reply = hotel.answer(hotel.hold(0, request));
-        Expect.that("hold", reply instanceof HoldReply.Held, "All " + request.rooms() + " rooms of room type 7 of hotel"
-                + " 0 are free for 25 nights, the longest stay; the answer to " + request + " is " + reply + ".");
+        Require.that(
+                "hold",
+                reply instanceof HoldReply.Held,
+                "A valid request at the limits of HoldRequest (most rooms, longest stay, lowest hotel id, an id with"
+                        + " capitals and a hyphen) was refused although the rooms were free.",
+                "All " + request.rooms() + " rooms of room type 7 of hotel 0 are free for 25 nights, the longest stay;"
+                        + " the answer to " + request + " is " + reply + ".");
         long left = ((HoldReply.Held) reply).expiresAt() - hotel.now();
-        Expect.that("hold", left > 44_000 && left <= 45_000,
+        Require.that(
+                "hold",
+                left > 44_000 && left <= 45_000,
+                "A hold did not end HotelConfig.holdMillis after it was made.",
                 "A hold of 45 s ends " + left + " ms after its answer.");
-        Expect.equal("adjust", "After all rooms of a night were closed, those that are sold above the capacity",
+        Require.equal(
+                "adjust",
+                "The result of adjust after all rooms of a sold-out night were closed",
                 OptionalInt.of(request.rooms()),
                 hotel.answer(hotel.server(0).request("adjust", service -> service.adjust(0, 7, checkIn, 0))));
     }
@@ -227,22 +280,32 @@ final class SingleHolds {
     /** Room type 0 is sold like any other, and gets as many rooms as a night can have. */
     private static void firstRoomType(Hotel hotel) {
         HoldReply reply = hotel.answer(hotel.hold(0, new HoldRequest("t0", "g", 7, 0, FIRST, FIRST.plusDays(1), 1)));
-        Expect.that("hold", reply instanceof HoldReply.Held,
+        Require.that(
+                "hold",
+                reply instanceof HoldReply.Held,
+                "A valid request for the lowest room type id was refused although a room was free.",
                 "A room of room type 0 is free, and the guest is told " + reply + ".");
-        Expect.that("adjust", !isRefused(hotel, service -> service.adjust(7, 0, FIRST, 1_000_000_000) == null),
-                "adjust of room type 0 to 1,000,000,000 rooms is refused; both numbers are in their ranges.");
+        Require.that(
+                "adjust",
+                !isRefused(hotel, service -> service.adjust(7, 0, FIRST, 1_000_000_000) == null),
+                "adjust threw IllegalArgumentException for the lowest room type id and the highest total, which are"
+                        + " both valid.");
     }
 
     private static void statuses(Hotel hotel, String id, Status status) {
         for (int i = 0; i < 2; i++) {
-            Expect.equal("status", "The status of a reservation, when asked", Optional.of(status),
+            Require.equal(
+                    "status",
+                    "The result of status(), on each instance, before and after a cancellation",
+                    Optional.of(status),
                     hotel.answer(hotel.server(i).request("status", service -> service.status(id))));
         }
     }
 
     private static void rejected(Hotel hotel, Code code, HoldRequest request) {
-        Expect.equal(
+        Require.equal(
                 "refusal",
+                "The answer to a valid request with a night that is not on sale",
                 "The answer to " + request,
                 new HoldReply.Rejected(code),
                 hotel.answer(hotel.hold(1, request)));
