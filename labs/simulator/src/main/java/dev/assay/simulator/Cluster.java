@@ -222,6 +222,14 @@ public final class Cluster<M, N extends Node<M, C>, C extends Context<M>> {
         return timeline.nowNanos();
     }
 
+    /**
+     * Virtual nanoseconds in which the timers of a node could expire: {@link #nowNanos}, less the time for which a
+     * player has delayed them. Monitors measure a node's deadlines with it.
+     */
+    public long timerNanos(int id) {
+        return controls == null ? nowNanos() : nowNanos() - controls.timerDelayNanos(id);
+    }
+
     /** How many events have happened. */
     public long events() {
         return timeline.events();

@@ -7,6 +7,7 @@ import dev.assay.simulator.play.ImpossibleMove;
 import dev.assay.simulator.play.Move;
 import dev.assay.simulator.play.Situation;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -36,6 +37,8 @@ final class ClusterControls<M> implements Controls {
     private final List<Event<M>> waiting = new ArrayList<>();
     /** Events of messages, and timers, which stay held when they are armed again. */
     private final Set<Object> held = Collections.newSetFromMap(new IdentityHashMap<>());
+    /** For each node, how long the player has delayed its timers in total. */
+    private final long[] timerDelayNanos;
     private IntFunction<?> disks = id -> null;
     private boolean isTakenOver;
 
@@ -43,6 +46,7 @@ final class ClusterControls<M> implements Controls {
         this.cluster = cluster;
         this.timeline = timeline;
         this.nodes = nodes;
+        this.timerDelayNanos = new long[nodes.size()];
         this.recording = trial.recording();
         this.listener = trial.listener();
         listener.begins(this, recording);
@@ -50,6 +54,10 @@ final class ClusterControls<M> implements Controls {
 
     void showDisks(IntFunction<?> contents) {
         disks = contents;
+    }
+
+    long timerDelayNanos(int id) {
+        return timerDelayNanos[id];
     }
 
     /** The test is about to let something happen. */
@@ -159,9 +167,21 @@ final class ClusterControls<M> implements Controls {
         if (waiting.size() > MOST_UNDER_WAY) {
             throw new ImpossibleMove("More than 2,000 messages and timers wait. Does every message cause several?");
         }
+        countOverdueTimers(event.timeNanos);
         timeline.advanceTo(take(event).timeNanos);
         cluster.happen(event);
         collect();
+    }
+
+    /** Time is about to pass, perhaps beyond timers that are held or overtaken. */
+    private void countOverdueTimers(long untilNanos) {
+        long[] overdueNanos = new long[timerDelayNanos.length];
+        for (Event<M> event : only(Kind.TIMER)) {
+            int id = event.timer.machine.id;
+            long dueNanos = Math.max(timeline.nowNanos(), event.timer.deadlineNanos);
+            overdueNanos[id] = Math.max(overdueNanos[id], untilNanos - dueNanos);
+        }
+        Arrays.setAll(timerDelayNanos, id -> timerDelayNanos[id] + overdueNanos[id]);
     }
 
     /** The earliest event that is not held, if it is due by then; otherwise null. */
@@ -187,6 +207,7 @@ final class ClusterControls<M> implements Controls {
         while (!isReached.getAsBoolean()) {
             Event<M> event = dueBy(end);
             if (event == null) {
+                countOverdueTimers(end);
                 timeline.passUntil(end);
                 return false;
             }
@@ -224,6 +245,7 @@ final class ClusterControls<M> implements Controls {
                 other.timer.deadlineNanos += jumpNanos;
             }
         }
+        Arrays.setAll(timerDelayNanos, id -> timerDelayNanos[id] + (id == event.timer.machine.id ? 0 : jumpNanos));
         happen(event);
     }
 

@@ -39,12 +39,16 @@ final class DeservedVote<M> implements Monitor<M> {
         if (view.kind(message) == Kind.GRANT && !cluster.isPuppet(from)) {
             switch (table(from, to).get(view.term(message))) {
                 case NOT_ASKED ->
-                    throw new Violation(
+                    throw Violation.of(
                             "M8",
+                            "A server granted its vote to a server that had not asked for it in that term.",
                             "S" + from + " granted S" + to + " a vote for term " + view.term(message) + " that S" + to
                                     + " did not ask for.");
                 case OLDER_LOG ->
-                    throw new Violation("M8", "S" + from + " granted its vote to S" + to + ", whose log is older.");
+                    throw Violation.of(
+                            "M8",
+                            "A server granted its vote to a candidate whose log is older than its own.",
+                            "S" + from + " granted its vote to S" + to + ", whose log is older.");
                 default -> {}
             }
         }

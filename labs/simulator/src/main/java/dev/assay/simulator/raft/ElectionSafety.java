@@ -40,8 +40,9 @@ final class ElectionSafety<M> implements Monitor<M> {
             return;
         }
         if (leader != NOBODY && !cluster.isPuppet(id)) {
-            throw new Violation(
+            throw Violation.of(
                     "M1",
+                    "Two servers led the same term.",
                     "Two leaders in term " + term + ": S" + Math.min(leader, id) + " and S" + Math.max(leader, id)
                             + ".");
         }

@@ -54,8 +54,9 @@ final class MajorityCertificate<M> implements Monitor<M> {
     private void leads(int id, long term) {
         int votes = Integer.bitCount(voters[id].get(term) & ~(1 << id)) + 1;
         if (votes <= cluster.size() / 2) {
-            throw new Violation(
+            throw Violation.of(
                     "M4",
+                    "A server became leader without the votes of a majority of the cluster in that term.",
                     "S" + id + " leads term " + term + " with " + votes + " of " + cluster.size()
                             + " votes, its own included.");
         }

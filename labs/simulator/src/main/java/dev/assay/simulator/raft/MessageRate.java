@@ -32,8 +32,9 @@ final class MessageRate<M> implements Monitor<M> {
         int pair = from * cluster.size() + to;
         long now = cluster.nowNanos();
         if (now - times[pair][next[pair]] < SECOND_NANOS) {
-            throw new Violation(
+            throw Violation.of(
                     "M10",
+                    "A server sent one other server more messages within a second than the contract allows.",
                     "S" + from + " sent more than " + perSecond + " messages to S" + to + " within one second; "
                             + perSecond + " is the limit.");
         }

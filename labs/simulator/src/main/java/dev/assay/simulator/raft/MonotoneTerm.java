@@ -29,8 +29,11 @@ final class MonotoneTerm<M> implements Monitor<M> {
         }
         long term = view.term(message);
         if (term < sent[from]) {
-            throw new Violation(
-                    "M3", "S" + from + " sends term " + term + " after it had sent term " + sent[from] + ".");
+            throw Violation.of(
+                    "M3",
+                    "A server sent a message with a lower term than one that it had sent before. Terms never"
+                            + " decrease, even across a crash.",
+                    "S" + from + " sends term " + term + " after it had sent term " + sent[from] + ".");
         }
         sent[from] = term;
     }
@@ -44,7 +47,10 @@ final class MonotoneTerm<M> implements Monitor<M> {
     public void handled(int id) {
         long term = view.term(id);
         if (term < shown[id]) {
-            throw new Violation("M3", "S" + id + " went back from term " + shown[id] + " to term " + term + ".");
+            throw Violation.of(
+                    "M3",
+                    "The term of a running server decreased.",
+                    "S" + id + " went back from term " + shown[id] + " to term " + term + ".");
         }
         shown[id] = term;
     }

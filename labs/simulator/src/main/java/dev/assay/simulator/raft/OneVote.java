@@ -60,12 +60,15 @@ final class OneVote<M> implements Monitor<M> {
         }
         if (earlier != NOBODY) {
             boolean restarted = votedInBoot[voter].get(term) != boots[voter];
-            // Whole sentences: students read them without the values when the test is hidden.
+            String statement = restarted
+                    ? "A server voted, restarted, and then voted for another candidate in the same term."
+                    : "A server voted for two candidates in the same term. Its own candidacy counts as a vote.";
             String sentence = restarted
                     ? "S%d voted for %s and, after its restart, for %s in term %d. What must be on disk before a message "
                             + "leaves?"
                     : "S%d voted for %s and for %s in term %d.";
-            throw new Violation("M2", sentence.formatted(voter, name(earlier, voter), name(candidate, voter), term));
+            throw Violation.of(
+                    "M2", statement, sentence.formatted(voter, name(earlier, voter), name(candidate, voter), term));
         }
         votes[voter].put(term, candidate);
         votedInBoot[voter].put(term, boots[voter]);

@@ -1,6 +1,7 @@
 package dev.assay.simulator.raft;
 
 import dev.assay.simulator.Cluster;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Monitor;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.raft.ElectionView.Kind;
@@ -89,7 +90,7 @@ public final class SingleServer<M> {
     /**
      * Lets S0 run into its election timeout.
      *
-     * @param since what it waits after, completing "S0 did not campaign within ... ms of ..."
+     * @param since a string constant: what it waits after, completing "S0 did not campaign within ... ms of ..."
      * @return the term of its campaign
      * @throws Violation if it asks for no votes in a new term in time
      */
@@ -97,7 +98,10 @@ public final class SingleServer<M> {
         int before = sent.size();
         long lastTerm = campaignAfter(0, -1);
         if (!cluster.runUntil(() -> campaignAfter(before, lastTerm) >= 0, withinMillis)) {
-            throw new Violation("timeout", "S0 did not campaign within " + withinMillis + " ms of " + since + ".");
+            throw Violation.of(
+                    "timeout",
+                    FixedText.of("A server did not start a campaign in time after ", since, "."),
+                    "S0 did not campaign within " + withinMillis + " ms of " + since + ".");
         }
         return campaignAfter(before, lastTerm);
     }

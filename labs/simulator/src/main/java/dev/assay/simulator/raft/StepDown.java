@@ -40,11 +40,16 @@ final class StepDown<M> implements Monitor<M> {
         }
         long term = view.term(id);
         if (term < seen) {
-            throw new Violation("M5", "S" + id + " saw term " + seen + " but stays in term " + term + ".");
+            throw Violation.of(
+                    "M5",
+                    "A server received a message with a higher term and did not move to that term.",
+                    "S" + id + " saw term " + seen + " but stays in term " + term + ".");
         }
         if (fromLeader && term == seen && view.isCandidate(id)) {
-            throw new Violation(
-                    "M5", "S" + id + " heard the leader of term " + seen + " but stays a candidate in that term.");
+            throw Violation.of(
+                    "M5",
+                    "A candidate heard from the leader of its own term and remained a candidate.",
+                    "S" + id + " heard the leader of term " + seen + " but stays a candidate in that term.");
         }
     }
 }
