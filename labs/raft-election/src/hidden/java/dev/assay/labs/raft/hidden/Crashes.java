@@ -16,6 +16,7 @@ import dev.assay.labs.raft.Role;
 import dev.assay.labs.raft.testbed.Bench;
 import dev.assay.labs.raft.testbed.RaftCluster;
 import dev.assay.simulator.Act;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Plan;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
@@ -86,7 +87,7 @@ final class Crashes {
                 for (int effects = 0; effects <= EFFECTS; effects++) {
                     Bench bench = crashed(solution, schedule, question, effects);
                     if (bench.status().role() != Role.FOLLOWER) {
-                        throw new Violation("role", "S0 does not boot as a follower.");
+                        throw Violation.of("role", "A server did not boot as a follower.");
                     }
                     for (long term = question.kept().term(); term <= question.term(); term++) {
                         for (int other : new int[] {3, 1, 2}) {
@@ -110,8 +111,10 @@ final class Crashes {
     private static void requireVoteKept(Bench bench, Question question) {
         RequestVote again = new RequestVote(question.term(), 0, 0);
         if (!bench.ask(question.candidate(), again, RequestVoteReply.class).granted()) {
-            throw new Violation(
+            throw Violation.of(
                     "vote",
+                    "A server crashed while it answered a vote request. After its restart it refused the same"
+                            + " request, although no other candidate had the vote.",
                     "S0 crashed while it answered S" + question.candidate() + ", which asks again. S0 denies it the"
                             + " vote of term " + question.term() + ", which nobody else has; its disk says "
                             + bench.cluster().disk(0).hardState() + ".");
@@ -137,21 +140,28 @@ final class Crashes {
             Bench bench = new Bench(solution, 5, schedule, new HardState(5, 3)).boot();
             AppendEntriesReply reply = bench.ask(1, new AppendEntries(9), AppendEntriesReply.class);
             if (reply.term() != 9 || !reply.success()) {
-                throw new Violation("value", "S0 answers a heartbeat of the new term 9 with " + reply + ".");
+                throw Violation.of(
+                        "value",
+                        "A server did not answer a heartbeat of a new term with that term and success.",
+                        "S0 answers a heartbeat of the new term 9 with " + reply + ".");
             }
             bench.restart();
-            requireTerm(bench, 9, "it had told the leader of term 9");
+            requireTerm(bench, 9, "it had sent that term to its leader");
             requireGrant(bench, 2, 11);
             bench.restart();
-            requireTerm(bench, 11, "it had voted in term 11");
+            requireTerm(bench, 11, "it had voted in that term");
             RequestVoteReply other = bench.ask(3, new RequestVote(11, 4, 9), RequestVoteReply.class);
             if (other.granted()) {
-                throw new Violation("vote", "S0 voted for S2 in term 11, crashed, and then voted for S3 in term 11.");
+                throw Violation.of(
+                        "vote", "A server voted, crashed, and then voted for another candidate in the same term.");
             }
             requireGrant(bench, 2, 11);
             long campaign = bench.awaitCampaign("its last vote", LATEST_CAMPAIGN_MILLIS);
             if (campaign != 12) {
-                throw new Violation("value", "S0 is in term 11 and campaigns in term " + campaign + " instead of 12.");
+                throw Violation.of(
+                        "value",
+                        "A server did not campaign in the term after the one that it had saved.",
+                        "S0 is in term 11 and campaigns in term " + campaign + " instead of 12.");
             }
 
             remembers(solution, schedule, new AppendEntries(9));
@@ -180,7 +190,7 @@ final class Crashes {
                 bench.deliver(1, last);
                 bench.boot();
                 if (bench.hasSent(0, told -> told.term() == 9)) {
-                    requireTerm(bench, 9, "it had told S1 of it");
+                    requireTerm(bench, 9, "it had sent that term to another server");
                 }
                 requireGrant(bench, 1, new RequestVote(9, 2, 2)); // S3 had the vote of term 5
             }
@@ -189,8 +199,9 @@ final class Crashes {
 
     private static void requireTerm(Bench bench, long term, String because) {
         if (bench.status().term() != term) {
-            throw new Violation(
+            throw Violation.of(
                     "value",
+                    FixedText.of("A server forgot its term in a crash, although ", because, "."),
                     "S0 boots in term " + bench.status().term() + "; it must remember term " + term + ", because "
                             + because + ".");
         }
@@ -202,8 +213,10 @@ final class Crashes {
 
     private static void requireGrant(Bench bench, int candidate, RequestVote request) {
         if (!bench.ask(candidate, request, RequestVoteReply.class).granted()) {
-            throw new Violation(
+            throw Violation.of(
                     "vote",
+                    "After a restart, a server refused a vote that it had to grant: no other candidate had its vote"
+                            + " in that term.",
                     "S0 denies S" + candidate + " the vote of term " + request.term() + " that it should grant.");
         }
     }
@@ -232,8 +245,10 @@ final class Crashes {
                     RequestVoteReply reply =
                             bench.askQuietly(other, new RequestVote(term, 0, 0), RequestVoteReply.class);
                     if (campaigned && reply != null && reply.granted()) {
-                        throw new Violation(
+                        throw Violation.of(
                                 "M2",
+                                "A server asked for votes, crashed, and then voted for another candidate in the same"
+                                        + " term.",
                                 "S0 asked for votes in term " + term + ", crashed, and then voted for S" + other
                                         + " in term " + term + ".");
                     }

@@ -15,11 +15,12 @@ import dev.assay.labs.raft.RequestVote;
 import dev.assay.labs.raft.RequestVoteReply;
 import dev.assay.labs.raft.Role;
 import dev.assay.labs.raft.testbed.Bench;
+import dev.assay.labs.raft.testbed.ElectionTimeouts;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
@@ -53,16 +54,20 @@ final class OneServer {
         bench.requireRole(Role.FOLLOWER, kept.term(), "it has just booted with that term on its disk");
         bench.runFor(149);
         if (bench.sentCount() > 0) {
-            throw new Violation(
-                    "timeout", "S0 sent " + bench.sent().getFirst().message() + " less than 150 ms after its boot.");
+            throw Violation.of(
+                    "timeout",
+                    "A server sent a message less than 150 ms after it booted.",
+                    "S0 sent " + bench.sent().getFirst().message() + " less than 150 ms after its boot.");
         }
         long term = bench.awaitCampaign("its boot", LATEST_CAMPAIGN_MILLIS - 149);
-        requireEqual("the term of the first campaign after booting in term " + kept.term(), kept.term() + 1, term);
+        requireEqual("term of a server's first campaign after its boot", kept.term() + 1, term);
         for (Bench.Sent sent : bench.sent()) {
             if (sent.message() instanceof RequestVote request
                     && (request.lastLogIndex() != lastLogIndex || request.lastLogTerm() != lastLogTerm)) {
-                throw new Violation(
-                        "request", "S0 asks for votes with " + request + ", which is not the end of its own log.");
+                throw Violation.of(
+                        "request",
+                        "A candidate's vote request did not have the index and term of the last entry on its disk.",
+                        "S0 asks for votes with " + request + ", which is not the end of its own log.");
             }
         }
     }
@@ -90,24 +95,24 @@ final class OneServer {
         long old = past + 1;
         long own = past + 2;
         Bench bench = new Bench(solution, 5, schedule, new HardState(past + 5, NONE), own, own).boot();
-        vote(bench, 1, new RequestVote(past + 4, 3, past + 4), false, past + 5, "its term is old");
-        vote(bench, 1, new RequestVote(past + 5, 2, own), true, past + 5, "S0 has not voted and the logs are equal");
+        vote(bench, 1, new RequestVote(past + 4, 3, past + 4), false, past + 5, "the request's term is old");
+        vote(bench, 1, new RequestVote(past + 5, 2, own), true, past + 5, "it had not voted and the logs are equal");
         requireEqual(
-                "the disk after the first granted vote",
+                "state on a server's disk after it granted its vote",
                 new HardState(past + 5, 1),
                 bench.cluster().disk(0).hardState());
-        vote(bench, 1, new RequestVote(past + 5, 2, own), true, past + 5, "S1 has that vote already");
-        vote(bench, 2, new RequestVote(past + 5, 9, past + 5), false, past + 5, "S1 has the vote of that term");
-        vote(bench, 2, new RequestVote(past + 6, 2, own), true, past + 6, "its term is new");
-        vote(bench, 1, new RequestVote(past + 6, 2, own), false, past + 6, "S2 has the vote of that term");
-        vote(bench, 3, new RequestVote(past + 9, 7, old), false, past + 9, "its log is older");
+        vote(bench, 1, new RequestVote(past + 5, 2, own), true, past + 5, "the same candidate asked again");
+        vote(bench, 2, new RequestVote(past + 5, 9, past + 5), false, past + 5, "it had already voted in that term");
+        vote(bench, 2, new RequestVote(past + 6, 2, own), true, past + 6, "the request's term is new");
+        vote(bench, 1, new RequestVote(past + 6, 2, own), false, past + 6, "it had already voted in that term");
+        vote(bench, 3, new RequestVote(past + 9, 7, old), false, past + 9, "the candidate's log is older");
         requireEqual(
-                "the term after a denied request of term " + (past + 9),
+                "term of a server that had denied a vote request of a higher term",
                 past + 9,
                 bench.status().term());
-        vote(bench, 3, new RequestVote(past + 9, 7, old), false, past + 9, "its log is still older");
-        vote(bench, 4, new RequestVote(past + 9, 2, own), true, past + 9, "nobody has the vote of that term yet");
-        vote(bench, 1, new RequestVote(past + 9, 2, own), false, past + 9, "S4 has the vote of that term");
+        vote(bench, 3, new RequestVote(past + 9, 7, old), false, past + 9, "the candidate's log is still older");
+        vote(bench, 4, new RequestVote(past + 9, 2, own), true, past + 9, "it had not voted in that term yet");
+        vote(bench, 1, new RequestVote(past + 9, 2, own), false, past + 9, "it had already voted in that term");
     }
 
     /** Whoever learns of a new term from a reply has not voted in it, whomever it voted for before. */
@@ -117,7 +122,7 @@ final class OneServer {
             term += 3;
             bench.deliver(2, candidate == 1 ? new AppendEntriesReply(term, false) : new RequestVoteReply(term, false));
             vote(bench, candidate, new RequestVote(term, 0, 0), true, term,
-                    "S0 knows term " + term + " from a reply only, and has not voted in it");
+                    "it had learned the term from a reply and had not voted in it");
         }
     }
 
@@ -126,14 +131,14 @@ final class OneServer {
         PreVoteReply denied = new PreVoteReply(5, false);
         PreVoteReply older = bench.askQuietly(1, new PreVote(8, 9, 1), PreVoteReply.class);
         if (older != null) {
-            requireEqual("the answer to a pre-vote with an older log", denied, older);
+            requireEqual("answer to a pre-vote with an older log", denied, older);
         }
         PreVoteReply equal = bench.askQuietly(1, new PreVote(8, 2, 2), PreVoteReply.class);
         if (equal != null && !equal.equals(denied)) {
-            requireEqual("the answer to a pre-vote of term 8 with an equal log", new PreVoteReply(8, true), equal);
+            requireEqual("answer to a pre-vote with an equal log", new PreVoteReply(8, true), equal);
         }
         bench.deliver(2, new PreVoteReply(8, true));
-        requireEqual("the term after pre-votes of term 8", 5L, bench.status().term());
+        requireEqual("term of a server that had received only pre-votes and their answers", 5L, bench.status().term());
     }
 
     @Test
@@ -152,14 +157,16 @@ final class OneServer {
                 long ownIndex = log.length;
                 long ownTerm = log.length == 0 ? 0 : log[log.length - 1];
                 for (long term = ownTerm - 1; term <= ownTerm + 1; term++) {
-                    for (long step : new long[] {-2, -1, 0, 1, 7}) {
+                    for (long step : new long[] {-2, -1, 0, 1, 7, (1L << 32) - 1}) {
                         long index = ownIndex + step;
                         boolean possible = index == 0 && term == 0 || index > 0 && term > 0;
                         if (possible) {
                             boolean newer = term > ownTerm || term == ownTerm && index >= ownIndex;
                             Bench bench = new Bench(solution, 3, schedule, new HardState(999, NONE), log).boot();
                             vote(bench, 1, new RequestVote(1_000, index, term), newer, 1_000,
-                                    "S0's own log ends with (index " + ownIndex + ", term " + ownTerm + ")");
+                                    term == ownTerm
+                                            ? "both logs end in the same term, so the last index decides"
+                                            : "the logs end in different terms, so the last term decides");
                         }
                     }
                 }
@@ -181,12 +188,12 @@ final class OneServer {
             heartbeat(bench, 1, 499, false, 500);
             heartbeat(bench, 1, 500, true, 500);
             heartbeat(bench, 2, 700, true, 700);
-            bench.requireRole(Role.FOLLOWER, 700, "it heard the leader of term 700");
+            bench.requireRole(Role.FOLLOWER, 700, "it heard the leader of a higher term");
 
             Bench voter = new Bench(solution, 3, schedule, new HardState(5, NONE)).boot();
-            vote(voter, 1, new RequestVote(6, 0, 0), true, 6, "term 6 is new");
+            vote(voter, 1, new RequestVote(6, 0, 0), true, 6, "the request's term is new");
             heartbeat(voter, 1, 6, true, 6);
-            vote(voter, 2, new RequestVote(6, 0, 0), false, 6, "S1 has the vote of term 6, and its heartbeat");
+            vote(voter, 2, new RequestVote(6, 0, 0), false, 6, "a heartbeat does not free the term's vote");
 
             candidates(solution, schedule);
             leaders(solution, schedule);
@@ -197,14 +204,14 @@ final class OneServer {
         Bench beaten = new Bench(solution, 3, schedule, HardState.INITIAL).boot();
         long term = beaten.awaitCampaign("its boot", LATEST_CAMPAIGN_MILLIS);
         heartbeat(beaten, 2, term, true, term);
-        beaten.requireRole(Role.FOLLOWER, term, "S2 leads its term");
-        vote(beaten, 1, new RequestVote(term, 0, 0), false, term, "S0 has voted for itself in that term");
+        beaten.requireRole(Role.FOLLOWER, term, "another server leads its term");
+        vote(beaten, 1, new RequestVote(term, 0, 0), false, term, "it had voted for itself in that term");
 
         Bench denied = new Bench(solution, 3, schedule, HardState.INITIAL).boot();
         term = denied.awaitCampaign("its boot", LATEST_CAMPAIGN_MILLIS);
         denied.deliver(1, new RequestVoteReply(term + 3, false));
         denied.requireRole(Role.FOLLOWER, term + 3, "its request was denied with a higher term");
-        denied.awaitCampaign("a denial with a higher term, and silence", LATEST_CAMPAIGN_MILLIS);
+        denied.awaitCampaign("a denial with a higher term", LATEST_CAMPAIGN_MILLIS);
 
         Bench outrun = new Bench(solution, 3, schedule, HardState.INITIAL).boot();
         outrun.awaitCampaign("its boot", LATEST_CAMPAIGN_MILLIS);
@@ -212,17 +219,17 @@ final class OneServer {
 
         Bench late = new Bench(solution, 3, schedule, HardState.INITIAL).boot();
         term = late.awaitCampaign("its boot", LATEST_CAMPAIGN_MILLIS);
-        vote(late, 1, new RequestVote(term + 1, 0, 0), true, term + 1, "its term is new");
+        vote(late, 1, new RequestVote(term + 1, 0, 0), true, term + 1, "the request's term is new");
         late.requireRole(Role.FOLLOWER, term + 1, "a candidate of a higher term spoke");
 
         Bench steady = new Bench(solution, 3, schedule, new HardState(5, NONE)).boot();
         term = steady.awaitCampaign("its boot", LATEST_CAMPAIGN_MILLIS);
         heartbeat(steady, 1, term - 1, false, term);
-        vote(steady, 2, new RequestVote(term - 1, 0, 0), false, term, "its term is old");
-        vote(steady, 2, new RequestVote(term, 0, 0), false, term, "S0 has voted for itself in that term");
+        vote(steady, 2, new RequestVote(term - 1, 0, 0), false, term, "the request's term is old");
+        vote(steady, 2, new RequestVote(term, 0, 0), false, term, "it had voted for itself in that term");
         steady.deliver(2, new RequestVoteReply(term - 1, false));
         steady.deliver(1, new RequestVoteReply(term, true));
-        steady.requireRole(Role.LEADER, term, "neither old messages nor a rival end a candidacy, and S1 voted for it");
+        steady.requireRole(Role.LEADER, term, "old messages and rivals do not end a campaign, and it got a majority");
     }
 
     private static void leaders(RaftSolution solution, Schedule schedule) {
@@ -246,7 +253,9 @@ final class OneServer {
             RequestVote request = new RequestVote(term + 1, log, log);
             RequestVoteReply reply = rivalled.askQuietly(1, request, RequestVoteReply.class);
             if (rivalled.status().role() != Role.LEADER) { // a leader may ignore its rivals
-                requireEqual("the answer to " + request, new RequestVoteReply(term + 1, log == 2), reply);
+                requireEqual(
+                        "answer of a leader that stepped down for a vote request",
+                        new RequestVoteReply(term + 1, log == 2), reply);
                 requireDeposed(rivalled, term + 1, "a candidate with a higher term spoke");
             }
         }
@@ -255,8 +264,8 @@ final class OneServer {
         term = leader.makeLeader();
         heartbeat(leader, 1, term - 1, false, term);
         leader.requireRole(Role.LEADER, term, "a heartbeat of an older term changes nothing");
-        vote(leader, 1, new RequestVote(term - 1, 0, 0), false, term, "its term is old");
-        vote(leader, 2, new RequestVote(term, 0, 0), false, term, "S0 leads that term");
+        vote(leader, 1, new RequestVote(term - 1, 0, 0), false, term, "the request's term is old");
+        vote(leader, 2, new RequestVote(term, 0, 0), false, term, "it leads that term");
         leader.requireRole(Role.LEADER, term, "a request for votes in its own term changes nothing");
         leader.deliver(1, new AppendEntriesReply(term - 1, false));
         leader.requireRole(Role.LEADER, term, "an answer of an older term changes nothing");
@@ -269,21 +278,30 @@ final class OneServer {
         int before = bench.sentCount();
         bench.runFor(110);
         if (bench.hasSent(before, AppendEntries.class::isInstance)) {
-            throw new Violation(
-                    "deposed", "S0 is no longer leader, because " + because + ", but still sends heartbeats.");
+            throw Violation.of(
+                    "deposed",
+                    FixedText.of("A leader had to step down because ", because, ", but it kept sending heartbeats."),
+                    "S0 is no longer leader, because " + because + ", but still sends heartbeats.");
         }
         if (bench.hasSent(before, RequestVote.class::isInstance)) {
-            throw new Violation(
-                    "timeout", "S0 campaigns less than 150 ms after it has lost its office, because " + because + ".");
+            throw Violation.of(
+                    "timeout",
+                    FixedText.of(
+                            "A leader stepped down because ",
+                            because,
+                            ", and started a campaign less than 150 ms later."),
+                    "S0 campaigns less than 150 ms after it has lost its office, because " + because + ".");
         }
-        bench.awaitCampaign("losing its office, and silence", LATEST_CAMPAIGN_MILLIS - 130);
+        bench.awaitCampaign("stepping down as leader", LATEST_CAMPAIGN_MILLIS - 130);
         int elected = bench.sentCount();
         bench.elect();
         requireAnnounced(bench, elected);
         int announced = bench.sentCount();
         bench.runFor(1_000);
         if (!bench.hasSent(announced, AppendEntries.class::isInstance)) {
-            throw new Violation("heartbeat", "S0 is elected again, sends one round of heartbeats, and then no more.");
+            throw Violation.of(
+                    "heartbeat",
+                    "A server that was elected a second time sent one round of heartbeats and then no more.");
         }
     }
 
@@ -305,15 +323,17 @@ final class OneServer {
                     quiet.runFor(gaps.nextLong(100, 121));
                 }
                 if (quiet.status().role() != Role.FOLLOWER || quiet.hasSent(0, RequestVote.class::isInstance)) {
-                    throw new Violation(
-                            "timeout", "S0 campaigns although S1 leads and sends a heartbeat every 100 to 120 ms.");
+                    throw Violation.of(
+                            "timeout",
+                            "A follower campaigned although its leader sent a heartbeat every 100 to 120 ms.");
                 }
             }
             long lastHeartbeat = quiet.now();
             quiet.awaitCampaign("its leader's last heartbeat", 1_050);
             if (quiet.now() - lastHeartbeat < 150) {
-                throw new Violation(
+                throw Violation.of(
                         "timeout",
+                        "A follower started a campaign less than 150 ms after a heartbeat.",
                         "S0 campaigns " + (quiet.now() - lastHeartbeat)
                                 + " ms after a heartbeat; 150 ms is the least.");
             }
@@ -326,13 +346,13 @@ final class OneServer {
                     round -> new RequestVote(5 + round, 1, 1));
             requireCampaign(solution, schedule, "vote requests of an older term", round -> new RequestVote(3, 2, 2));
             requireCampaign(solution, schedule, "vote requests with an old log", round -> new RequestVote(4, 1, 1));
-            requireCampaign(solution, schedule, "requests for a vote that S2 has", round -> new RequestVote(4, 2, 2));
+            requireCampaign(solution, schedule, "requests for a used vote", round -> new RequestVote(4, 2, 2));
             requireCampaign(solution, schedule, "late votes", round -> new RequestVoteReply(3, true));
             requireCampaign(solution, schedule, "late answers to heartbeats", round -> new AppendEntriesReply(3, true));
             requireCampaign(solution, schedule, "pre-votes", round -> new PreVote(5, 2, 2));
 
             requireNextCampaign(solution, schedule, "denials", term -> new RequestVoteReply(term, false));
-            requireNextCampaign(solution, schedule, "S1's vote", term -> new RequestVoteReply(term, true));
+            requireNextCampaign(solution, schedule, "copies of one vote", term -> new RequestVoteReply(term, true));
             requireNextCampaign(solution, schedule, "vote requests of a rival", term -> new RequestVote(term, 0, 0));
 
             requireTimeAfter(solution, schedule, "the leader of its term spoke", AppendEntries::new);
@@ -342,10 +362,11 @@ final class OneServer {
             Bench generous = new Bench(solution, 3, schedule, new HardState(4, NONE), 2, 2).boot();
             for (int round = 1; round <= 30; round++) {
                 RequestVoteReply reply = generous.ask(1, new RequestVote(4 + round, 2, 2), RequestVoteReply.class);
-                requireEqual("the answer to a vote request of a new term with an equal log", true, reply.granted());
+                requireEqual("answer to a vote request of a new term with an equal log", true, reply.granted());
                 generous.runFor(100);
                 if (generous.hasSent(0, RequestVote.class::isInstance)) {
-                    throw new Violation("timeout", "S0 campaigns less than 150 ms after it granted its vote.");
+                    throw Violation.of(
+                            "timeout", "A server started a campaign less than 150 ms after it granted its vote.");
                 }
             }
         });
@@ -372,8 +393,12 @@ final class OneServer {
                 return;
             }
         }
-        throw new Violation(
+        throw Violation.of(
                 "timeout",
+                FixedText.of(
+                        "A server did not campaign in time while it received only ",
+                        what,
+                        ". These messages must not restart the election timer."),
                 "S0 did not campaign within " + LATEST_CAMPAIGN_MILLIS + " ms, while all that it received was " + what
                         + ".");
     }
@@ -383,14 +408,19 @@ final class OneServer {
             RaftSolution solution, Schedule schedule, String what, LongFunction<RaftMessage> event) {
         Bench twin = new Bench(solution, 3, schedule, HardState.INITIAL).boot();
         long term = twin.awaitCampaign("its boot", LATEST_CAMPAIGN_MILLIS);
-        twin.awaitCampaign("a campaign that nobody answered", LATEST_CAMPAIGN_MILLIS);
+        twin.awaitCampaign("an unanswered campaign", LATEST_CAMPAIGN_MILLIS);
         Bench bench = new Bench(solution, 3, schedule, HardState.INITIAL).boot();
         bench.runFor(twin.now() - 25); // it may decide to campaign 20 ms before its requests leave
         bench.deliver(1, event.apply(term));
         bench.runFor(149);
         if (bench.hasSent(0, sent -> sent instanceof RequestVote request && request.term() > term)) {
-            throw new Violation(
-                    "timeout", "S0 was a candidate, then " + what + ", and it campaigns again less than 150 ms later.");
+            throw Violation.of(
+                    "timeout",
+                    FixedText.of(
+                            "A server was a candidate, then ",
+                            what,
+                            ", and it campaigned again less than 150 ms later."),
+                    "S0 was a candidate, then " + what + ", and it campaigns again less than 150 ms later.");
         }
     }
 
@@ -412,7 +442,7 @@ final class OneServer {
         }
         Bench bench = follower(solution, schedule, patient).runFor(shortest);
         vote(bench, 2, new RequestVote(3, 0, 0), true, 3,
-                "its leader has been silent for " + shortest + " ms, after which S0 campaigns");
+                "its leader had been silent for longer than its shortest election timeout");
     }
 
     /** A server that has heard so many heartbeats of S1 in term 1, the last one just now. */
@@ -456,14 +486,14 @@ final class OneServer {
             requireNoLeader(bench, "votes of the term before", size);
         }
         for (int voter = 1; voter <= needed; voter++) {
-            requireNoLeader(bench, (voter - 1) + " votes besides its own", size);
+            requireNoLeader(bench, "fewer voters than a majority", size);
             bench.deliver(voter, new RequestVoteReply(term, true));
             if (voter < needed) {
                 bench.deliver(voter, new RequestVoteReply(term, true));
                 bench.deliver(voter, new RequestVoteReply(term, true));
             }
         }
-        bench.requireRole(Role.LEADER, term, needed + " votes and its own are a majority of " + size);
+        bench.requireRole(Role.LEADER, term, "the votes it got and its own are a majority");
         requireAnnounced(bench, 0);
         int before = bench.sentCount();
         for (int voter = 1; voter < size; voter++) {
@@ -477,8 +507,10 @@ final class OneServer {
                 .filter(sent -> sent.message() instanceof AppendEntries)
                 .count();
         if (heartbeats > size - 1) {
-            throw new Violation(
-                    "announce", "S0 leads term " + term + " already; late votes made it announce itself again.");
+            throw Violation.of(
+                    "announce",
+                    "A server that was already leader announced itself to all servers again for each late vote.",
+                    "S0 leads term " + term + " already; late votes made it announce itself again.");
         }
     }
 
@@ -490,10 +522,10 @@ final class OneServer {
             if (bench.sent().stream()
                     .skip(since)
                     .noneMatch(sent -> sent.to() == follower && sent.message() instanceof AppendEntries)) {
-                throw new Violation(
+                throw Violation.of(
                         "announce",
-                        "S0 has won term " + bench.status().term() + " but has not told S" + other
-                                + " within 20 ms.");
+                        "A new leader did not send a heartbeat to every other server within 20 ms.",
+                        "S0 has won term " + bench.status().term() + " but has not told S" + other + " within 20 ms.");
             }
         }
     }
@@ -501,8 +533,8 @@ final class OneServer {
     private static void countsOnlyThisTerm(Bench bench, int size) {
         long first = bench.awaitCampaign("its boot", LATEST_CAMPAIGN_MILLIS);
         bench.deliver(1, new RequestVoteReply(first, true));
-        long second = bench.awaitCampaign("a campaign that nobody answered", LATEST_CAMPAIGN_MILLIS);
-        requireEqual("the term of the campaign after the one in term " + first, first + 1, second);
+        long second = bench.awaitCampaign("an unanswered campaign", LATEST_CAMPAIGN_MILLIS);
+        requireEqual("term of the campaign that followed a failed campaign", first + 1, second);
         for (int voter = 1; voter < size / 2; voter++) {
             bench.deliver(voter + 1, new RequestVoteReply(second, true));
         }
@@ -514,7 +546,10 @@ final class OneServer {
 
     private static void requireNoLeader(Bench bench, String got, int size) {
         if (bench.status().role() == Role.LEADER) {
-            throw new Violation("majority", "S0 leads a cluster of " + size + " with " + got + ".");
+            throw Violation.of(
+                    "majority",
+                    FixedText.of("A candidate became leader with ", got, "."),
+                    "S0 leads a cluster of " + size + " with " + got + ".");
         }
     }
 
@@ -531,20 +566,20 @@ final class OneServer {
         schedules.forEach(schedule -> {
             Bench alone = new Bench(solution, 3, schedule, HardState.INITIAL).boot();
             alone.awaitCampaign("its boot", LATEST_CAMPAIGN_MILLIS);
-            requireFreshTimeouts("a campaign that nobody answered", round -> alone);
+            ElectionTimeouts.requireRandom("an unanswered campaign", round -> alone);
 
             Bench restless = new Bench(solution, 3, schedule, HardState.INITIAL).boot();
-            requireFreshTimeouts("its boot", round -> restless.restart());
+            ElectionTimeouts.requireRandom("its boot", round -> restless.restart());
 
             Bench deposed = new Bench(solution, 3, schedule, HardState.INITIAL).boot();
             deposed.awaitCampaign("its boot", LATEST_CAMPAIGN_MILLIS);
-            requireFreshTimeouts("losing its office", round -> {
+            ElectionTimeouts.requireRandom("stepping down as leader", round -> {
                 long term = deposed.elect();
                 return deposed.deliver(1, new AppendEntriesReply(term + 1, false));
             });
 
-            requireFreshTimeouts("its leader's last heartbeat", round -> follower(solution, schedule, round));
-            requireFreshTimeouts("its last vote", round -> {
+            ElectionTimeouts.requireRandom("its leader's last heartbeat", round -> follower(solution, schedule, round));
+            ElectionTimeouts.requireRandom("its last vote", round -> {
                 Bench voter = new Bench(solution, 3, schedule, HardState.INITIAL).boot();
                 for (int term = 1; term <= round; term++) {
                     voter.runFor(20).deliver(1, new RequestVote(term, 0, 0));
@@ -554,56 +589,37 @@ final class OneServer {
         });
     }
 
-    /**
-     * Requires a hundred timeouts to differ as the contract says. A range of 100 ms shows less than 75 of them with a
-     * probability of 10<sup>-11</sup>.
-     *
-     * @param since what happened last to a server
-     * @param event makes that happen, for the rounds 1 to 100
-     */
-    private static void requireFreshTimeouts(String since, IntFunction<Bench> event) {
-        TreeSet<Long> timeouts = new TreeSet<>();
-        for (int round = 1; round <= 100; round++) {
-            Bench bench = event.apply(round);
-            long began = bench.now();
-            bench.awaitCampaign(since, LATEST_CAMPAIGN_MILLIS);
-            timeouts.add(bench.now() - began);
-        }
-        if (timeouts.first() < 150 || timeouts.last() > 1_020) {
-            throw new Violation(
-                    "timeout",
-                    "S0 campaigned " + timeouts.first() + " to " + timeouts.last() + " ms after " + since
-                            + "; a timeout lies between 150 and 1000 ms.");
-        }
-        if (timeouts.size() < 5 || timeouts.last() - timeouts.first() < 75) {
-            throw new Violation(
-                    "timeout",
-                    "S0's 100 timeouts after " + since + " took " + timeouts.size() + " different values between "
-                            + timeouts.first() + " and " + timeouts.last()
-                            + " ms; they must be drawn afresh from a range of at least 100 ms.");
-        }
-    }
-
     private static void vote(Bench bench, int from, RequestVote request, boolean granted, long term, String because) {
         RequestVoteReply reply = bench.ask(from, request, RequestVoteReply.class);
         if (reply.granted() != granted) {
-            throw new Violation(
+            throw Violation.of(
                     "vote",
+                    FixedText.of(
+                            "A server ",
+                            granted ? "refused a vote that it had to grant" : "granted a vote that it had to refuse",
+                            ": ",
+                            because,
+                            "."),
                     "S0 " + (granted ? "denied" : "granted") + " S" + from + "'s " + request + "; it should "
                             + (granted ? "grant" : "deny") + " it: " + because + ".");
         }
-        requireEqual("the term in the answer to " + request, term, reply.term());
+        requireEqual("term in the answer to a vote request", term, reply.term());
     }
 
     private static void heartbeat(Bench bench, int from, long heartbeatTerm, boolean success, long term) {
         AppendEntriesReply reply = bench.ask(from, new AppendEntries(heartbeatTerm), AppendEntriesReply.class);
         requireEqual(
-                "the answer to a heartbeat of term " + heartbeatTerm, new AppendEntriesReply(term, success), reply);
+                success ? "answer to a current leader's heartbeat" : "answer to a heartbeat of an older term",
+                new AppendEntriesReply(term, success),
+                reply);
     }
 
     private static void requireEqual(String what, Object expected, Object actual) {
         if (!expected.equals(actual)) {
-            throw new Violation("value", "Wrong: " + what + ". It is " + actual + ", it should be " + expected + ".");
+            throw Violation.of(
+                    "value",
+                    FixedText.of("The ", what, " was wrong."),
+                    "Wrong: the " + what + ". It is " + actual + ", it should be " + expected + ".");
         }
     }
 }

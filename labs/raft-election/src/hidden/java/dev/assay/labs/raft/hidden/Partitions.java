@@ -43,7 +43,10 @@ final class Partitions {
             for (int step = 0; step < 50; step++) {
                 cluster.runFor(100);
                 if (cluster.leads(alone)) {
-                    throw new Violation("quorum", "S" + alone + " is alone and leads.");
+                    throw Violation.of(
+                            "quorum",
+                            "A server that was cut off from both others became leader.",
+                            "S" + alone + " is alone and leads.");
                 }
             }
             cluster.network().reconnect(other);
@@ -111,8 +114,10 @@ final class Partitions {
                 cluster.runFor(100);
                 for (int survivor : survivors) {
                     if (cluster.leads(survivor)) {
-                        throw new Violation(
-                                "quorum", "S" + survivor + " leads, although three of five servers are down.");
+                        throw Violation.of(
+                                "quorum",
+                                "A server became leader although three of five servers were down.",
+                                "S" + survivor + " leads, although three of five servers are down.");
                     }
                 }
             }
@@ -140,8 +145,9 @@ final class Partitions {
             }
             mute.awaitLeader("the leader's outgoing links were cut", mute.allBut(old));
             if (!mute.world().runUntil(() -> !mute.leads(old), 3_000)) {
-                throw new Violation(
+                throw Violation.of(
                         "deposed",
+                        "A leader kept leading for 3 s although it received the heartbeats of its successor.",
                         "S" + old + " still leads 3 s after its successor was elected, whose heartbeats it gets.");
             }
             mute.network().heal();

@@ -31,8 +31,9 @@ final class Stretch {
             cluster.runFor(3_000);
             if (cluster.leaderOf(cluster.everybody()) != leader
                     || cluster.status(leader).term() != term) {
-                throw new Violation(
+                throw Violation.of(
                         "pre-vote",
+                        "A server that had been cut off for 10 s came back and forced a new election.",
                         "S" + away + " was cut off for 10 s; its return cost S" + leader + " the leadership of term "
                                 + term + ".");
             }
@@ -53,8 +54,10 @@ final class Stretch {
             int leader = cluster.awaitSettledLeader("five servers booted");
             cluster.network().isolate(leader);
             if (!cluster.world().runUntil(() -> !cluster.leads(leader), 2_000)) {
-                throw new Violation(
-                        "quorum", "S" + leader + " has heard nobody for 2 s and still thinks that it leads.");
+                throw Violation.of(
+                        "quorum",
+                        "A leader that had heard from no follower for 2 s still considered itself the leader.",
+                        "S" + leader + " has heard nobody for 2 s and still thinks that it leads.");
             }
         });
     }

@@ -8,6 +8,7 @@ import dev.assay.labs.raft.RaftSolution;
 import dev.assay.labs.raft.RaftStatus;
 import dev.assay.labs.raft.RequestVoteReply;
 import dev.assay.labs.raft.Role;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.LinkOptions;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
@@ -112,8 +113,10 @@ public final class Bench {
     public <A extends RaftMessage> A ask(int from, RaftMessage message, Class<A> answer) {
         A found = askQuietly(from, message, answer);
         if (found == null) {
-            throw new Violation(
-                    "answer", "S0 (term " + status().term() + ") did not answer " + message + " of S" + from + ".");
+            throw Violation.of(
+                    "answer",
+                    "A server did not answer a request within 20 ms.",
+                    "S0 (term " + status().term() + ") did not answer " + message + " of S" + from + ".");
         }
         return found;
     }
@@ -153,8 +156,14 @@ public final class Bench {
     /** Requires S0's role and term. */
     public void requireRole(Role role, long term, String because) {
         if (status().role() != role || status().term() != term) {
-            throw new Violation(
+            throw Violation.of(
                     "role",
+                    FixedText.of(
+                            "A server had the wrong role or term. It had to be a ",
+                            word(role),
+                            ", because ",
+                            because,
+                            "."),
                     "S0 is " + word(status().role()) + " in term " + status().term() + "; it should be " + word(role)
                             + " in term " + term + ", because " + because + ".");
         }

@@ -3,6 +3,7 @@ package dev.assay.labs.raft.testbed;
 import dev.assay.labs.raft.AppendEntries;
 import dev.assay.labs.raft.AppendEntriesReply;
 import dev.assay.labs.raft.HardState;
+import dev.assay.labs.raft.PreVote;
 import dev.assay.labs.raft.PreVoteReply;
 import dev.assay.labs.raft.RaftContext;
 import dev.assay.labs.raft.RaftMessage;
@@ -13,6 +14,7 @@ import dev.assay.labs.raft.RequestVote;
 import dev.assay.labs.raft.RequestVoteReply;
 import dev.assay.labs.raft.Role;
 import dev.assay.simulator.Cluster;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.LinkOptions;
 import dev.assay.simulator.Monitor;
 import dev.assay.simulator.Network;
@@ -20,6 +22,9 @@ import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.raft.ElectionRules;
 import dev.assay.simulator.raft.ElectionView;
+import dev.assay.simulator.raft.ServerRules;
+import dev.assay.simulator.raft.ServerView;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** A cluster of Raft servers with their disks, watched by the lab's monitors. Servers are named S0, S1 and so on. */
@@ -81,6 +86,12 @@ public final class RaftCluster {
     public RaftCluster requireAnnouncement() {
         world.watch(new Announcement(this));
         return this;
+    }
+
+    /** Checks every server's answers, votes, roles, disk and timers; needs a schedule in the order of time. */
+    public RaftCluster checkEachServer() {
+        ServerRules.watch(world, new View());
+        return requireAnnouncement();
     }
 
     /** How often {@code status()} is asked after every handler. A server must not notice. */
@@ -181,14 +192,17 @@ public final class RaftCluster {
     /**
      * M9: waits until a group has a leader.
      *
-     * @param since what happened last, completing the sentence "No leader 30 s after ..."
+     * @param since a string constant: what happened last, completing the sentence "No leader 30 s after ..."
      * @param group servers that run and reach each other
      * @return the leader's id
      * @throws Violation if there is none after 30 s
      */
     public int awaitLeader(String since, int... group) {
         if (!world.runUntil(() -> leaderOf(group) != RaftNode.NONE, LEADER_WITHIN_MILLIS)) {
-            throw new Violation("M9", "No leader 30 s after " + since + ".");
+            throw Violation.of(
+                    "M9",
+                    FixedText.of("The servers that can reach each other had no common leader 30 s after ", since, "."),
+                    "No leader 30 s after " + since + ".");
         }
         return leaderOf(group);
     }
@@ -213,15 +227,19 @@ public final class RaftCluster {
     /**
      * Requires that nothing changes for so long in a group: the same leader, the same term.
      *
-     * @param where completes "S0 led term 3 ..."
+     * @param where a string constant that completes "S0 led term 3 ..."
      * @param group servers that run and reach each other, the leader among them
      */
     public void requireCalm(int leader, long millis, String where, int... group) {
         long term = statuses[leader].term();
         runFor(millis);
         if (leaderOf(group) != leader || statuses[leader].term() != term) {
-            throw new Violation(
+            throw Violation.of(
                     "stable",
+                    FixedText.of(
+                            "The leader ",
+                            where,
+                            " was replaced, or its term changed, although nothing disturbed it."),
                     "S" + leader + " led term " + term + " " + where + ", but did not keep it for " + millis / 1000
                             + " s.");
         }
@@ -232,7 +250,7 @@ public final class RaftCluster {
     }
 
     /** How the rules of elections see this lab. */
-    private final class View implements ElectionView<RaftMessage> {
+    private final class View implements ServerView<RaftMessage> {
         @Override
         public Kind kind(RaftMessage message) {
             // Every monitor asks this of every message, and a switch over types is several times as slow.
@@ -280,6 +298,46 @@ public final class RaftCluster {
         public boolean isCandidate(int id) {
             return statuses[id].role() == Role.CANDIDATE;
         }
+
+        @Override
+        public long savedTerm(int id) {
+            return disks[id].hardState().term();
+        }
+
+        @Override
+        public int savedVote(int id) {
+            return disks[id].hardState().votedFor();
+        }
+
+        @Override
+        public boolean asksForPreVote(RaftMessage message) {
+            return message instanceof PreVote;
+        }
+
+        @Override
+        public boolean grantsPreVote(RaftMessage message) {
+            return message instanceof PreVoteReply reply && reply.granted();
+        }
+
+        @Override
+        public boolean describesLog(int candidate, RaftMessage request) {
+            Disk disk = disks[candidate];
+            return request.equals(new RequestVote(request.term(), disk.lastLogIndex(), disk.lastLogTerm()));
+        }
+
+        @Override
+        public AnswerCheck<RaftMessage> answerTo(int id, RaftMessage heartbeat) {
+            long term = Math.max(term(id), heartbeat.term());
+            return answer -> answer.equals(new AppendEntriesReply(term, heartbeat.term() == term))
+                    ? Optional.empty()
+                    : Optional.of("The answer to a heartbeat has the server's term after it has handled the"
+                            + " heartbeat, and is a success unless the heartbeat is of an older term.");
+        }
+
+        @Override
+        public boolean listsTimerEvents() {
+            return true;
+        }
     }
 
     /** Asks every server for its status after each of its handlers, first of all monitors. */
@@ -291,8 +349,9 @@ public final class RaftCluster {
                 world.ask(id, RaftNode::status);
             }
             if (status == null || status.role() == null || status.term() < 0) {
-                throw new Violation(
+                throw Violation.of(
                         "API",
+                        "A server's status() returned null, no role, or a negative term.",
                         "S" + id + ".status() gave " + (status == null ? "null" : "no role or a negative term") + ".");
             }
             statuses[id] = status;

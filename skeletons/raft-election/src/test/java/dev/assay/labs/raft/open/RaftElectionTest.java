@@ -11,6 +11,7 @@ import dev.assay.labs.raft.RequestVoteReply;
 import dev.assay.labs.raft.Role;
 import dev.assay.labs.raft.testbed.Bench;
 import dev.assay.labs.raft.testbed.RaftCluster;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Violation;
 import org.junit.jupiter.api.Test;
 
@@ -30,13 +31,17 @@ final class RaftElectionTest {
             bench.requireRole(Role.FOLLOWER, 2, "it has just booted with that term on its disk");
             bench.runFor(149);
             if (bench.sentCount() > 0) {
-                throw new Violation(
+                throw Violation.of(
                         "timeout",
+                        "A server sent a message less than 150 ms after it booted.",
                         "S0 sent " + bench.sent().getFirst().message() + " less than 150 ms after its boot.");
             }
             long term = bench.awaitCampaign("its boot", 901);
             if (term != 3) {
-                throw new Violation("value", "S0 booted in term 2 and campaigns in term " + term + " instead of 3.");
+                throw Violation.of(
+                        "value",
+                        "A server's first campaign was not in the term after the one on its disk.",
+                        "S0 booted in term 2 and campaigns in term " + term + " instead of 3.");
             }
         });
     }
@@ -62,8 +67,9 @@ final class RaftElectionTest {
         RequestVoteReply expected = new RequestVoteReply(term, granted);
         RequestVoteReply reply = bench.ask(from, request, RequestVoteReply.class);
         if (!expected.equals(reply)) {
-            throw new Violation(
+            throw Violation.of(
                     "vote",
+                    FixedText.of("A server gave the wrong answer to a vote request: ", because, "."),
                     "S0 answered S" + from + "'s " + request + " with " + reply + "; right is " + expected + ": "
                             + because + ".");
         }

@@ -27,7 +27,7 @@ final class Announcement implements Monitor<RaftMessage> {
 
     @Override
     public void sent(int from, int to, RaftMessage message) {
-        if (message instanceof AppendEntries heartbeat) {
+        if (message instanceof AppendEntries heartbeat && !cluster.isPuppet(from)) {
             leads(from, heartbeat.term());
             requireTold(from); // before it counts: the first heartbeat may itself come too late
             told[from] |= 1 << to;
@@ -54,11 +54,12 @@ final class Announcement implements Monitor<RaftMessage> {
 
     private void requireTold(int leader) {
         int everybody = (1 << cluster.size()) - 1 & ~(1 << leader);
-        boolean late = cluster.world().nowNanos() - sinceNanos[leader] > LIMIT_NANOS;
+        boolean late = cluster.world().timerNanos(leader) - sinceNanos[leader] > LIMIT_NANOS;
         if (ledTerm[leader] != NO_TERM && late && told[leader] != everybody) {
             int forgotten = Integer.numberOfTrailingZeros(everybody & ~told[leader]);
-            throw new Violation(
+            throw Violation.of(
                     "announce",
+                    "A new leader did not send a heartbeat to every other server within 20 ms.",
                     "S" + leader + " has led term " + ledTerm[leader] + " for 20 ms and has not told S" + forgotten
                             + ".");
         }
@@ -67,7 +68,7 @@ final class Announcement implements Monitor<RaftMessage> {
     private void leads(int id, long term) {
         if (ledTerm[id] != term) {
             ledTerm[id] = term;
-            sinceNanos[id] = cluster.world().nowNanos();
+            sinceNanos[id] = cluster.world().timerNanos(id);
             told[id] = 0;
         }
     }

@@ -11,7 +11,7 @@ import java.util.List;
 public final class Plays implements Playground<RaftSolution> {
     @Override
     public void open(RaftSolution solution, Schedule schedule, ClientMoves clients) {
-        RaftCluster cluster = new RaftCluster(solution, 3, schedule).boot();
+        RaftCluster cluster = new RaftCluster(solution, 3, schedule).checkEachServer().boot();
         clients.check("a leader is elected", () -> cluster.awaitLeader("the trouble ended"));
     }
 

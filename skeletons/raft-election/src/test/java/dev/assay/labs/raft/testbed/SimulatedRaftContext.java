@@ -42,7 +42,9 @@ final class SimulatedRaftContext extends NodeContext<RaftMessage> implements Raf
                 throw misuse("saved null; a hard state is never null.");
             }
             if (state.term() < 0 || state.votedFor() < RaftNode.NONE || state.votedFor() >= clusterSize()) {
-                throw misuse("saved " + state + ", which is no term and server of this cluster.");
+                throw misuse(
+                        "saved a negative term, or a vote for a server that does not exist.",
+                        "saved " + state + ", which is no term and server of this cluster.");
             }
             effect(state, () -> disk.write(state));
         }

@@ -1,0 +1,49 @@
+package dev.assay.labs.raft.testbed;
+
+import dev.assay.simulator.FixedText;
+import dev.assay.simulator.Violation;
+import java.util.TreeSet;
+import java.util.function.IntFunction;
+
+/** Measures a server's election timeouts, which must be random so that split votes end. */
+public final class ElectionTimeouts {
+    /** The longest legal election timeout, 1,000 ms, and room for the round trip of a pre-vote. */
+    public static final long LATEST_CAMPAIGN_MILLIS = 1_200;
+
+    private ElectionTimeouts() {}
+
+    /**
+     * Requires a hundred timeouts to differ as the contract says. A range of 100 ms shows less than 75 of them with a
+     * probability of 10<sup>-11</sup>.
+     *
+     * @param since a string constant: what happened last to a server
+     * @param event makes that happen, for the rounds 1 to 100
+     */
+    public static void requireRandom(String since, IntFunction<Bench> event) {
+        TreeSet<Long> timeouts = new TreeSet<>();
+        for (int round = 1; round <= 100; round++) {
+            Bench bench = event.apply(round);
+            long began = bench.now();
+            bench.awaitCampaign(since, LATEST_CAMPAIGN_MILLIS);
+            timeouts.add(bench.now() - began);
+        }
+        if (timeouts.first() < 150 || timeouts.last() > 1_020) {
+            throw Violation.of(
+                    "timeout",
+                    FixedText.of("A server's election timeout after ", since, " was not between 150 and 1,000 ms."),
+                    "S0 campaigned " + timeouts.first() + " to " + timeouts.last() + " ms after " + since
+                            + "; a timeout lies between 150 and 1000 ms.");
+        }
+        if (timeouts.size() < 5 || timeouts.last() - timeouts.first() < 75) {
+            throw Violation.of(
+                    "timeout",
+                    FixedText.of(
+                            "A server's election timeouts after ",
+                            since,
+                            " were too similar. Each must be drawn again, from a range of at least 100 ms."),
+                    "S0's 100 timeouts after " + since + " took " + timeouts.size() + " different values between "
+                            + timeouts.first() + " and " + timeouts.last()
+                            + " ms; they must be drawn afresh from a range of at least 100 ms.");
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package dev.assay.labs.raft.testbed;
+
+import dev.assay.labs.raft.RaftMessage;
+import dev.assay.simulator.LinkOptions;
+import dev.assay.simulator.Monitor;
+import dev.assay.simulator.Violation;
+import java.util.Arrays;
+
+/** While a leader has a majority, it keeps its term, sends few messages, and no server writes to its disk. */
+public final class SteadyState {
+    private SteadyState() {}
+
+    /** Watches a booted cluster of at least five servers for a minute; two followers crash in the last ten seconds. */
+    public static void require(RaftCluster cluster) {
+        cluster.awaitLeader("all servers booted");
+        cluster.runFor(2_000);
+        int leader = cluster.awaitLeader("two seconds of peace");
+        int[] followers = cluster.allBut(leader);
+        int[] messages = new int[cluster.size()];
+        cluster.world().watch(new Monitor<>() {
+            @Override
+            public void sent(int from, int to, RaftMessage message) {
+                messages[to] += from == leader ? 1 : 0;
+            }
+        });
+        int[] writes = writes(cluster);
+        for (int window = 0; window < 6; window++) {
+            Arrays.fill(messages, 0);
+            if (window == 4) { // a heartbeat may be as late as the contract leaves room for
+                cluster.links(LinkOptions.delay(0, 45_000));
+            } else if (window == 5) { // two followers that do not answer need no more heartbeats than others
+                cluster.world().crash(followers[0]);
+                cluster.world().crash(followers[1]);
+            }
+            int[] alive = window == 5 ? cluster.allBut(followers[0], followers[1]) : cluster.everybody();
+            cluster.requireCalm(leader, 10_000, "of a cluster at peace", alive);
+            for (int to : followers) {
+                if (messages[to] > 105) {
+                    throw Violation.of(
+                            "M10",
+                            "A leader sent a follower more than 10.5 messages a second while nothing changed.",
+                            "S" + leader + " leads and sent " + messages[to] + " messages to S" + to
+                                    + " in 10 s of peace; 105 is the limit.");
+                }
+            }
+        }
+        int[] after = writes(cluster);
+        for (int id = 0; id < cluster.size(); id++) {
+            if (after[id] != writes[id]) {
+                throw Violation.of(
+                        "M10",
+                        "A server wrote to its disk while neither its term nor its vote changed.",
+                        "S" + id + " wrote to its disk " + (after[id] - writes[id])
+                                + " times in a minute in which nothing changed.");
+            }
+        }
+    }
+
+    private static int[] writes(RaftCluster cluster) {
+        return Arrays.stream(cluster.everybody()).map(id -> cluster.disk(id).writes()).toArray();
+    }
+}
