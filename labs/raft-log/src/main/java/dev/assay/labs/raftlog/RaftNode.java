@@ -13,12 +13,13 @@ import java.util.Set;
  * leader within the shortest one may ignore vote requests. After a boot a server is a follower, also in a term that it
  * has led, and only a leader sends entries or snapshots.
  *
- * <p><b>Following.</b> The log is what the disk has. A request of an older term is refused, and changes nothing. An
- * {@link AppendEntries} is refused too if its {@code prevLogIndex} and {@code prevLogTerm} are not those of an entry of
- * yours (index 0, and all entries that your snapshot stands for, count as equal). It comes from your leader
- * nevertheless: it makes a candidate a follower, and arms the election timer. Of a request that you accept, delete an
- * entry only if the request has another term for its index, then also all that follow it; whatever else you have stays,
- * for requests may arrive late. What an answer says to be in your log is on the disk before the answer leaves.
+ * <p><b>Following.</b> The log is what the disk has. A request of an older term is refused, and changes nothing, not
+ * even the election timer. An {@link AppendEntries} is refused too if its {@code prevLogIndex} and {@code prevLogTerm}
+ * are not those of an entry of yours (index 0, and all entries that your snapshot stands for, count as equal). It comes
+ * from your leader nevertheless: it makes a candidate a follower, and arms the election timer. Of a request that you
+ * accept, delete an entry only if the request has another term for its index, then also all that follow it; whatever
+ * else you have stays, for requests may arrive late. What an answer says to be in your log is on the disk before the
+ * answer leaves.
  *
  * <p><b>Leading.</b> A leader never deletes an entry. It sends each follower what the follower lacks until it is
  * answered. When it sends is up to you: at once, or with the next heartbeat, which is also soon enough to repeat what
@@ -49,6 +50,9 @@ import java.util.Set;
  * sent to each healthy follower once; a heartbeat may repeat what is under way, up to twice the characters in all.
  * Twelve commands that come together cost at most 36 requests for each follower. A leader finds the place where a
  * follower's log parts from its own with at most eight refusals, if that is up to 90 entries and four terms back.
+ * Three servers that boot together elect a leader with at most 60 messages. In a cluster of five, repairing two logs
+ * with fifty wrong entries each takes at most 400 messages, an election included. If {@link #compact} is called every
+ * ten entries, a log whose entries are all applied has at most 60.
  */
 public interface RaftNode extends Node<RaftMessage, RaftContext> {
     /** No server: nobody has the vote. */

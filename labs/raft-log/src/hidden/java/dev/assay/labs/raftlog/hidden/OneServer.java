@@ -6,6 +6,7 @@ import dev.assay.exam.Schedules;
 import dev.assay.labs.raftlog.AppendEntries;
 import dev.assay.labs.raftlog.AppendEntriesReply;
 import dev.assay.labs.raftlog.HardState;
+import dev.assay.labs.raftlog.InstallSnapshot;
 import dev.assay.labs.raftlog.LogEntry;
 import dev.assay.labs.raftlog.PreVote;
 import dev.assay.labs.raftlog.RaftMessage;
@@ -15,7 +16,8 @@ import dev.assay.labs.raftlog.RequestVote;
 import dev.assay.labs.raftlog.Role;
 import dev.assay.labs.raftlog.testbed.Bench;
 import dev.assay.labs.raftlog.testbed.RaftCluster;
-import dev.assay.simulator.Monitor;
+import dev.assay.labs.raftlog.testbed.Traffic;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import java.util.ArrayList;
@@ -31,6 +33,7 @@ final class OneServer {
     private static final long SOON_MILLIS = 20;
 
     private static final int MOST_REQUESTS = 50;
+    private static final String OLD_ENTRIES_ONLY = "its followers have acknowledged only entries of older terms";
 
     @Test
     @Check(
@@ -54,33 +57,64 @@ final class OneServer {
                     if (first.prevLogIndex() + first.entries().size() <= 4) {
                         answers.getLast().add(Bench.accepted(first));
                         bench.deliver(follower, Bench.accepted(first)).runFor(SOON_MILLIS);
-                        requireCommitted(bench, 0, "no entry of term " + term + " is on another disk than its own");
+                        requireCommitted(bench, 0, OLD_ENTRIES_ONLY);
                     }
                 }
                 long index = bench.submit("new");
                 for (int follower = 1; follower <= size / 2; follower++) {
-                    requireCommitted(bench, 0, "its entry of term " + term + " is not on the disks of a majority");
+                    requireNoMajority(bench, "no entry of its own term is on the disks of a majority");
                     follow(bench, follower, index, answers.get(follower - 1));
                     bench.runFor(SOON_MILLIS);
                 }
-                awaitCommitted(bench, index, "its entry of term " + term + " is on the disks of a majority");
+                awaitCommitted(bench, index, "an entry of its own term is on the disks of a majority");
                 requireApplied(bench, bench.disk().log().stream().map(entry -> entry.command()).toList());
             }
+            sendsOldEntriesInParts(solution, schedule);
         });
+    }
+
+    /** The log is longer than any usual request, so a follower can acknowledge old entries without the newest one. */
+    private static void sendsOldEntriesInParts(RaftSolution solution, Schedule schedule) {
+        long[] log = terms(2, 1_100);
+        Bench bench = new Bench(solution, 3, schedule, new HardState(4, NONE), log).boot();
+        bench.makeLeader();
+        for (int number = 0; number < MOST_REQUESTS; number++) {
+            AppendEntries request = request(bench, 1, number);
+            if (request.prevLogIndex() > 0) {
+                bench.deliver(1, new AppendEntriesReply(request.term(), false, request.prevLogIndex(), 0, 0, 1));
+            } else {
+                if (request.entries().size() <= log.length) {
+                    bench.deliver(1, Bench.accepted(request)).runFor(250);
+                    requireCommitted(bench, 0, OLD_ENTRIES_ONLY);
+                }
+                return;
+            }
+        }
+    }
+
+    private static void requireNoMajority(Bench bench, String because) {
+        try {
+            requireCommitted(bench, 0, because);
+        } catch (Violation early) {
+            throw early.withHint("A majority is more than half of all servers, for an even number too. Count only"
+                    + " answers of the current term, and reset every matchIndex when you become leader.");
+        }
     }
 
     private static void refusesAsCandidate(Bench bench) {
         bench.server().awaitCampaign("its boot", 1_200);
         if (bench.status().role() == Role.CANDIDATE && bench.cluster().submit(0, "early").accepted()) {
-            throw new Violation("submit", "S0 accepts a command, and is only a candidate.");
+            throw Violation.of("submit", "A candidate accepted a command.");
         }
     }
 
     /** A request of S0 to a follower in its present term, counted from 0; S0 has a second to send it. */
     private static AppendEntries request(Bench bench, int follower, int number) {
         if (!bench.cluster().world().runUntil(() -> requests(bench, follower).size() > number, 1_000)) {
-            throw new Violation(
-                    "send", "S" + follower + " lacks entries, and its leader sends it no AppendEntries for a second.");
+            throw Violation.of(
+                    "send",
+                    "A leader sent no AppendEntries for a second to a follower that lacks entries.",
+                    "S" + follower + " lacks entries, and its leader sends it no AppendEntries for a second.");
         }
         return requests(bench, follower).get(number);
     }
@@ -96,8 +130,14 @@ final class OneServer {
 
     static void requireCommitted(Bench bench, long index, String because) {
         if (bench.status().commitIndex() != index) {
-            throw new Violation(
+            throw Violation.of(
                     "commit",
+                    FixedText.of(
+                            "A server's commitIndex was too ",
+                            bench.status().commitIndex() < index ? "low" : "high",
+                            ": ",
+                            because,
+                            "."),
                     "S0 takes " + bench.status().commitIndex() + " entries for committed; it should be " + index
                             + ", because " + because + ".");
         }
@@ -112,8 +152,10 @@ final class OneServer {
 
     static void requireApplied(Bench bench, List<String> commands) {
         if (!bench.applied().equals(commands)) {
-            throw new Violation(
+            throw Violation.of(
                     "apply",
+                    "A server's state machine was not given exactly the committed entries, in order, after its"
+                            + " snapshot.",
                     "S0's state machine was given " + bench.applied() + "; it should be " + commands + ".");
         }
     }
@@ -128,20 +170,20 @@ final class OneServer {
     void unprovenTail(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Bench bench = new Bench(solution, 3, schedule, new HardState(3, NONE), 1, 1, 2, 2).boot();
-            refused(bench, 1, Bench.append(3, 3, 3, 4), "entry 3 is of another term");
+            refused(bench, 1, Bench.append(3, 3, 3, 4), "its entry at prevLogIndex has another term");
             refused(new Bench(solution, 3, schedule, new HardState(3, NONE), 1, 1).boot(),
                     1, Bench.append(3, 1, 2, 0), "its first entry is of another term");
             requireCommitted(bench, 0, "the request was refused");
             accepted(bench, 1, Bench.append(3, 1, 1, 4));
             bench.runFor(SOON_MILLIS);
-            requireCommitted(bench, 1, "the heartbeat of S1 goes only up to entry 1");
+            requireCommitted(bench, 1, "a heartbeat shows the logs to be equal only up to its prevLogIndex");
             accepted(bench, 1, Bench.append(3, 1, 1, 4, 1));
             bench.runFor(SOON_MILLIS);
-            requireCommitted(bench, 2, "the request of S1 goes only up to entry 2");
+            requireCommitted(bench, 2, "a request shows the logs to be equal only up to its last entry");
             accepted(bench, 1, Bench.append(3, 2, 1, 3, 3, 3, 3));
             bench.runFor(SOON_MILLIS);
-            requireCommitted(bench, 3, "S1 says so");
-            requireLog(bench, "the entries of S1 replace other ones", 1, 1, 3, 3, 3);
+            requireCommitted(bench, 3, "it had to take the leaderCommit of a request that it accepted");
+            requireLog(bench, "the leader's entries replace conflicting ones", 1, 1, 3, 3, 3);
             requireApplied(bench, List.of("t1i1", "t1i2", "t3i3"));
         });
     }
@@ -153,8 +195,10 @@ final class OneServer {
                 || reply.term() != request.term()
                 || reply.matchIndex() != match
                 || reply.prevLogIndex() != request.prevLogIndex()) {
-            throw new Violation(
+            throw Violation.of(
                     "answer",
+                    "A follower had to accept a request, and answer with its term, the request's prevLogIndex, and"
+                            + " prevLogIndex plus the number of entries as matchIndex. Its answer was different.",
                     "S0 answers " + request + " with " + reply + "; it should accept it, with its own term,"
                             + " prevLogIndex " + request.prevLogIndex() + " and matchIndex " + match + ".");
         }
@@ -164,21 +208,26 @@ final class OneServer {
         long term = Math.max(bench.status().term(), request.term());
         AppendEntriesReply reply = bench.ask(from, request, AppendEntriesReply.class);
         if (reply.success() || reply.term() != term || reply.prevLogIndex() != request.prevLogIndex()) {
-            throw new Violation(
+            throw Violation.of(
                     "answer",
+                    FixedText.of(
+                            "A server had to refuse a request, because ",
+                            because,
+                            ". Its answer was not a refusal with its own term and the request's prevLogIndex."),
                     "S0 answers " + request + " with " + reply + "; it should refuse it, with term " + term
                             + " and prevLogIndex " + request.prevLogIndex() + ": " + because + ".");
         }
         if (reply.matchIndex() != 0) {
-            throw new Violation("answer", "S0 refuses a request, and its answer has a matchIndex other than 0.");
+            throw Violation.of("answer", "A server refused a request with a matchIndex other than 0.");
         }
     }
 
     static void requireLog(Bench bench, String because, long... terms) {
         long[] there = bench.disk().log().stream().mapToLong(entry -> entry.term()).toArray();
         if (!Arrays.equals(there, terms)) {
-            throw new Violation(
+            throw Violation.of(
                     "log",
+                    FixedText.of("A follower's log had the wrong entries in this situation: ", because, "."),
                     "S0's log has entries of the terms " + Arrays.toString(there) + "; it should be "
                             + Arrays.toString(terms) + ", because " + because + ".");
         }
@@ -195,7 +244,7 @@ final class OneServer {
     void lateRequests(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Bench bench = new Bench(solution, 3, schedule, new HardState(3, NONE)).boot();
-            refused(bench, 1, Bench.append(3, 2, 1, 0, 3), "it has no entry 2");
+            refused(bench, 1, Bench.append(3, 2, 1, 0, 3), "it has no entry at prevLogIndex");
             accepted(bench, 1, Bench.append(3, 0, 0, 0, 1, 1, 2, 3, 3));
             accepted(bench, 1, Bench.append(3, 0, 0, 0, 1, 1));
             requireLog(bench, "the second request was an old one", 1, 1, 2, 3, 3);
@@ -203,10 +252,10 @@ final class OneServer {
             requireLog(bench, "a heartbeat deletes nothing", 1, 1, 2, 3, 3);
             accepted(bench, 1, Bench.append(3, 3, 2, 0, 3, 3, 3));
             requireLog(bench, "only one of the three entries is new", 1, 1, 2, 3, 3, 3);
-            refused(bench, 2, Bench.append(2, 1, 1, 2, 2), "its term is old");
+            refused(bench, 2, Bench.append(2, 1, 1, 2, 2), "the request's term is old");
             requireLog(bench, "a leader of an older term changes nothing", 1, 1, 2, 3, 3, 3);
-            requireCommitted(bench, 0, "only a leader of an older term says more");
-            refused(bench, 2, Bench.append(4, 5, 4, 0, 4), "entry 5 is of another term");
+            requireCommitted(bench, 0, "the leaderCommit of an older term does not count");
+            refused(bench, 2, Bench.append(4, 5, 4, 0, 4), "its entry at prevLogIndex has another term");
             accepted(bench, 2, Bench.append(4, 3, 2, 0, 4));
             requireLog(bench, "an entry of another term replaces all from there on", 1, 1, 2, 4);
             accepted(bench, 2, new AppendEntries(5, 3, 2, List.of(new LogEntry(5, "t4i4")), 0));
@@ -223,7 +272,8 @@ final class OneServer {
             title = "Answers count in their own term, and take nothing back",
             points = 3,
             schedules = 2,
-            hint = "A late answer speaks of an earlier time. What a follower had then, it has now.")
+            hint = "Count an answer only in the term that it carries. Within a term a follower's matchIndex never"
+                    + " decreases, but every new leader starts again with a matchIndex of 0.")
     void lateAnswers(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Bench bench = new Bench(solution, 5, schedule, new HardState(4, NONE), 1, 4).boot();
@@ -239,7 +289,7 @@ final class OneServer {
             }
             AppendEntriesReply other = new AppendEntriesReply(bench.status().term() - 1, true, 0, index, 0, 0);
             bench.deliver(2, other).runFor(SOON_MILLIS);
-            requireCommitted(bench, 0, "only one of four followers has answered in this term");
+            requireNoMajority(bench, "only one of four followers has answered in this term");
             follow(bench, 2, index, new ArrayList<>());
             awaitCommitted(bench, index, "two of four followers have all its entries");
             leadsAgain(new Bench(solution, 5, schedule, new HardState(4, NONE), 1, 4).boot());
@@ -259,7 +309,7 @@ final class OneServer {
         index = bench.submit("again");
         follow(bench, 2, index, new ArrayList<>());
         bench.runFor(SOON_MILLIS);
-        requireCommitted(bench, 0, "only one of four followers has answered since S0 leads again");
+        requireNoMajority(bench, "only one of four followers has answered since it was elected again");
         follow(bench, 4, index, new ArrayList<>());
         awaitCommitted(bench, index, "two of four followers have all its entries");
     }
@@ -281,8 +331,9 @@ final class OneServer {
             bench.deliver(follower, answer);
         }
         if (answers.size() == MOST_REQUESTS) {
-            throw new Violation(
+            throw Violation.of(
                     "send",
+                    "A leader sent a follower many requests, but never the entries that its log lacks.",
                     "S0 has sent S" + follower + " " + MOST_REQUESTS + " requests, and never what its log lacks.");
         }
     }
@@ -293,35 +344,47 @@ final class OneServer {
             title = "Whatever a leader sends keeps others from campaigning, refused or not",
             points = 3,
             schedules = 2,
-            hint = "The election timer asks whether there is a leader, not whether the logs agree. It runs out"
-                    + " within a second when there is none.")
+            hint = "Every request of your term's leader arms the election timer, even one that you refuse. A request"
+                    + " of an older term does not. A timeout lasts 150 to 1,000 ms.")
     void refusalIsContact(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Bench bench = new Bench(solution, 3, schedule, new HardState(3, NONE), 1, 2).boot();
             for (int beat = 0; beat < 40; beat++) {
                 AppendEntries request = beat % 2 == 0 ? Bench.append(3, 9, 3, 0) : Bench.append(3, 2, 3, 0, 3);
                 refused(bench, 1, request, "the logs do not meet there");
-                requireQuiet(bench, "is only refused");
+                requireQuiet(bench, "each request had to be refused");
             }
             Bench busy = new Bench(solution, 3, schedule, new HardState(3, NONE)).boot();
             for (int beat = 0; beat < 20; beat++) {
                 accepted(busy, 1, Bench.append(3, beat, beat == 0 ? 0 : 3, 0, 3));
-                requireQuiet(busy, "always has a new entry");
+                requireQuiet(busy, "each request had a new entry");
             }
             busy.deliver(2, new PreVote(4, 20, 3));
             if (busy.status().term() != 3) {
-                throw new Violation("term", "S0 has taken over the term of a pre-vote, which changes nobody's term.");
+                throw Violation.of("term", "A server adopted the term of a pre-vote. Pre-votes never change a term.");
             }
             campaignsWithoutLeader(new Bench(solution, 3, schedule, new HardState(3, NONE), 1, 3).boot());
             candidateFollows(new Bench(solution, 3, schedule, new HardState(3, NONE), 1, 3).boot());
+            for (RaftMessage old : List.of(
+                    Bench.append(2, 0, 0, 0), new InstallSnapshot(2, 1, 1, 0, "one", true), new RequestVote(2, 0, 0))) {
+                campaignsDespite(new Bench(solution, 3, schedule, new HardState(3, NONE)), old);
+            }
         });
+    }
+
+    /** The monitors require every election timeout to last 150 to 1,000 ms, whatever arrives of older terms. */
+    private static void campaignsDespite(Bench bench, RaftMessage old) {
+        bench.cluster().checkEachServer().boot();
+        for (int round = 0; round < 50; round++) {
+            bench.deliver(1, old).runFor(100);
+        }
     }
 
     private static void candidateFollows(Bench bench) {
         bench.server().awaitCampaign("its boot", 1_200);
         accepted(bench, 1, Bench.append(bench.status().term(), 2, 3, 0));
         if (bench.status().role() != Role.FOLLOWER) {
-            throw new Violation("role", "S0 stays a candidate, although the leader of its term has spoken.");
+            throw Violation.of("role", "A candidate heard from the leader of its own term and remained a candidate.");
         }
     }
 
@@ -329,16 +392,22 @@ final class OneServer {
     private static void campaignsWithoutLeader(Bench bench) {
         long term = bench.makeLeader();
         bench.deliver(1, new AppendEntriesReply(term + 1, false, request(bench, 1, 0).prevLogIndex(), 0, 0, 3));
-        bench.server().awaitCampaign("losing its office", 1_100);
+        bench.server().awaitCampaign("stepping down as leader", 1_100);
         for (int timeout = 0; timeout < 60; timeout++) {
-            bench.server().awaitCampaign("a campaign that nobody answered", 1_100);
+            bench.server().awaitCampaign("an unanswered campaign", 1_100);
         }
     }
 
     private static void requireQuiet(Bench bench, String how) {
         bench.runFor(100);
         if (bench.status().role() != Role.FOLLOWER || bench.server().hasSent(0, RequestVote.class::isInstance)) {
-            throw new Violation("timeout", "S0 campaigns, although its leader speaks every 100 ms and " + how + ".");
+            throw Violation.of(
+                    "timeout",
+                    FixedText.of(
+                            "A follower campaigned although its leader sent a request every 100 ms and ",
+                            how,
+                            "."),
+                    "S0 campaigns, although its leader speaks every 100 ms and " + how + ".");
         }
     }
 
@@ -375,24 +444,11 @@ final class OneServer {
         RaftCluster cluster = new RaftCluster(solution, 3, schedule)
                 .disk(0, new HardState(6, NONE), better)
                 .disk(1, new HardState(6, NONE), worse);
-        int[] refusals = new int[1];
-        cluster.world().watch(new Monitor<>() {
-            @Override
-            public void sent(int from, int to, RaftMessage message) {
-                if (message instanceof AppendEntriesReply reply && !reply.success()) {
-                    refusals[0]++;
-                }
-            }
-        });
+        Traffic traffic = new Traffic(cluster);
         cluster.world().boot(0);
         cluster.world().boot(1);
         cluster.agree("two servers booted, of which one has the better log", 0, 1);
-        if (refusals[0] > 8) {
-            throw new Violation(
-                    "M10",
-                    "S1 refused " + refusals[0]
-                            + " requests until the leader knew where their logs part; 8 is the limit.");
-        }
+        traffic.requireFewRefusals();
     }
 
     @Test
@@ -408,13 +464,13 @@ final class OneServer {
             Bench bench = new Bench(solution, 3, schedule, new HardState(3, NONE), 1, 1, 2).boot();
             accepted(bench, 1, Bench.append(3, 3, 2, 3));
             bench.runFor(SOON_MILLIS);
-            requireCommitted(bench, 3, "S1 says so");
+            requireCommitted(bench, 3, "it had to take the leaderCommit of a request that it accepted");
             accepted(bench, 1, Bench.append(3, 1, 1, 3));
-            requireCommitted(bench, 3, "it was so before an old heartbeat came");
+            requireCommitted(bench, 3, "a late heartbeat does not lower it");
             accepted(bench, 2, Bench.append(5, 3, 2, 0));
-            requireCommitted(bench, 3, "it was so before a new leader came, which does not know it yet");
+            requireCommitted(bench, 3, "a new leader's lower leaderCommit does not lower it");
             accepted(bench, 2, Bench.append(5, 3, 2, 2, 5));
-            requireCommitted(bench, 3, "it was so before");
+            requireCommitted(bench, 3, "a new leader's lower leaderCommit does not lower it");
             accepted(bench, 2, Bench.append(5, 4, 5, 4));
             bench.runFor(SOON_MILLIS);
             requireApplied(bench, List.of("t1i1", "t1i2", "t2i3", "t5i4"));

@@ -52,13 +52,15 @@ final class Persistence {
                         .hasSent(0, message -> message instanceof AppendEntriesReply reply && reply.success());
                 bench.boot();
                 if (isPromised) {
-                    OneServer.requireLog(bench, "S0 had told S1 that it has them, before it crashed", 1, 1, 4, 4, 4);
+                    OneServer.requireLog(bench, "it had acknowledged entries, and then crashed", 1, 1, 4, 4, 4);
                 }
                 if (!bench.applied().isEmpty()) {
-                    throw new Violation("apply", "S0 applies entries at boot; nobody has told it what is committed.");
+                    throw Violation.of(
+                            "apply",
+                            "A server applied entries at boot, before any leader had told it that they are committed.");
                 }
                 OneServer.accepted(bench, 1, request);
-                OneServer.requireLog(bench, "S1 has sent the same request again", 1, 1, 4, 4, 4);
+                OneServer.requireLog(bench, "the leader repeated a request after its crash", 1, 1, 4, 4, 4);
                 bench.runFor(20);
                 OneServer.requireApplied(bench, List.of("t1i1", "t1i2"));
                 votesOnce(new Bench(solution, 3, schedule, new HardState(3, RaftNode.NONE), 1, 3).boot(), effects);

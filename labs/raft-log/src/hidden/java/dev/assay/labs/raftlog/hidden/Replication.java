@@ -4,14 +4,12 @@ import dev.assay.exam.Check;
 import dev.assay.exam.Feedback;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
-import dev.assay.labs.raftlog.AppendEntries;
-import dev.assay.labs.raftlog.RaftMessage;
 import dev.assay.labs.raftlog.RaftSolution;
 import dev.assay.labs.raftlog.Submitted;
 import dev.assay.labs.raftlog.testbed.RaftCluster;
-import dev.assay.simulator.Monitor;
+import dev.assay.labs.raftlog.testbed.Traffic;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Violation;
-import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
 /** Whole clusters that replicate a log: what MIT's 6.5840 tests as part 3B. */
@@ -36,8 +34,10 @@ final class Replication {
                 for (int follower : cluster.allBut(leader)) {
                     Submitted refused = cluster.submit(follower, cluster.command());
                     if (refused.accepted()) {
-                        throw new Violation(
-                                "submit", "S" + follower + " accepts a command, and S" + leader + " leads.");
+                        throw Violation.of(
+                                "submit",
+                                "A follower accepted a command.",
+                                "S" + follower + " accepts a command, and S" + leader + " leads.");
                     }
                 }
                 long next = cluster.disk(leader).lastLogIndex() + 1;
@@ -45,8 +45,10 @@ final class Replication {
                 requirePlace(cluster, leader, place, next);
                 if (!cluster.world().runUntil(
                         () -> cluster.isApplied(place.index(), cluster.everybody()), IN_PEACE_MILLIS)) {
-                    throw new Violation(
+                    throw Violation.of(
                             "progress",
+                            "A command that was submitted to the leader of a healthy cluster had not reached every"
+                                    + " state machine after one second.",
                             "A command that came in peace is not with every state machine after " + IN_PEACE_MILLIS
                                     + " ms.");
                 }
@@ -57,9 +59,10 @@ final class Replication {
     private static void requirePlace(RaftCluster cluster, int leader, Submitted place, long index) {
         Submitted right = new Submitted(true, index, cluster.status(leader).term());
         if (!right.equals(place)) {
-            throw new Violation(
-                    "submit", "S" + leader + " leads and answers a new command with " + place + "; right is " + right
-                            + ".");
+            throw Violation.of(
+                    "submit",
+                    "A leader did not answer a new command with accepted, the index of its new entry, and its term.",
+                    "S" + leader + " leads and answers a new command with " + place + "; right is " + right + ".");
         }
     }
 
@@ -76,26 +79,12 @@ final class Replication {
             RaftCluster cluster = new RaftCluster(solution, 3, schedule).boot();
             cluster.agree("three servers booted");
             cluster.runFor(500);
-            long[] sent = new long[1];
-            cluster.world().watch(new Monitor<>() {
-                @Override
-                public void sent(int from, int to, RaftMessage message) {
-                    if (message instanceof AppendEntries request) {
-                        request.entries().forEach(entry -> sent[0] += entry.command().length());
-                    }
-                }
-            });
+            Traffic traffic = new Traffic(cluster);
             String padding = "x".repeat(5_000);
             for (int i = 0; i < 10; i++) {
                 cluster.agreeOn(cluster.command() + padding, "a long command came");
             }
-            long limit = 3 * 10 * 5_000 + 50_000;
-            if (sent[0] > limit) {
-                throw new Violation(
-                        "M10",
-                        "Ten commands of 5,000 characters made the servers send " + sent[0]
-                                + " characters of commands to two followers; " + limit + " is the limit.");
-            }
+            traffic.requireSentOnce(10 * 5_000);
         });
     }
 
@@ -125,7 +114,8 @@ final class Replication {
             Submitted place = single.submit(0, single.command());
             if (!place.accepted()
                     || !single.world().runUntil(() -> single.isApplied(place.index(), 0), IN_PEACE_MILLIS)) {
-                throw new Violation("progress", "A cluster of one server commits nothing, though one is its majority.");
+                throw Violation.of(
+                        "progress", "A cluster of one server committed nothing, although one server is its majority.");
             }
         });
     }
@@ -135,7 +125,10 @@ final class Replication {
         cluster.submit(leader, cluster.command());
         cluster.runFor(2_000);
         if (cluster.committed() > before) {
-            throw new Violation("quorum", "A command was committed, although " + because + ".");
+            throw Violation.of(
+                    "quorum",
+                    FixedText.of("A command was committed although ", because, "."),
+                    "A command was committed, although " + because + ".");
         }
     }
 
@@ -164,7 +157,7 @@ final class Replication {
             }
             cluster.runFor(2_000);
             if (cluster.committed() > before) {
-                throw new Violation(
+                throw Violation.of(
                         "quorum", "A command was committed, although no two of three servers are connected.");
             }
             cluster.network().heal();
@@ -226,7 +219,7 @@ final class Replication {
             title = "Commands that come at the same moment all find a place",
             points = 2,
             schedules = 8,
-            hint = "Each command has an index of its own, and none waits for another to be committed.",
+            hint = "Each command gets its own index, even a repeated one, and none waits for another to be committed.",
             keeps = "the only test of commands that come together")
     void concurrent(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -237,12 +230,14 @@ final class Replication {
             long last = first;
             for (int i = 0; i < 8; i++) {
                 last = first + i;
-                requirePlace(cluster, leader, cluster.submit(leader, cluster.command()), last);
+                requirePlace(cluster, leader, cluster.submit(leader, i < 6 ? cluster.command() : "twice"), last);
             }
             long all = last;
             if (!cluster.world().runUntil(() -> cluster.isApplied(all, cluster.everybody()), IN_PEACE_MILLIS)) {
-                throw new Violation(
+                throw Violation.of(
                         "progress",
+                        "Commands that were submitted at the same moment had not all reached every state machine"
+                                + " after one second.",
                         "Eight commands that came at the same moment are not with every state machine after "
                                 + IN_PEACE_MILLIS + " ms.");
             }
@@ -312,36 +307,19 @@ final class Replication {
                 }
             }
             int[] last = {first, companion, third};
-            long[] messages = count(cluster);
+            Traffic traffic = new Traffic(cluster);
             cluster.agree("the first two met one of the others", last);
-            requireFew(messages[0], 400, "the repair of two logs with fifty wrong entries");
+            traffic.requireMessages(400, "the repair of two logs with fifty wrong entries");
             cluster.network().heal();
-            messages[0] = 0;
+            traffic.reset();
             cluster.agree("all five servers met again");
-            requireFew(messages[0], 400, "the repair of the last two logs");
+            traffic.requireMessages(400, "the repair of the last two logs");
         });
     }
 
     private static void submit(RaftCluster cluster, int leader, int commands) {
         for (int i = 0; i < commands; i++) {
             cluster.submit(leader, cluster.command());
-        }
-    }
-
-    private static long[] count(RaftCluster cluster) {
-        long[] messages = new long[1];
-        cluster.world().watch(new Monitor<>() {
-            @Override
-            public void sent(int from, int to, RaftMessage message) {
-                messages[0]++;
-            }
-        });
-        return messages;
-    }
-
-    private static void requireFew(long messages, long limit, String what) {
-        if (messages > limit) {
-            throw new Violation("M10", messages + " messages for " + what + "; " + limit + " is the limit.");
         }
     }
 
@@ -355,29 +333,19 @@ final class Replication {
     void economy(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster = new RaftCluster(solution, 3, schedule);
-            long[] messages = count(cluster);
+            Traffic traffic = new Traffic(cluster);
             cluster.boot().awaitLeader("three servers booted");
-            requireFew(messages[0], 60, "an election of three servers");
+            traffic.requireMessages(60, "an election of three servers");
             cluster.agree("three servers booted");
             cluster.runFor(300);
             int leader = cluster.awaitLeader("a command was applied");
-            messages[0] = 0;
+            traffic.reset();
             submit(cluster, leader, 12);
             cluster.awaitApplied(cluster.disk(leader).lastLogIndex(), "twelve commands came");
             // To each of two followers at most three requests for each command, with their answers.
-            requireFew(messages[0], 12 * 2 * 3 * 2, "twelve commands");
+            traffic.requireMessages(12 * 2 * 3 * 2, "twelve commands");
             cluster.runFor(1_000);
-            messages[0] = 0;
-            int[] writes = writes(cluster);
-            cluster.runFor(10_000);
-            requireFew(messages[0], 2 * 2 * 105, "ten seconds of peace");
-            if (!Arrays.equals(writes, writes(cluster))) {
-                throw new Violation("M10", "Somebody wrote to a disk in ten seconds in which nothing changed.");
-            }
+            traffic.requireQuiet();
         });
-    }
-
-    private static int[] writes(RaftCluster cluster) {
-        return Arrays.stream(cluster.everybody()).map(id -> cluster.disk(id).writes()).toArray();
     }
 }

@@ -17,14 +17,18 @@ import dev.assay.labs.raftlog.RequestVoteReply;
 import dev.assay.labs.raftlog.Role;
 import dev.assay.labs.raftlog.Snapshot;
 import dev.assay.labs.raftlog.testbed.Bench;
+import dev.assay.labs.raftlog.testbed.CheckedFollower;
 import dev.assay.labs.raftlog.testbed.RaftCluster;
 import dev.assay.simulator.Act;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.LinkOptions;
 import dev.assay.simulator.Plan;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** The log forgets what a snapshot knows: what MIT's 6.5840 tests as part 3D. */
@@ -59,7 +63,7 @@ final class Snapshots {
             Snapshot kept = new Snapshot(5, 2, "five");
             Bench bench = new Bench(solution, 3, schedule, new HardState(3, RaftNode.NONE), kept, 2, 2, 3, 3).boot();
             OneServer.requireApplied(bench, List.of("five"));
-            OneServer.requireCommitted(bench, 5, "its snapshot goes so far");
+            OneServer.requireCommitted(bench, 5, "after a boot it is the index of the snapshot");
             OneServer.accepted(bench, 1, Bench.append(3, 3, 2, 7, 2, 2, 2, 2));
             bench.runFor(20);
             OneServer.requireApplied(bench, List.of("five", "t2i6", "t2i7"));
@@ -67,30 +71,53 @@ final class Snapshots {
                 install(bench, 3, index, 2, "old");
                 bench.runFor(20);
                 OneServer.requireApplied(bench, List.of("five", "t2i6", "t2i7"));
-                requireEnd(bench, 9, "a snapshot of entry " + index + " is no news");
+                requireEnd(bench, 9, "a snapshot of committed entries changes nothing");
             }
             InstallSnapshotReply reply = bench.ask(
                     2, new InstallSnapshot(2, 20, 2, 0, "of an old leader", true), InstallSnapshotReply.class);
             if (reply.term() != 3) {
-                throw new Violation("answer", "S0 is in term 3 and answers a snapshot of term 2 with " + reply + ".");
+                throw Violation.of(
+                        "answer",
+                        "A server did not answer a snapshot of an older term with its own term.",
+                        "S0 is in term 3 and answers a snapshot of term 2 with " + reply + ".");
             }
             OneServer.requireApplied(bench, List.of("five", "t2i6", "t2i7"));
 
             install(bench, 3, 8, 3, "eight"); // entry 8 is there, and so is one after it
             bench.runFor(20);
-            OneServer.requireCommitted(bench, 8, "the snapshot goes so far");
+            OneServer.requireCommitted(bench, 8, "it had to take the index of an installed snapshot");
             requireEnd(bench, 9, "the log has the snapshot's last entry, so what follows it stays");
             OneServer.accepted(bench, 1, Bench.append(3, 9, 3, 9));
             bench.runFor(20);
             if (!bench.applied().getLast().equals("t3i9")) {
-                throw new Violation("apply", "S0's state machine was given " + bench.applied() + ", and not entry 9.");
+                throw Violation.of(
+                        "apply",
+                        "A follower did not apply the committed entry that follows an installed snapshot.",
+                        "S0's state machine was given " + bench.applied() + ", and not entry 9.");
             }
             compact(bench, 6);
-            requireEnd(bench, 9, "a state that is older than the snapshot is no news");
+            requireEnd(bench, 9, "compact() with a state older than the snapshot changes nothing");
             compact(bench, bench.disk().snapshot().index());
-            requireEnd(bench, 9, "the state that the snapshot has is no news");
+            requireEnd(bench, 9, "compact() with the state of the snapshot changes nothing");
             sendsSnapshot(new Bench(solution, 3, schedule, new HardState(3, RaftNode.NONE), kept, 3).boot());
+            overlaps(solution, schedule, kept);
         });
+    }
+
+    /** Requests and snapshots begin and end at every position of a log that is empty, equal, or in conflict. */
+    private static void overlaps(RaftSolution solution, Schedule schedule, Snapshot kept) {
+        long[] leader = {0, 2, 2, 2, 2, 2, 2, 4, 4, 4}; // terms by index
+        for (long[] log : List.of(new long[0], new long[] {2, 4, 4}, new long[] {2, 3, 3})) {
+            Supplier<CheckedFollower> follower = () -> new CheckedFollower(
+                    new Bench(solution, 3, schedule, new HardState(4, RaftNode.NONE), kept, log));
+            for (int last = 4; last < leader.length; last++) {
+                for (int previous = 3; previous <= last; previous++) {
+                    long[] entries = Arrays.copyOfRange(leader, previous + 1, last + 1);
+                    follower.get().send(1, Bench.append(4, previous, leader[previous], 7, entries));
+                }
+                follower.get().send(1, new InstallSnapshot(4, last, leader[last], 0, "state after " + last, true));
+            }
+        }
     }
 
     /** S1 has an empty log. Its late answer is from term 3, in which it refused a snapshot of a still older term. */
@@ -108,16 +135,19 @@ final class Snapshots {
             InstallSnapshot piece = bench.server().await(0, 1, InstallSnapshot.class, 0);
             if (piece != null) {
                 if (piece.offset() != 0 || piece.data() == null || !kept.state().startsWith(piece.data())) {
-                    throw new Violation("send", "The first piece of S0's snapshot is not its beginning, at offset 0.");
+                    throw Violation.of(
+                            "send",
+                            "The first piece of a leader's snapshot was not the beginning of its state, at offset 0.");
                 }
                 // The answer finds a follower of the same term; the monitors judge what that sends.
                 bench.restart().deliver(1, new InstallSnapshotReply(term, kept.index(), kept.state().length()));
                 return;
             }
         }
-        throw new Violation(
+        throw Violation.of(
                 "send",
-                "S0 does not send its snapshot to a follower with an empty log, after an answer of an old term.");
+                "A leader did not send its snapshot to a follower with an empty log. Before that, it had received an"
+                        + " answer of an older term, which must not count.");
     }
 
     @Test
@@ -136,8 +166,8 @@ final class Snapshots {
                 boolean isPromised = bench.server().hasSent(0, InstallSnapshotReply.class::isInstance);
                 bench.boot();
                 if (isPromised && bench.disk().snapshot().index() != 20) {
-                    throw new Violation(
-                            "log", "S0 had told S1 that it has the snapshot, crashed, and has none on its disk.");
+                    throw Violation.of(
+                            "log", "A follower acknowledged a snapshot and crashed. The snapshot was not on its disk.");
                 }
                 install(bench, 4, 20, 4, "twenty");
                 bench.runFor(20);
@@ -160,34 +190,39 @@ final class Snapshots {
                 bench.runFor(100);
             }
             if (bench.server().hasSent(0, RequestVote.class::isInstance)) {
-                throw new Violation("timeout", "S0 campaigns, although its leader sends a snapshot every 100 ms.");
+                throw Violation.of(
+                        "timeout", "A follower campaigned although its leader sent a snapshot every 100 ms.");
             }
             bench.server().awaitCampaign("its leader's last snapshot", 1_200);
             RequestVote request = bench.server().await(0, 1, RequestVote.class, 0);
             if (request == null || request.lastLogIndex() != 20 || request.lastLogTerm() != 4) {
-                throw new Violation(
+                throw Violation.of(
                         "request",
+                        "A candidate with a snapshot and an empty log did not ask for votes with the snapshot's"
+                                + " index and term.",
                         "S0 has a snapshot of entry 20 of term 4 and no log, and asks for votes with " + request + ".");
             }
             install(bench, request.term(), 20, 4, "twenty");
             if (bench.status().role() != Role.FOLLOWER) {
-                throw new Violation(
-                        "role", "S0 was sent a snapshot by the leader of its term, and does not follow it.");
+                throw Violation.of(
+                        "role",
+                        "A candidate received a snapshot from the leader of its own term and remained a candidate.");
             }
         });
     }
 
     private static void compact(Bench bench, long index) {
-        bench.cluster().world().request(0, "compact up to entry " + index, node -> {
-            node.compact(index, "state after " + index);
-            return true;
-        });
+        bench.cluster().compact(0, index, "state after " + index);
     }
 
     private static void requireVote(Bench bench, RequestVote request, boolean granted) {
         if (bench.ask(1, request, RequestVoteReply.class).granted() != granted) {
-            throw new Violation(
+            throw Violation.of(
                     "vote",
+                    FixedText.of(
+                            "A server with a snapshot and an empty log ",
+                            granted ? "refused a vote that it had to grant" : "voted for an older log",
+                            ". It has to compare logs by the index and term of its snapshot."),
                     "S0 has a snapshot of entry 20 of term 4 and no log. It should " + (granted ? "grant " : "deny ")
                             + request + ".");
         }
@@ -198,16 +233,19 @@ final class Snapshots {
                 1, new InstallSnapshot(term, index, lastTerm, 0, state, true), InstallSnapshotReply.class);
         InstallSnapshotReply right = new InstallSnapshotReply(term, index, state.length());
         if (!right.equals(reply)) {
-            throw new Violation(
+            throw Violation.of(
                     "answer",
+                    "A follower did not answer a snapshot with its term, the snapshot's index and the length of its"
+                            + " data.",
                     "S0 answers a snapshot of entry " + index + " with " + reply + "; right is " + right + ".");
         }
     }
 
     private static void requireEnd(Bench bench, long index, String because) {
         if (bench.disk().lastLogIndex() != index) {
-            throw new Violation(
+            throw Violation.of(
                     "log",
+                    FixedText.of("A follower's log ended with the wrong entry in this situation: ", because, "."),
                     "S0's log ends with entry " + bench.disk().lastLogIndex() + "; it should end with entry " + index
                             + ", because " + because + ".");
         }
@@ -315,8 +353,9 @@ final class Snapshots {
                 cluster.boot();
                 for (int id : cluster.everybody()) {
                     if (cluster.applied(id) < cluster.disk(id).snapshot().index()) {
-                        throw new Violation(
+                        throw Violation.of(
                                 "apply",
+                                "A server booted with a snapshot on its disk and did not restore it.",
                                 "S" + id + " has booted with a snapshot of entry "
                                         + cluster.disk(id).snapshot().index() + ", and its state machine knows entry "
                                         + cluster.applied(id) + ".");
@@ -386,8 +425,9 @@ final class Snapshots {
         for (int id : cluster.everybody()) {
             int length = cluster.disk(id).log().size();
             if (length > LONGEST_LOG) {
-                throw new Violation(
+                throw Violation.of(
                         "log",
+                        "A server's log grew beyond 60 entries although compact() was called every ten entries.",
                         "S" + id + "'s log has " + length + " entries, although its state machine brings its state"
                                 + " every " + EVERY + " entries; " + LONGEST_LOG + " is the limit.");
             }

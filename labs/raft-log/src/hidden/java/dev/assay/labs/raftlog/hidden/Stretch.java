@@ -6,6 +6,7 @@ import dev.assay.exam.Schedules;
 import dev.assay.labs.raftlog.RaftSolution;
 import dev.assay.labs.raftlog.Submitted;
 import dev.assay.labs.raftlog.testbed.RaftCluster;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Violation;
 import java.util.Arrays;
 import java.util.Set;
@@ -34,11 +35,12 @@ final class Stretch {
                 return true;
             });
             if (!cluster.world().runUntil(() -> cluster.leads(next), 500)) {
-                throw new Violation(
+                throw Violation.of(
                         "transfer",
+                        "The server that was to take over did not lead 500 ms after transferLeadership().",
                         "S" + leader + " was to hand over to S" + next + ", which does not lead after 500 ms.");
             }
-            cluster.agree("S" + next + " has taken over");
+            cluster.agree("the leadership was transferred");
         });
     }
 
@@ -58,10 +60,13 @@ final class Stretch {
             long[] logs = logs(cluster);
             read(cluster, leader, 1);
             if (!cluster.world().runUntil(() -> cluster.hasAnswered(1), 500)) {
-                throw new Violation("read", "S" + leader + " leads and has not answered a read after 500 ms.");
+                throw Violation.of(
+                        "read",
+                        "A leader did not answer a read within 500 ms.",
+                        "S" + leader + " leads and has not answered a read after 500 ms.");
             }
             if (!Arrays.equals(logs, logs(cluster))) {
-                throw new Violation("read", "A read made the servers write to their logs.");
+                throw Violation.of("read", "A read made the servers write to their logs.");
             }
             cluster.network().isolate(leader);
             cluster.agree("the leader was cut off", cluster.allBut(leader));
@@ -117,7 +122,10 @@ final class Stretch {
     private static void requireApplied(RaftCluster cluster, int leader, Submitted place, String how) {
         if (!place.accepted()
                 || !cluster.world().runUntil(() -> cluster.isApplied(place.index(), leader), 1_000)) {
-            throw new Violation("members", "A cluster " + how + " has not committed what its leader was given.");
+            throw Violation.of(
+                    "members",
+                    FixedText.of("A cluster ", how, " did not commit what its leader was given."),
+                    "A cluster " + how + " has not committed what its leader was given.");
         }
     }
 }

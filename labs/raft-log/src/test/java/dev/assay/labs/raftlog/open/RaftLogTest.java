@@ -10,6 +10,7 @@ import dev.assay.labs.raftlog.RaftNode;
 import dev.assay.labs.raftlog.RaftSolution;
 import dev.assay.labs.raftlog.testbed.Bench;
 import dev.assay.labs.raftlog.testbed.RaftCluster;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Violation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -52,8 +53,12 @@ final class RaftLogTest {
 
     private static void answer(Bench bench, AppendEntries request, boolean fits, String because) {
         if (bench.ask(1, request, AppendEntriesReply.class).success() != fits) {
-            throw new Violation(
+            throw Violation.of(
                     "answer",
+                    FixedText.of(
+                            "A follower ",
+                            fits ? "refused a request that fits" : "accepted a request that does not fit",
+                            " its log."),
                     "S0 " + (fits ? "refuses " : "accepts ") + request + "; it should " + (fits ? "accept" : "refuse")
                             + " it: " + because + ".");
         }
@@ -62,8 +67,10 @@ final class RaftLogTest {
     private static void requireLog(Bench bench, Long... terms) {
         List<Long> there = bench.disk().log().stream().map(entry -> entry.term()).toList();
         if (!there.equals(List.of(terms))) {
-            throw new Violation(
-                    "log", "S0's log has entries of the terms " + there + "; it should be " + List.of(terms) + ".");
+            throw Violation.of(
+                    "log",
+                    "A follower's log had the wrong entries after a request of its leader.",
+                    "S0's log has entries of the terms " + there + "; it should be " + List.of(terms) + ".");
         }
     }
 
@@ -111,7 +118,7 @@ final class RaftLogTest {
             id = "P5",
             title = "An entry of an older term is not committed by counting",
             schedules = 5,
-            hint = "Figure 8 of the Raft paper. The monitor M14 knows what is on every disk.")
+            hint = "Count copies only for entries of the leader's own term (figure 8 of the Raft paper).")
     void figureEight(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster = new RaftCluster(solution, 5, schedule)

@@ -126,8 +126,10 @@ public final class Bench {
     public <A extends RaftMessage> A ask(int from, RaftMessage message, Class<A> answer) {
         A found = server.ask(from, message, answer);
         if (found == null) {
-            throw new Violation(
-                    "answer", "S0 (term " + status().term() + ") did not answer " + message + " of S" + from + ".");
+            throw Violation.of(
+                    "answer",
+                    "A server did not answer a request within 20 ms.",
+                    "S0 (term " + status().term() + ") did not answer " + message + " of S" + from + ".");
         }
         return found;
     }
@@ -136,7 +138,7 @@ public final class Bench {
     public long submit(String command) {
         Submitted place = cluster.submit(0, command);
         if (!place.accepted()) {
-            throw new Violation("submit", "S0 leads and refuses a command.");
+            throw Violation.of("submit", "A leader refused a command.");
         }
         return place.index();
     }
@@ -154,13 +156,16 @@ public final class Bench {
 
     /** Lets S0 campaign, gives it the votes of the others until it leads, and returns the term that it leads. */
     public long makeLeader() {
-        server.awaitCampaign("its boot, or what its leader said last", 1_200);
+        server.awaitCampaign("its boot or its leader's last message", 1_200);
         long term = status().term();
         for (int voter = 1; voter <= cluster.size() / 2; voter++) {
             deliver(voter, new RequestVoteReply(term, true));
         }
         if (status().role() != Role.LEADER || status().term() != term) {
-            throw new Violation("role", "S0 does not lead term " + term + ", although a majority voted for it.");
+            throw Violation.of(
+                    "role",
+                    "A candidate did not become leader although a majority voted for it.",
+                    "S0 does not lead term " + term + ", although a majority voted for it.");
         }
         return term;
     }

@@ -11,7 +11,11 @@ import java.util.List;
 public final class Plays implements Playground<RaftSolution> {
     @Override
     public void open(RaftSolution solution, Schedule schedule, ClientMoves clients) {
-        RaftCluster cluster = new RaftCluster(solution, 3, schedule).compactEvery(5).boot();
+        offer(new RaftCluster(solution, 3, schedule).compactEvery(5).checkEachServer().boot(), clients);
+    }
+
+    /** Adds what clients can ask of a cluster, and the check for the end of a run. */
+    public static void offer(RaftCluster cluster, ClientMoves clients) {
         for (int id : cluster.everybody()) {
             clients.request(
                     "submit to S" + id, () -> cluster.world().isAlive(id), () -> cluster.submit(id, cluster.command()));

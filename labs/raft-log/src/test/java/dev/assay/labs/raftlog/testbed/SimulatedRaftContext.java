@@ -7,6 +7,7 @@ import dev.assay.labs.raftlog.RaftMessage;
 import dev.assay.labs.raftlog.RaftNode;
 import dev.assay.labs.raftlog.Snapshot;
 import dev.assay.labs.raftlog.Stable;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Machine;
 import dev.assay.simulator.NodeContext;
 import java.util.List;
@@ -29,7 +30,9 @@ final class SimulatedRaftContext extends NodeContext<RaftMessage> implements Raf
     @Override
     public void apply(long index, String command) {
         if (command == null) {
-            throw misuse("applied null as entry " + index + "; a command is never null.");
+            throw misuse(
+                    "applied null; a command is never null.",
+                    "applied null as entry " + index + "; a command is never null.");
         }
         effect(new Delivery.Apply(index, command), () -> {});
     }
@@ -66,7 +69,9 @@ final class SimulatedRaftContext extends NodeContext<RaftMessage> implements Raf
                 throw misuse("saved null; a hard state is never null.");
             }
             if (state.term() < 0 || state.votedFor() < RaftNode.NONE || state.votedFor() >= clusterSize()) {
-                throw misuse("saved " + state + ", which is no term and server of this cluster.");
+                throw misuse(
+                        "saved a negative term, or a vote for a server that does not exist.",
+                        "saved " + state + ", which is no term and server of this cluster.");
             }
             effect(state, () -> disk.write(state));
         }
@@ -133,8 +138,10 @@ final class SimulatedRaftContext extends NodeContext<RaftMessage> implements Raf
                 throw misuse("saved null; a snapshot and its state are never null.");
             }
             if (snapshot.index() <= disk.snapshot().index()) {
-                throw misuse("saved a snapshot of entry " + snapshot.index() + ", and had one of entry "
-                        + disk.snapshot().index() + "; a snapshot is never replaced by an older one.");
+                throw misuse(
+                        "saved a snapshot that is not newer than the one on its disk.",
+                        "saved a snapshot of entry " + snapshot.index() + ", and had one of entry "
+                                + disk.snapshot().index() + "; a snapshot is never replaced by an older one.");
             }
             effect(new DiskWrite.Compact(snapshot), () -> disk.compact(snapshot));
         }
@@ -142,8 +149,10 @@ final class SimulatedRaftContext extends NodeContext<RaftMessage> implements Raf
         private void require(String what, long index, long first, long last) {
             life().require();
             if (index < first || index > last) {
-                throw misuse(what + " " + index + "; its disk has "
-                        + (last < first ? "none." : "entries " + first + " to " + last + " for that."));
+                throw misuse(
+                        FixedText.of(what, " N, where N is an index that its log does not have."),
+                        what + " " + index + "; its disk has "
+                                + (last < first ? "none." : "entries " + first + " to " + last + " for that."));
             }
         }
     }

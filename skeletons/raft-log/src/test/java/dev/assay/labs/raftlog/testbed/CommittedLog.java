@@ -75,10 +75,11 @@ final class CommittedLog implements Monitor<RaftMessage> {
             case Delivery.Apply apply -> {
                 requireCommitted(id, apply.index());
                 if (!entry(apply.index()).command().equals(apply.command())) {
-                    throw new Violation(
+                    throw Violation.of(
                             "M11",
-                            "S" + id + " applied \"" + apply.command() + "\" as entry " + apply.index()
-                                    + ", where \"" + entry(apply.index()).command() + "\" is committed.");
+                            "A server applied another command than the one that is committed at that index.",
+                            "S" + id + " applied \"" + apply.command() + "\" as entry " + apply.index() + ", where \""
+                                    + entry(apply.index()).command() + "\" is committed.");
                 }
             }
             case Delivery.Restore restore -> requireState(id, restore.snapshot());
@@ -94,8 +95,9 @@ final class CommittedLog implements Monitor<RaftMessage> {
             leads(id, status.term());
         }
         if (status.commitIndex() < commitIndex[id]) {
-            throw new Violation(
+            throw Violation.of(
                     "M15",
+                    "The commitIndex of a running server decreased.",
                     "S" + id + " took " + commitIndex[id] + " entries for committed, and now only "
                             + status.commitIndex() + ".");
         }
@@ -113,8 +115,9 @@ final class CommittedLog implements Monitor<RaftMessage> {
         Disk disk = cluster.disk(id);
         for (long index = disk.firstLogIndex(); index <= size(); index++) {
             if (!disk.has(index, entry(index).term())) {
-                throw new Violation(
+                throw Violation.of(
                         "M12",
+                        "A server became leader although its log lacks a committed entry.",
                         "S" + id + " leads term " + term + " and does not have entry " + index
                                 + ", which is committed.");
             }
@@ -124,12 +127,23 @@ final class CommittedLog implements Monitor<RaftMessage> {
     private void requireState(int id, Snapshot snapshot) {
         long index = snapshot.index();
         if (index > size() || index < 1) {
-            throw new Violation(
-                    "M14", "S" + id + " has a snapshot of entry " + index + "; " + size() + " entries are committed.");
+            throw Violation.of(
+                    "M14",
+                    "A server saved or restored a snapshot of an entry that is not committed.",
+                    "S" + id + " has a snapshot of entry " + index + "; " + size() + " entries are committed.");
         }
-        if (snapshot.term() != entry(index).term() || !snapshot.state().equals(stateAfter(index))) {
-            throw new Violation(
-                    "M11", "S" + id + " has a snapshot of entry " + index + " that is not the state after that entry.");
+        if (snapshot.term() != entry(index).term()) {
+            throw Violation.of(
+                    "M11",
+                    "A server saved or restored a snapshot whose term is not the term of its last entry.",
+                    "S" + id + " has a snapshot of entry " + index + " with term " + snapshot.term()
+                            + "; that entry has term " + entry(index).term() + ".");
+        }
+        if (!snapshot.state().equals(stateAfter(index))) {
+            throw Violation.of(
+                    "M11",
+                    "A server saved or restored a snapshot whose state is not the state after its last entry.",
+                    "S" + id + " has a snapshot of entry " + index + " that is not the state after that entry.");
         }
     }
 
@@ -138,16 +152,19 @@ final class CommittedLog implements Monitor<RaftMessage> {
         Disk disk = cluster.disk(id);
         if (index <= size()) {
             if (index >= disk.firstLogIndex() && !disk.has(index, entry(index).term())) {
-                throw new Violation(
+                throw Violation.of(
                         "M14",
+                        "A server considered an entry committed, although its own log has no entry or a different"
+                                + " entry at that index.",
                         "S" + id + " takes entry " + index + " for committed, and has "
                                 + (index > disk.lastLogIndex() ? "none" : "another one") + " there.");
             }
             return;
         }
         if (index > disk.lastLogIndex()) {
-            throw new Violation(
+            throw Violation.of(
                     "M14",
+                    "A server considered an entry committed that is beyond the end of its log.",
                     "S" + id + " takes entry " + index + " for committed, and its log ends with entry "
                             + disk.lastLogIndex() + ".");
         }
@@ -162,14 +179,20 @@ final class CommittedLog implements Monitor<RaftMessage> {
         } else if (most == cluster.size()) {
             commit(disk, index);
         } else if (most > cluster.size() / 2) {
-            throw new Violation(
-                    "M14",
-                    "S" + id + " takes entry " + index + " of term " + disk.termAt(index) + " for committed in term "
-                            + term + ". A majority has it, but no entry of term " + term
-                            + " after it: another leader could still replace it.");
+            throw Violation.of(
+                            "M14",
+                            "A server considered an entry of an older term committed because a majority has it. No"
+                                    + " later entry of the current term was on a majority, so another leader could"
+                                    + " still replace it.",
+                            "S" + id + " takes entry " + index + " of term " + disk.termAt(index)
+                                    + " for committed in term " + term + ". A majority has it, but no entry of term "
+                                    + term + " after it: another leader could still replace it.")
+                    .withHint("Count copies only for entries of the leader's own term (figure 8 of the Raft paper),"
+                            + " even if you append an empty entry after each election.");
         } else {
-            throw new Violation(
+            throw Violation.of(
                     "M14",
+                    "A server considered an entry committed that is not on the disks of a majority.",
                     "S" + id + " takes entry " + index + " for committed, which is on " + most + " of "
                             + cluster.size() + " disks.");
         }

@@ -89,6 +89,11 @@ public final class Disk {
                 : List.copyOf(log.subList((int) (index - firstLogIndex()), log.size()));
     }
 
+    /** Whether the log has an entry of this term at this index, or the snapshot stands for that index. */
+    boolean covers(long index, long term) {
+        return index <= snapshot.index() || has(index, term);
+    }
+
     /** Whether the log has an entry of this term at this index. */
     boolean has(long index, long term) {
         return index >= firstLogIndex() && index <= lastLogIndex() && entry(index).term() == term;

@@ -66,14 +66,17 @@ final class LogMatching implements Monitor<RaftMessage> {
             return;
         }
         if (!first.command().equals(entry.command())) {
-            throw new Violation(
+            throw Violation.of(
                     "M6",
+                    "Two servers had different commands in entries with the same index and term.",
                     "S" + id + " has \"" + entry.command() + "\" as entry " + index + " of term " + entry.term()
                             + ", another server has \"" + first.command() + "\" there.");
         }
         if (first.previousTerm() != previousTerm) {
-            throw new Violation(
+            throw Violation.of(
                     "M6",
+                    "A server appended an entry after a different entry than the one that precedes it in the"
+                            + " leader's log.",
                     "S" + id + " put entry " + index + " of term " + entry.term() + " behind one of term "
                             + previousTerm + "; in the leader's log it follows one of term " + first.previousTerm()
                             + ".");
@@ -87,8 +90,10 @@ final class LogMatching implements Monitor<RaftMessage> {
         long from = deleted;
         deleted = NOTHING;
         if (from != NOTHING && leads != NOTHING && ledTerm[id] == leads) {
-            throw new Violation(
-                    "M16", "S" + id + " leads term " + leads + " and has deleted its log from entry " + from + " on.");
+            throw Violation.of(
+                    "M16",
+                    "A leader deleted entries from its own log.",
+                    "S" + id + " leads term " + leads + " and has deleted its log from entry " + from + " on.");
         }
         ledTerm[id] = leads;
     }

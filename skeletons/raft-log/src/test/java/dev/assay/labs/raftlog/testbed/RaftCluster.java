@@ -1,5 +1,6 @@
 package dev.assay.labs.raftlog.testbed;
 
+import dev.assay.exam.Require;
 import dev.assay.labs.raftlog.AppendEntries;
 import dev.assay.labs.raftlog.AppendEntriesReply;
 import dev.assay.labs.raftlog.Extension;
@@ -8,6 +9,7 @@ import dev.assay.labs.raftlog.InstallSnapshot;
 import dev.assay.labs.raftlog.InstallSnapshotReply;
 import dev.assay.labs.raftlog.LeaderCheckReply;
 import dev.assay.labs.raftlog.LogEntry;
+import dev.assay.labs.raftlog.PreVote;
 import dev.assay.labs.raftlog.PreVoteReply;
 import dev.assay.labs.raftlog.RaftContext;
 import dev.assay.labs.raftlog.RaftMessage;
@@ -20,6 +22,7 @@ import dev.assay.labs.raftlog.Role;
 import dev.assay.labs.raftlog.Snapshot;
 import dev.assay.labs.raftlog.Submitted;
 import dev.assay.simulator.Cluster;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.LinkOptions;
 import dev.assay.simulator.Monitor;
 import dev.assay.simulator.Network;
@@ -27,6 +30,8 @@ import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.raft.ElectionRules;
 import dev.assay.simulator.raft.ElectionView;
+import dev.assay.simulator.raft.ServerRules;
+import dev.assay.simulator.raft.ServerView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -49,6 +54,10 @@ public final class RaftCluster {
     private final StateMachines machines;
     private final CommittedLog committed;
     private final LogMatching matching;
+    /** For each server, the index of the last call of compact since its boot. */
+    private final long[] compacted;
+
+    private boolean checksEachServer;
     private int commands;
 
     /** A cluster on a local network, nobody booted yet, all disks fresh. */
@@ -62,6 +71,7 @@ public final class RaftCluster {
     RaftCluster(RaftSolution solution, int size, Schedule schedule, boolean judgesLogs) {
         this.disks = IntStream.range(0, size).mapToObj(id -> new Disk()).toArray(Disk[]::new);
         this.statuses = new RaftStatus[size];
+        this.compacted = new long[size];
         this.world = new Cluster<>(new Cluster.Setup<>(
                 size,
                 id -> solution.server(),
@@ -135,6 +145,16 @@ public final class RaftCluster {
     /** M10: nobody sends more than so many messages a second to one other server. */
     public RaftCluster limitMessages(int perSecond) {
         elections.limitMessages(perSecond);
+        return this;
+    }
+
+    /**
+     * Checks every server's answers, votes, roles, disk and timers, and its handling of {@code submit} and
+     * {@code compact}. It needs a schedule in the order of time.
+     */
+    public RaftCluster checkEachServer() {
+        checksEachServer = true;
+        ServerRules.watch(world, new View());
         return this;
     }
 
@@ -225,14 +245,17 @@ public final class RaftCluster {
     /**
      * M9: waits until a server of a group leads, and all others of the group are followers in its term.
      *
-     * @param since what happened last, completing the sentence "No leader 30 s after ..."
+     * @param since a string constant: what happened last, completing the sentence "No leader 30 s after ..."
      * @param group servers that run and reach each other; everybody, if none is named
      * @return the leader's id
      */
     public int awaitLeader(String since, int... group) {
         int[] some = group.length == 0 ? everybody() : group;
         if (!world.runUntil(() -> isLed(some), PROGRESS_WITHIN_MILLIS)) {
-            throw new Violation("M9", "No leader 30 s after " + since + ".");
+            throw Violation.of(
+                    "M9",
+                    FixedText.of("The servers that can reach each other had no common leader 30 s after ", since, "."),
+                    "No leader 30 s after " + since + ".");
         }
         return leaderAmong(some);
     }
@@ -256,9 +279,19 @@ public final class RaftCluster {
 
     /** A client brings a command to a running server; what it says, or a refusal if it crashes over it. */
     public Submitted submit(int id, String command) {
+        Submitted expected = leads(id)
+                ? new Submitted(true, disks[id].lastLogIndex() + 1, status(id).term())
+                : Submitted.refused(status(id).term());
         Submitted answer = world.request(id, "submit " + shortened(command), node -> node.submit(command));
         if (answer == null && world.isAlive(id)) {
-            throw new Violation("API", "S" + id + ".submit() gave null.");
+            throw Violation.of("API", "A server's submit() returned null.", "S" + id + ".submit() gave null.");
+        }
+        if (answer != null && checksEachServer) {
+            if (expected.accepted()) {
+                Require.equal("submit", "A leader's answer to a command", expected, answer);
+            } else {
+                Require.that("submit", !answer.accepted(), "A server that does not lead accepted a command.");
+            }
         }
         return answer == null ? Submitted.refused(0) : answer;
     }
@@ -271,7 +304,7 @@ public final class RaftCluster {
      * A client brings a new command to a leader that takes it, and again to another one as long as it is not committed,
      * until the state machines of a whole group have it.
      *
-     * @param since what happened last, completing "... is not applied by all servers 30 s after ..."
+     * @param since a string constant: what happened last, completing "... is not applied by all servers 30 s after ..."
      * @param group servers that run and reach each other; everybody, if none is named
      * @return the command's index
      */
@@ -294,8 +327,10 @@ public final class RaftCluster {
                 return place.index();
             }
         }
-        throw new Violation(
-                "progress", "A command is not with every state machine that could have it 30 s after " + since + ".");
+        throw Violation.of(
+                "progress",
+                FixedText.of("A command had not reached all reachable state machines 30 s after ", since, "."),
+                "A command is not with every state machine that could have it 30 s after " + since + ".");
     }
 
     /** A read begins now: whoever answers it has to know everything that is committed at this moment. */
@@ -312,8 +347,12 @@ public final class RaftCluster {
     public void awaitApplied(long index, String since, int... group) {
         int[] some = group.length == 0 ? everybody() : group;
         if (!world.runUntil(() -> isApplied(index, some), PROGRESS_WITHIN_MILLIS)) {
-            throw new Violation(
+            throw Violation.of(
                     "progress",
+                    FixedText.of(
+                            "A committed entry had not reached all reachable state machines 30 s after ",
+                            since,
+                            "."),
                     "Entry " + index + " is not with every state machine that could have it 30 s after " + since + ".");
         }
     }
@@ -333,12 +372,27 @@ public final class RaftCluster {
         String state = committed.size() >= index ? committed.stateAfter(index) : "state after " + index;
         world.after(0, () -> {
             if (world.isAlive(id) && machines.applied(id) >= index) {
-                world.request(id, "compact up to entry " + index, node -> {
-                    node.compact(index, state);
-                    return true;
-                });
+                compact(id, index, state);
             }
         });
+    }
+
+    /** Gives a running server the state after an entry that it has applied. */
+    public void compact(int id, long index, String state) {
+        long previous = compacted[id];
+        compacted[id] = index;
+        world.request(id, "compact up to entry " + index, node -> {
+            node.compact(index, state);
+            return true;
+        });
+        long saved = disks[id].snapshot().index();
+        if (checksEachServer && world.isAlive(id) && index > previous && saved < previous) {
+            throw Violation.of(
+                    "log",
+                    "A server's snapshot was more than one call of compact() behind.",
+                    "S" + id + " was given the states after entries " + previous + " and " + index
+                            + ", but its snapshot ends with entry " + saved + ".");
+        }
     }
 
     // ------------------------------------------------------------------------------------------------ monitors
@@ -348,7 +402,7 @@ public final class RaftCluster {
     }
 
     /** How the rules of elections see this lab. */
-    private final class View implements ElectionView<RaftMessage> {
+    private final class View implements ServerView<RaftMessage> {
         @Override
         public Kind kind(RaftMessage message) {
             return switch (message) {
@@ -389,6 +443,42 @@ public final class RaftCluster {
         public boolean isCandidate(int id) {
             return statuses[id].role() == Role.CANDIDATE;
         }
+
+        @Override
+        public long savedTerm(int id) {
+            return disks[id].hardState().term();
+        }
+
+        @Override
+        public int savedVote(int id) {
+            return disks[id].hardState().votedFor();
+        }
+
+        @Override
+        public boolean asksForPreVote(RaftMessage message) {
+            return message instanceof PreVote;
+        }
+
+        @Override
+        public boolean grantsPreVote(RaftMessage message) {
+            return message instanceof PreVoteReply reply && reply.granted();
+        }
+
+        @Override
+        public boolean describesLog(int candidate, RaftMessage request) {
+            long last = disks[candidate].lastLogIndex();
+            return request.equals(new RequestVote(request.term(), last, disks[candidate].termAt(last)));
+        }
+
+        @Override
+        public AnswerCheck<RaftMessage> answerTo(int id, RaftMessage request) {
+            return new FollowerAnswer(disks[id], term(id), request);
+        }
+
+        @Override
+        public boolean listsTimerEvents() {
+            return false;
+        }
     }
 
     /** Asks every server for its status after each of its handlers, first of all monitors. */
@@ -399,8 +489,9 @@ public final class RaftCluster {
         public void handled(int id) {
             RaftStatus status = world.ask(id, RaftNode::status);
             if (status == null || status.role() == null || status.term() < 0 || status.commitIndex() < 0) {
-                throw new Violation(
+                throw Violation.of(
                         "API",
+                        "A server's status() returned null, no role, or a negative term or commitIndex.",
                         "S" + id + ".status() gave "
                                 + (status == null ? "null" : "no role, or a negative term or commitIndex") + ".");
             }
@@ -411,6 +502,7 @@ public final class RaftCluster {
         @Override
         public void crashed(int id) {
             statuses[id] = null;
+            compacted[id] = 0;
         }
     }
 }

@@ -65,8 +65,10 @@ final class StateMachines implements Monitor<RaftMessage> {
     public void effect(int id, Object effect) {
         if (effect instanceof Delivery.Apply apply) {
             if (apply.index() != applied[id] + 1) {
-                throw new Violation(
+                throw Violation.of(
                         "M13",
+                        "A server applied an entry out of order. Each entry must directly follow the last entry or"
+                                + " snapshot that the state machine got since the boot.",
                         "S" + id + " applied entry " + apply.index() + "; its state machine "
                                 + (applied[id] == 0 ? "knows nothing yet" : "knows entry " + applied[id])
                                 + ", so entry " + (applied[id] + 1) + " is next.");
@@ -78,8 +80,9 @@ final class StateMachines implements Monitor<RaftMessage> {
         } else if (effect instanceof Delivery.Restore restore) {
             long index = restore.snapshot().index();
             if (index < applied[id]) {
-                throw new Violation(
+                throw Violation.of(
                         "M13",
+                        "A server restored a snapshot that is older than what its state machine already knew.",
                         "S" + id + " restored a snapshot of entry " + index + "; its state machine knows entry "
                                 + applied[id] + " already.");
             }
@@ -88,8 +91,10 @@ final class StateMachines implements Monitor<RaftMessage> {
         } else if (effect instanceof Delivery.AnswerRead read) {
             answered.add(read.id());
             if (reads.getOrDefault(read.id(), Long.MAX_VALUE) > applied[id]) {
-                throw new Violation(
+                throw Violation.of(
                         "M17",
+                        "A server answered a read from a state that lacks entries committed before the read, or"
+                                + " answered a read that no client made.",
                         "S" + id + " answered a read from entry " + applied[id]
                                 + " on; more was committed before the read came, or there was no such read.");
             }

@@ -1,0 +1,140 @@
+package dev.assay.labs.raftlog.testbed;
+
+import dev.assay.exam.Require;
+import dev.assay.labs.raftlog.AppendEntries;
+import dev.assay.labs.raftlog.AppendEntriesReply;
+import dev.assay.labs.raftlog.InstallSnapshot;
+import dev.assay.labs.raftlog.InstallSnapshotReply;
+import dev.assay.labs.raftlog.LogEntry;
+import dev.assay.simulator.Violation;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+
+/**
+ * Sends a leader's requests to the server on a bench, and checks after each one what has become of its log, its
+ * {@code commitIndex} and its state machine. The requests must be ones that a correct leader could have sent.
+ */
+public final class CheckedFollower {
+    /** How soon committed entries are applied. */
+    private static final long APPLIED_WITHIN_MILLIS = 21;
+
+    private final Bench bench;
+    private final Disk disk;
+
+    /** Turns on {@link RaftCluster#checkEachServer}, and boots the server for the first time. */
+    public CheckedFollower(Bench bench) {
+        this.bench = bench;
+        this.disk = bench.disk();
+        bench.cluster().checkEachServer();
+        boot();
+    }
+
+    /** Boots the server, which must begin with its snapshot and keep its log. */
+    public void boot() {
+        long committed = disk.snapshot().index();
+        Map<Long, LogEntry> log = log();
+        long last = disk.lastLogIndex();
+        bench.boot().runFor(APPLIED_WITHIN_MILLIS);
+        requireState("its boot", log, last, committed);
+    }
+
+    /** Sends entries, or a heartbeat. */
+    public void send(int leader, AppendEntries request) {
+        Map<Long, LogEntry> log = log();
+        long last = disk.lastLogIndex();
+        long committed = bench.status().commitIndex();
+        if (request.term() >= bench.status().term() && disk.covers(request.prevLogIndex(), request.prevLogTerm())) {
+            long index = request.prevLogIndex();
+            for (LogEntry entry : request.entries()) {
+                index++;
+                if (!disk.covers(index, entry.term())) {
+                    last = index;
+                }
+                log.put(index, entry);
+            }
+            committed = Math.max(committed, Math.min(request.leaderCommit(), index));
+        }
+        long before = bench.status().commitIndex();
+        bench.ask(leader, request, AppendEntriesReply.class);
+        bench.runFor(APPLIED_WITHIN_MILLIS);
+        requireState(request, log, last, committed);
+        List<String> commands =
+                LongStream.rangeClosed(before + 1, committed).mapToObj(index -> log.get(index).command()).toList();
+        List<String> applied = bench.applied();
+        Require.equal(
+                "apply",
+                "What a follower's state machine was given",
+                commands,
+                applied.subList(Math.max(0, applied.size() - commands.size()), applied.size()));
+    }
+
+    /** Sends a snapshot in one piece. */
+    public void send(int leader, InstallSnapshot request) {
+        Map<Long, LogEntry> log = log();
+        long last = disk.lastLogIndex();
+        long committed = bench.status().commitIndex();
+        if (request.term() >= bench.status().term() && request.lastIncludedIndex() > committed) {
+            committed = request.lastIncludedIndex();
+            last = disk.covers(committed, request.lastIncludedTerm()) ? last : committed;
+        }
+        bench.ask(leader, request, InstallSnapshotReply.class);
+        bench.runFor(APPLIED_WITHIN_MILLIS);
+        requireState(request, log, last, committed);
+    }
+
+    /** Gives the server the state after an entry that it has applied. */
+    public void compact(long index, String state) {
+        Map<Long, LogEntry> log = log();
+        long last = disk.lastLogIndex();
+        long committed = bench.status().commitIndex();
+        bench.cluster().compact(0, index, state);
+        requireState("compact(" + index + ")", log, last, committed);
+    }
+
+    private Map<Long, LogEntry> log() {
+        Map<Long, LogEntry> log = new HashMap<>();
+        for (long index = disk.firstLogIndex(); index <= disk.lastLogIndex(); index++) {
+            log.put(index, disk.entry(index));
+        }
+        return log;
+    }
+
+    private void requireState(Object event, Map<Long, LogEntry> log, long last, long committed) {
+        if (disk.lastLogIndex() != last) {
+            throw Violation.of(
+                    "log",
+                    disk.lastLogIndex() < last
+                            ? "A follower's log lacked entries that it had to keep or append."
+                            : "A follower's log had entries that it had to delete or refuse.",
+                    "After " + event + ", S0's log ends with entry " + disk.lastLogIndex()
+                            + "; it should end with entry " + last + ".");
+        }
+        for (long index = disk.firstLogIndex(); index <= last; index++) {
+            if (!disk.entry(index).equals(log.get(index))) {
+                throw Violation.of(
+                        "log",
+                        "A follower's log had a different entry than its leader's requests require.",
+                        "After " + event + ", entry " + index + " of S0 is " + disk.entry(index) + "; it should be "
+                                + log.get(index) + ".");
+            }
+        }
+        long actual = bench.status().commitIndex();
+        if (actual != committed) {
+            throw Violation.of(
+                    "commit",
+                    actual < committed
+                            ? "A follower's commitIndex was lower than its snapshot or its leader's request shows."
+                            : "A follower's commitIndex was higher than its snapshot or its leader's request shows.",
+                    "After " + event + ", S0's commitIndex is " + actual + "; it should be " + committed + ".");
+        }
+        if (bench.cluster().applied(0) != committed) {
+            throw Violation.of(
+                    "apply",
+                    "A follower's state machine did not have exactly the committed entries after 20 ms.",
+                    "After " + event + ", S0's state machine knows " + bench.cluster().applied(0) + " entries, and "
+                            + committed + " are committed.");
+        }
+    }
+}

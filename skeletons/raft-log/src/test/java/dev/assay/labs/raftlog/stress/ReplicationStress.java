@@ -1,0 +1,177 @@
+package dev.assay.labs.raftlog.stress;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Part;
+import dev.assay.exam.Require;
+import dev.assay.exam.Schedules;
+import dev.assay.exam.play.ClientMoves;
+import dev.assay.labs.raftlog.HardState;
+import dev.assay.labs.raftlog.RaftNode;
+import dev.assay.labs.raftlog.RaftSolution;
+import dev.assay.labs.raftlog.testbed.Plays;
+import dev.assay.labs.raftlog.testbed.RaftCluster;
+import dev.assay.labs.raftlog.testbed.Traffic;
+import dev.assay.simulator.Draw;
+import dev.assay.simulator.LinkOptions;
+import dev.assay.simulator.Plan;
+import dev.assay.simulator.RandomStream;
+import dev.assay.simulator.Schedule;
+import dev.assay.simulator.Swarm;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** A randomized search for mistakes in one follower, one leader and whole clusters. */
+@Part(id = Part.STRESS, title = "Stress")
+final class ReplicationStress {
+    @Test
+    @Check(
+            id = "X1",
+            title = "A follower receives random requests and snapshots, and crashes at random points",
+            schedules = 40,
+            hint = "Replay the steps, and compare the last one with the rules in RaftNode.")
+    void follower(RaftSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> new RandomLeaders(solution, schedule).run());
+    }
+
+    @Test
+    @Check(
+            id = "X2",
+            title = "A leader receives late and repeated answers, is deposed, and is elected again",
+            schedules = 30,
+            hint = "Count an answer only in its own term, and reset what you know about followers at each election.")
+    void leader(RaftSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> new RandomFollowers(solution, schedule).run());
+    }
+
+    @Test
+    @Check(
+            id = "X3",
+            title = "A cluster of any size survives random faults while clients submit commands",
+            schedules = 12,
+            hint = "Messages can be lost, late or duplicated, and a crash can follow any write or send.")
+    void faults(RaftSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("cluster");
+            Swarm swarm = Swarm.draw(schedule);
+            RaftCluster cluster = new RaftCluster(solution, 1 + random.nextInt(7), schedule)
+                    .compactEvery(Draw.oneOf(random, 0, 1, 3, 10, 30))
+                    .links(swarm.links());
+            if (random.chance(400)) {
+                divergeLogs(cluster, random);
+            }
+            ClientMoves moves = ClientMoves.unattended();
+            Plays.offer(cluster.checkEachServer().boot(), moves);
+            Plan plan = swarm.plan(schedule, cluster.size());
+            long millis = Math.max(3_000, plan.steps().stream().mapToLong(Plan.Step::afterMillis).sum());
+            planClients(cluster, moves, schedule, millis);
+            plan.run(cluster.world());
+            cluster.runFor(millis + 1 - cluster.world().nowMillis());
+
+            cluster.links(LinkOptions.LAN).world().calm();
+            int[] minority = IntStream.range(0, (cluster.size() - 1) / 2).toArray();
+            IntStream.of(minority).forEach(cluster.world()::crash);
+            cluster.agree("the network was repaired and a minority crashed", cluster.allBut(minority));
+            cluster.boot();
+            moves.runChecks();
+        });
+    }
+
+    /** Bursts of commands to random servers. Some are followed by a short outage of the leader. */
+    private static void planClients(RaftCluster cluster, ClientMoves moves, Schedule schedule, long millis) {
+        for (int number = 0; number < 60; number++) {
+            RandomStream random = schedule.stream("burst", number);
+            int choice = schedule.choose(10, "burst", number);
+            if (choice > 0) {
+                cluster.world().after(random.nextLong(0, millis), () -> {
+                    for (int count = Draw.scaled(random, 1, 4 * cluster.size()); count > 0; count--) {
+                        moves.askAtRandom(random);
+                    }
+                    int leader = cluster.leaderAmong(cluster.everybody());
+                    if (choice == 1 && leader != RaftNode.NONE) {
+                        cluster.network().isolate(leader);
+                        cluster.world().after(random.nextLong(0, 1_500), () -> cluster.network().reconnect(leader));
+                    }
+                });
+            }
+        }
+    }
+
+    /** Each server's log is a part of an earlier server's log, followed by entries of a term of its own. */
+    private static void divergeLogs(RaftCluster cluster, RandomStream random) {
+        List<long[]> logs = new ArrayList<>(List.of(new long[0]));
+        for (int id : Draw.shuffled(random, IntStream.of(cluster.everybody()).boxed().toList())) {
+            long[] earlier = Draw.from(random, logs);
+            int shared = Draw.scaled(random, 0, earlier.length);
+            long[] log = Arrays.copyOf(earlier, shared + Draw.scaled(random, 0, 40));
+            Arrays.fill(log, shared, log.length, logs.size());
+            logs.add(log);
+            cluster.disk(id, new HardState(cluster.size(), RaftNode.NONE), log);
+        }
+    }
+
+    @Test
+    @Check(
+            id = "X4",
+            title = "A healthy cluster commits quickly and stays within the limits on messages",
+            schedules = 2,
+            hint = "See the paragraph on limits in RaftNode. Do not send again what a follower has acknowledged.")
+    void limits(RaftSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("commands");
+            RaftCluster cluster = new RaftCluster(solution, 3, schedule).checkEachServer().boot();
+            cluster.agree("three servers booted");
+            int leader = cluster.runFor(500).awaitLeader("a command was applied");
+            Traffic traffic = new Traffic(cluster);
+            int count = 20 + random.nextInt(20);
+            String command = "x".repeat(Draw.scaled(random, 1, 5_000));
+            for (int i = 0; i < count; i++) {
+                commitInPeace(cluster, leader, command, 1);
+            }
+            traffic.requireSentOnce((long) count * command.length());
+            traffic.reset();
+            commitInPeace(cluster, leader, command, 12);
+            traffic.requireMessages(2 * 2 * 36, "twelve commands");
+            cluster.runFor(1_000);
+            traffic.requireQuiet();
+        });
+    }
+
+    private static void commitInPeace(RaftCluster cluster, int leader, String command, int times) {
+        for (int i = 0; i < times; i++) {
+            cluster.submit(leader, command);
+        }
+        long last = cluster.disk(leader).lastLogIndex();
+        Require.that(
+                "progress",
+                cluster.world().runUntil(() -> cluster.isApplied(last, cluster.everybody()), 1_000),
+                "A command submitted to a healthy cluster had not reached every state machine after one second.");
+    }
+
+    @Test
+    @Check(
+            id = "X5",
+            title = "A leader repairs a follower's log with few refusals",
+            schedules = 5,
+            hint = "Go back one term for each refusal, not one entry.")
+    void repair(RaftSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("logs");
+            int shared = random.nextInt(10);
+            long[] newer = new long[shared + 1 + random.nextInt(90)];
+            long[] older = new long[shared + Draw.scaled(random, 0, 90)];
+            int entriesPerTerm = 23 + random.nextInt(70);
+            Arrays.setAll(newer, i -> i < shared ? 1 : 6);
+            Arrays.setAll(older, i -> i < shared ? 1 : 2 + (i - shared) / entriesPerTerm);
+            RaftCluster cluster = new RaftCluster(solution, 2, schedule)
+                    .links(LinkOptions.delay(1_000, 1_000))
+                    .disk(0, new HardState(6, RaftNode.NONE), newer)
+                    .disk(1, new HardState(6, RaftNode.NONE), older);
+            Traffic traffic = new Traffic(cluster.checkEachServer());
+            cluster.boot().agree("two servers with different logs booted");
+            traffic.requireFewRefusals();
+        });
+    }
+}
