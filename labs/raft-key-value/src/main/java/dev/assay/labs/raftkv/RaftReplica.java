@@ -40,7 +40,8 @@ public interface RaftReplica<C, A> {
      * a new one. A client may have several requests waiting.
      *
      * @param client who asks, at least 0
-     * @param id tells the request from all others of this client, on all servers; other clients use the same numbers
+     * @param id tells the request from all others of this client, on all servers. Ids are any numbers and come in any
+     *     order, and other clients use the same ones
      */
     void request(int client, long id, C command);
 

@@ -1,7 +1,6 @@
 package dev.assay.labs.raftkv.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Footprint;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.raftkv.KeyAnswer;
@@ -9,14 +8,11 @@ import dev.assay.labs.raftkv.KeyCommand;
 import dev.assay.labs.raftkv.KeyCommand.Get;
 import dev.assay.labs.raftkv.KeyCommand.Put;
 import dev.assay.labs.raftkv.RaftKeyValueSolution;
-import dev.assay.labs.raftkv.ReplyStatus;
 import dev.assay.labs.raftkv.open.RunningTotal;
 import dev.assay.labs.raftkv.open.RunningTotal.Plus;
-import dev.assay.labs.raftkv.testbed.ClientRequest;
+import dev.assay.labs.raftkv.testbed.Costs;
 import dev.assay.labs.raftkv.testbed.KeyValueWorkload;
 import dev.assay.labs.raftkv.testbed.ReplicaGroup;
-import dev.assay.simulator.LinkOptions;
-import dev.assay.simulator.Violation;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -49,22 +45,7 @@ final class GroupCosts {
             hint = "Submit a command when it comes. One entry is enough for it.")
     void speed(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule);
-            group.network().options(LinkOptions.delay(ONE_WAY_MILLIS * 1_000L, ONE_WAY_MILLIS * 1_000L));
-            int leader = group.boot();
-            for (int amount = 1; amount <= 40; amount++) {
-                ClientRequest<Plus, Long> request = group.ask(leader, 1, new Plus(amount));
-                group.world().runFor(3L * ONE_WAY_MILLIS);
-                if (!request.is(ReplyStatus.DONE)) {
-                    throw new Violation("speed", "An idle leader has not replied after one and a half round trips.");
-                }
-                group.world().runFor(50);
-                long length = group.lastIndex(leader);
-                group.world().runFor(50);
-                if (group.lastIndex(leader) > length) {
-                    throw new Violation("log", "The log grows although there is neither a request nor an election.");
-                }
-            }
+            Costs.requireSpeed(RunningTotal.group(solution, schedule), ONE_WAY_MILLIS, Plus::new);
         });
     }
 
@@ -93,27 +74,7 @@ final class GroupCosts {
             hint = "Forget a request when it has its reply, and an entry when it is executed.")
     void memory(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule);
-            int leader = group.boot();
-            RunningTotal.execute(group, leader, 100);
-            long[] before = IntStream.range(0, 3).mapToLong(id -> slots(group, id)).toArray();
-            int requests = 600;
-            for (int amount = 1; amount <= requests; amount++) {
-                group.ask((leader + 1) % 3, 0, new Plus(amount));
-                group.execute(leader, new Plus(amount));
-            }
-            for (int id = 0; id < 3; id++) {
-                long growth = slots(group, id) - before[id];
-                if (growth >= requests) {
-                    throw new Violation("size", "All requests have their replies, but the replica of S" + id
-                            + " and its snapshot have grown by " + growth + " fields and elements.");
-                }
-            }
+            Costs.requireBoundedMemory(RunningTotal.group(solution, schedule), Plus::new);
         });
-    }
-
-    private static long slots(ReplicaGroup<Plus, Long> group, int id) {
-        return Footprint.slots(group.replica(id)).orElse(0)
-                + group.snapshot(id).map(snapshot -> Footprint.slots(snapshot).orElse(0)).orElse(0L);
     }
 }

@@ -1,9 +1,8 @@
 package dev.assay.labs.raftkv.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
-import dev.assay.exam.Footprint;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.kit.StateMachine;
 import dev.assay.kit.port.Versioned;
 import dev.assay.labs.raftkv.KeyAnswer;
@@ -11,8 +10,8 @@ import dev.assay.labs.raftkv.KeyCommand;
 import dev.assay.labs.raftkv.KeyCommand.Get;
 import dev.assay.labs.raftkv.KeyCommand.Put;
 import dev.assay.labs.raftkv.RaftKeyValueSolution;
-import dev.assay.simulator.PlainValues;
-import dev.assay.simulator.Violation;
+import dev.assay.labs.raftkv.testbed.Costs;
+import dev.assay.labs.raftkv.testbed.Snapshots;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -24,14 +23,13 @@ final class MachineAnswers {
 
     private static void expect(
             StateMachine<KeyCommand, KeyAnswer> store, KeyCommand command, long version, String value, boolean wrote) {
-        Expect.equal("store", "The machine's answer to " + command,
-                new KeyAnswer(new Versioned<>(version, value), wrote), store.apply(command));
-    }
-
-    private static Record snapshotOf(StateMachine<KeyCommand, KeyAnswer> machine) {
-        Record snapshot = machine.snapshot();
-        Expect.that("API", snapshot != null, "The machine's snapshot is null.");
-        return PlainValues.copy(snapshot, "the network");
+        String subject = command instanceof Get
+                ? "The machine's answer to a read"
+                : wrote
+                        ? "The machine's answer to a write over the key's version"
+                        : "The machine's answer to a write over another version than the key's";
+        KeyAnswer expected = new KeyAnswer(new Versioned<>(version, value), wrote);
+        Require.equal("store", subject, "The machine's answer to " + command, expected, store.apply(command));
     }
 
     @Test
@@ -42,6 +40,8 @@ final class MachineAnswers {
         for (String key : TEXTS) {
             expect(machine, new Get(key), 0, "", false);
             expect(machine, new Put(key, "early", 1), 0, "", false);
+            expect(machine, new Put(key, "negative", -1), 0, "", false);
+            expect(machine, new Put(key, "beyond int", 1L << 32), 0, "", false);
             expect(machine, new Put(key, "one", 0), 1, "one", true);
             expect(machine, new Put(key, "one", 0), 1, "one", false);
             expect(machine, new Put(key, "early", 2), 1, "one", false);
@@ -61,22 +61,26 @@ final class MachineAnswers {
     void moves(RaftKeyValueSolution solution) {
         StateMachine<KeyCommand, KeyAnswer> source = solution.keyValues();
         StateMachine<KeyCommand, KeyAnswer> target = solution.keyValues();
-        Record empty = snapshotOf(source);
+        Record empty = Snapshots.of(source);
         for (String text : TEXTS) {
             source.apply(new Put(text, "first", 0));
             source.apply(new Put(text, text, 1));
-            snapshotOf(source);
+            Snapshots.of(source);
         }
+        source.apply(new Put("once", "first", 0));
+        source.apply(new Put("once, empty", "", 0));
         target.apply(new Put("other", "gone", 0));
         for (int version = 0; version < 3; version++) {
             target.apply(new Put("k", "gone", version));
         }
-        snapshotOf(target);
-        target.restore(snapshotOf(source));
+        Snapshots.of(target);
+        target.restore(Snapshots.of(source));
         StateMachine<KeyCommand, KeyAnswer> third = solution.keyValues();
-        third.restore(snapshotOf(target));
+        third.restore(Snapshots.of(target));
         for (StateMachine<KeyCommand, KeyAnswer> machine : List.of(source, target, third)) {
             expect(machine, new Get("other"), 0, "", false);
+            expect(machine, new Get("once"), 1, "first", false);
+            expect(machine, new Get("once, empty"), 1, "", false);
             for (String text : TEXTS) {
                 expect(machine, new Get(text), 2, text, false);
                 expect(machine, new Put(text, "next", 2), 3, "next", true);
@@ -90,22 +94,6 @@ final class MachineAnswers {
     @Check(id = "B3", title = "Machine and snapshot do not grow with the number of commands", points = 2,
             hint = "Keep a value and a version for each key that was written. Reads and refusals leave nothing.")
     void size(RaftKeyValueSolution solution) {
-        StateMachine<KeyCommand, KeyAnswer> machine = solution.keyValues();
-        long before = slots(machine);
-        int rounds = 1_000;
-        for (int version = 0; version < rounds; version++) {
-            expect(machine, new Put("k", "v" + version, version), version + 1, "v" + version, true);
-            machine.apply(new Get("r" + version));
-            machine.apply(new Put("w" + version, "refused", 7));
-        }
-        long growth = slots(machine) - before;
-        if (growth >= rounds) {
-            throw new Violation("size", "With one key written, the machine and its snapshot have grown by " + growth
-                    + " fields and elements.");
-        }
-    }
-
-    private static long slots(StateMachine<KeyCommand, KeyAnswer> machine) {
-        return Footprint.slots(machine).orElse(0) + Footprint.slots(snapshotOf(machine)).orElse(0);
+        Costs.requireBoundedMemory(solution.keyValues());
     }
 }

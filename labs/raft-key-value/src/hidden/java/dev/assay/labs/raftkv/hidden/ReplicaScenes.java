@@ -34,14 +34,15 @@ final class ReplicaScenes {
 
     @Test
     @Check(id = "A2", title = "Many requests wait at once, some with equal commands", points = 5,
-            hint = "Neither the command, nor the client, nor the id alone names a request.",
+            hint = "Only client and id together name a request. Ids are any numbers, and come in any order.",
             keeps = "It shows requests that are confused without any fault around them.")
     void crowd(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule);
+            ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule).scrambleIds();
             int leader = group.boot();
+            int[] clients = {0, 500, Integer.MAX_VALUE};
             for (int request = 0; request < 150; request++) {
-                group.ask(leader, request % 3 * 500, new Plus(1 + request / 6));
+                group.ask(leader, clients[request % 3], new Plus(1 + request / 6));
             }
             group.awaitReplies();
             group.settle(new Plus(1));
@@ -134,7 +135,8 @@ final class ReplicaScenes {
 
     @Test
     @Check(id = "A6", title = "Servers restart at every length of the log", points = 5,
-            hint = "Every server takes snapshots, every 5 to 30 entries, of exactly the entries up to the index.")
+            hint = "Every server takes snapshots of exactly the entries up to the index, and is never more than 30"
+                    + " entries beyond its latest one.")
     void restarts(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule).judgeSnapshots();

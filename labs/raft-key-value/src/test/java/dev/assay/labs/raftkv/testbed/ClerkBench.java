@@ -12,6 +12,8 @@ import dev.assay.labs.raftkv.KeyCommand.Put;
 import dev.assay.labs.raftkv.RaftKeyValueSolution;
 import dev.assay.labs.raftkv.ReplyStatus;
 import dev.assay.labs.raftkv.ServerReply;
+import dev.assay.simulator.Blame;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Fault;
@@ -89,11 +91,17 @@ public final class ClerkBench {
         world.runUntil(() -> clients.stream().noneMatch(one -> one.state() == Request.State.RUNNING), PATIENCE_MILLIS);
         for (Request<?> client : clients) {
             if (client.state() == Request.State.RUNNING) {
-                throw new Violation("pause", "A clerk sleeps and does not ask again.");
+                throw Violation.of("pause", "A clerk sleeps and does not ask again.");
             }
             if (client.failure() != null) {
-                throw new Violation("tries", "A clerk lets " + client.failure().getClass().getSimpleName()
-                        + " escape, but has to ask again until a server replies DONE.");
+                throw Violation.of(
+                        "tries",
+                        FixedText.of(
+                                "A clerk let ",
+                                Blame.kind(client.failure()),
+                                " escape. It has to retry until a server replies DONE."),
+                        "A clerk lets " + client.failure().getClass().getSimpleName()
+                                + " escape, but has to ask again until a server replies DONE.");
             }
         }
         world.runToRest();
@@ -149,7 +157,7 @@ public final class ClerkBench {
         private ServerReply<KeyAnswer> ask(int server, KeyCommand command) {
             ClerkOperation present = operation;
             if (present == null) {
-                throw new Violation("tries", "A clerk asks a server before it has been given an operation.");
+                throw Violation.of("tries", "A clerk asks a server before it has been given an operation.");
             }
             present.tries(server, command);
             TryOutcome outcome = script.apply(server);

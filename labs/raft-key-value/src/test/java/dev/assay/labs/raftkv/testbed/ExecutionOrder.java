@@ -27,8 +27,11 @@ final class ExecutionOrder<C, A> implements Monitor<RaftMessage> {
             requireSameState(id);
             String known = entryAt.putIfAbsent(next.index(), next.entry());
             if (known != null && !known.equals(next.entry())) {
-                throw new Violation("raft", "S" + id + " runs a Raft that committed " + next.entry() + " at index "
-                        + next.index() + ", where " + known + " was committed before.");
+                throw Violation.of(
+                        "raft",
+                        "The Raft below the replicas committed two different entries at the same index.",
+                        "S" + id + " runs a Raft that committed " + next.entry() + " at index " + next.index()
+                                + ", where " + known + " was committed before.");
             }
         }
     }
@@ -40,22 +43,37 @@ final class ExecutionOrder<C, A> implements Monitor<RaftMessage> {
 
     private void executed(int id, ClientRequest<C, A> request, A answer) {
         if (!group.process(id).isInCommitted()) {
-            throw new Violation("order", "S" + id + " executed request " + request.id
-                    + " outside of committed(). Only the log says whether and when a command runs, a read too.");
+            throw Violation.of(
+                    "order",
+                    "A replica executed a command outside of committed(). Only the log decides whether and when a"
+                            + " command runs, even a read.",
+                    "S" + id + " executed request " + request.id
+                            + " outside of committed(). Only the log says whether and when"
+                            + " a command runs, a read too.");
         }
         int place = group.process(id).commands() - 1;
         if (place == order.size()) {
             if (request.answer != null) {
-                throw new Violation("once", "S" + id + " executed request " + request.id + " a second time.");
+                throw Violation.of(
+                        "once",
+                        "A replica executed the same request twice.",
+                        "S" + id + " executed request " + request.id + " a second time.");
             }
             order.add(request.id);
             request.answer = answer;
         } else if (!order.get(place).equals(request.id)) {
-            throw new Violation("order", "S" + id + " executed request " + request.id
-                    + " where another machine has executed request " + order.get(place) + ".");
+            throw Violation.of(
+                    "order",
+                    "Two replicas executed different requests at the same place in the order of commands.",
+                    "S" + id + " executed request " + request.id + " where another machine has executed request "
+                            + order.get(place) + ".");
         } else if (!request.answer.equals(answer)) {
-            throw new Violation("state", "The machine of S" + id + " answers request " + request.id + " with " + answer
-                    + ", another one with " + request.answer + ". Is all of its state in its snapshots?");
+            throw Violation.of(
+                    "state",
+                    "Two machines gave different answers to the same request. Their states differ, perhaps because a"
+                            + " snapshot is incomplete.",
+                    "The machine of S" + id + " answers request " + request.id + " with " + answer
+                            + ", another one with " + request.answer + ". Is all of its state in its snapshots?");
         }
     }
 
@@ -63,9 +81,12 @@ final class ExecutionOrder<C, A> implements Monitor<RaftMessage> {
         ServerProcess<C, A> process = group.process(id);
         Integer known = commandsAfter.putIfAbsent(process.index(), process.commands());
         if (known != null && known != process.commands()) {
-            throw new Violation("state", "At index " + process.index() + " the machine of S" + id
-                    + " has the effects of " + process.commands()
-                    + " commands, but a machine at the same index had those of " + known + ".");
+            throw Violation.of(
+                    "state",
+                    "At the same log index, two machines had the effects of different numbers of commands.",
+                    "At index " + process.index() + " the machine of S" + id + " has the effects of "
+                            + process.commands() + " commands, but a machine at the same index had those of " + known
+                            + ".");
         }
     }
 }

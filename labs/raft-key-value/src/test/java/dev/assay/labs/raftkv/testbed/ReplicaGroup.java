@@ -95,6 +95,12 @@ public final class ReplicaGroup<C, A> {
         return this;
     }
 
+    /** Before the first request: ids are any numbers, in any order, instead of 1, 2, 3 for each client. */
+    public ReplicaGroup<C, A> scrambleIds() {
+        requests.scrambleIds();
+        return this;
+    }
+
     /** Boots all servers that do not run, and gives the leader that they agree on. */
     public int boot() {
         world.bootAll();
@@ -178,8 +184,11 @@ public final class ReplicaGroup<C, A> {
 
     private void awaitReply(ClientRequest<C, A> request) {
         if (!world.runUntil(() -> request.reply != null, PATIENCE_MILLIS)) {
-            throw new Violation("reply", "S" + request.server + " leads and reaches a majority, but request "
-                    + request.id + " has no reply after 30 s.");
+            throw Violation.of(
+                    "reply",
+                    "A leader that reaches a majority did not reply to a request within 30 s.",
+                    "S" + request.server + " leads and reaches a majority, but request " + request.id
+                            + " has no reply after 30 s.");
         }
     }
 
@@ -194,7 +203,7 @@ public final class ReplicaGroup<C, A> {
                 return commonLeader();
             }
         }
-        throw new Violation("raft", "The servers run a Raft that has no lasting leader after 30 s.");
+        throw Violation.of("raft", "The servers run a Raft that has no lasting leader after 30 s.");
     }
 
     private int commonLeader() {
@@ -239,7 +248,10 @@ public final class ReplicaGroup<C, A> {
         }
         network().reconnect(old);
         if (!world.runUntil(() -> !leads(old), PATIENCE_MILLIS)) {
-            throw new Violation("raft", "S" + old + " runs a Raft that goes on leading when it hears of a later term.");
+            throw Violation.of(
+                    "raft",
+                    "The Raft below the replicas kept leading after it heard of a later term.",
+                    "S" + old + " runs a Raft that goes on leading when it hears of a later term.");
         }
         network().heal();
     }
@@ -259,7 +271,7 @@ public final class ReplicaGroup<C, A> {
         long index = process(leader).index();
         for (ServerProcess<C, A> process : processes) {
             if (!world.runUntil(() -> process.index() >= index, PATIENCE_MILLIS)) {
-                throw new Violation("raft", "The servers run a Raft that leaves one of them behind for 30 s.");
+                throw Violation.of("raft", "The servers run a Raft that leaves one of them behind for 30 s.");
             }
         }
         return leader;

@@ -36,7 +36,9 @@ final class ServerContext extends NodeContext<RaftMessage> implements RaftContex
     public void apply(long index, String command) {
         requireAlive();
         if (index != lastIndex + 1) {
-            throw misuse("runs a Raft that applied entry " + index + " when entry " + (lastIndex + 1) + " was next.");
+            throw misuse(
+                    "runs a Raft that applied an entry out of order.",
+                    "runs a Raft that applied entry " + index + " when entry " + (lastIndex + 1) + " was next.");
         }
         lastIndex = index;
         if (!command.isEmpty()) { // an empty one is Raft's own
@@ -48,8 +50,10 @@ final class ServerContext extends NodeContext<RaftMessage> implements RaftContex
     public void restore(Snapshot snapshot) {
         requireAlive();
         if (snapshot.index() < lastIndex) {
-            throw misuse("runs a Raft that restored a snapshot of entry " + snapshot.index() + " after entry "
-                    + lastIndex + ".");
+            throw misuse(
+                    "runs a Raft that restored a snapshot older than the entries that it had applied.",
+                    "runs a Raft that restored a snapshot of entry " + snapshot.index() + " after entry " + lastIndex
+                            + ".");
         }
         if (snapshot.index() > lastIndex) {
             lastIndex = snapshot.index();
@@ -87,6 +91,11 @@ final class ServerContext extends NodeContext<RaftMessage> implements RaftContex
         return misuse(what);
     }
 
+    /** The same where the description has values; the kind is a string constant. */
+    Error failure(String kind, String what) {
+        return misuse(kind, what);
+    }
+
     /** A copy of an entry, a snapshot or an answer, which shares nothing that could change. */
     <T> T copyOf(T value) {
         if (value == null) {
@@ -95,7 +104,9 @@ final class ServerContext extends NodeContext<RaftMessage> implements RaftContex
         try {
             return PlainValues.copy(value, "the network");
         } catch (Violation refused) {
-            throw misuse("gave an entry, a snapshot or an answer that is no plain data: " + refused.sentence());
+            throw misuse(
+                    "gave an entry, a snapshot or an answer that is not plain data; see ReplicaContext.",
+                    "gave an entry, a snapshot or an answer that is no plain data: " + refused.sentence());
         }
     }
 }

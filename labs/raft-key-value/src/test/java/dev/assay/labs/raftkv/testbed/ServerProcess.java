@@ -12,6 +12,7 @@ import dev.assay.labs.raftlog.RaftStatus;
 import dev.assay.labs.raftlog.Role;
 import dev.assay.labs.raftlog.Submitted;
 import dev.assay.simulator.Blame;
+import dev.assay.simulator.FixedText;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -111,7 +112,9 @@ final class ServerProcess<C, A> implements Node<RaftMessage, ServerContext> {
             status = Objects.requireNonNull(raft.status(), "status() gave null");
             return result;
         } catch (RuntimeException thrown) {
-            throw server.failure("runs a Raft that threw " + Blame.describe(thrown, "raftlog") + ".");
+            throw server.failure(
+                    FixedText.of("runs a Raft that threw ", Blame.kind(thrown), "."),
+                    "runs a Raft that threw " + Blame.describe(thrown, "raftlog") + ".");
         }
     }
 
@@ -167,7 +170,9 @@ final class ServerProcess<C, A> implements Node<RaftMessage, ServerContext> {
             }
             ClientRequest<C, A> request = group.requests.withId(new RequestId(client, id));
             if (request == null) {
-                throw server.failure("replied to request " + id + " of client " + client + ", which was never made.");
+                throw server.failure(
+                        "replied with a client and id that belong to no request.",
+                        "replied to request " + id + " of client " + client + ", which was never made.");
             }
             server.perform(new ServerEffect.Replied(request.id, reply.status()), () -> {
                 request.reply = reply;
@@ -182,7 +187,8 @@ final class ServerProcess<C, A> implements Node<RaftMessage, ServerContext> {
             server.requireAlive();
             if (upTo > index) {
                 throw server.failure(
-                        "handed in a snapshot of entry " + upTo + ", but has only come to entry " + index + ".");
+                        "called compact() with an index that it has not reached yet.",
+                        "saved a snapshot of entry " + upTo + ", but has only come to entry " + index + ".");
             }
             String name = group.snapshots.add(server.copyOf(snapshot));
             server.announce(new ServerEffect.SnapshotTaken(upTo));

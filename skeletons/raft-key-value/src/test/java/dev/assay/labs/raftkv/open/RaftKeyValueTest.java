@@ -1,8 +1,8 @@
 package dev.assay.labs.raftkv.open;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.kit.StateMachine;
 import dev.assay.kit.port.Versioned;
@@ -89,15 +89,15 @@ final class RaftKeyValueTest {
             hint = "Every answer has the key's version and value after the command.")
     void machine(RaftKeyValueSolution solution) {
         StateMachine<KeyCommand, KeyAnswer> first = solution.keyValues();
-        Expect.equal("store", "The answer to a read of a new key",
+        Require.equal("store", "The answer to a read of a new key",
                 new KeyAnswer(new Versioned<>(0, ""), false), first.apply(new Get("colour")));
-        Expect.equal("store", "The answer to the first write",
+        Require.equal("store", "The answer to the first write",
                 new KeyAnswer(new Versioned<>(1, "red"), true), first.apply(new Put("colour", "red", 0)));
-        Expect.equal("store", "The answer to a write over an old version",
+        Require.equal("store", "The answer to a write over an old version",
                 new KeyAnswer(new Versioned<>(1, "red"), false), first.apply(new Put("colour", "blue", 0)));
         StateMachine<KeyCommand, KeyAnswer> second = solution.keyValues();
         second.restore(PlainValues.copy(first.snapshot(), "the network"));
-        Expect.equal("store", "The answer of a restored machine to a write",
+        Require.equal("store", "The answer of a restored machine to a write",
                 new KeyAnswer(new Versioned<>(2, "blue"), true), second.apply(new Put("colour", "blue", 1)));
     }
 

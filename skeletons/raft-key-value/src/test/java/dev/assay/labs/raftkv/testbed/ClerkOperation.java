@@ -44,21 +44,29 @@ final class ClerkOperation {
 
     void tries(int server, KeyCommand sent) {
         if (!command.equals(sent)) {
-            throw new Violation("tries", "A clerk sends " + sent + ", but its operation is " + command + ".");
+            throw Violation.of(
+                    "tries",
+                    "A clerk sent a different command than the one of its operation.",
+                    "A clerk sends " + sent + ", but its operation is " + command + ".");
         }
         if (answer != null) {
-            throw new Violation("tries", "A clerk asks again although a server has replied DONE.");
+            throw Violation.of("tries", "A clerk asks again although a server has replied DONE.");
         }
         if (tries == 0 && lastLeader != NOBODY && server != lastLeader) {
-            throw new Violation(
-                    "tries", "A clerk begins with S" + server + ", but S" + lastLeader + " has replied DONE last.");
+            throw Violation.of(
+                    "tries",
+                    "A clerk did not begin an operation with the server that had replied DONE last.",
+                    "A clerk begins with S" + server + ", but S" + lastLeader + " has replied DONE last.");
         }
         requirePace();
         lastTry[server] = ++tries;
         for (int other = 0; other < lastTry.length; other++) {
             if (tries - lastTry[other] > MOST_TRIES_WITHOUT_A_SERVER) {
-                throw new Violation("tries", "A clerk has made more than " + MOST_TRIES_WITHOUT_A_SERVER
-                        + " tries in a row without asking S" + other + ".");
+                throw Violation.of(
+                        "tries",
+                        "A clerk made more than 200 tries in a row without asking one of the servers.",
+                        "A clerk has made more than " + MOST_TRIES_WITHOUT_A_SERVER
+                                + " tries in a row without asking S" + other + ".");
             }
         }
     }
@@ -66,10 +74,13 @@ final class ClerkOperation {
     private void requirePace() {
         long pause = world.nowMillis() - idleSinceMillis;
         if (tries == 0 && pause > 0) {
-            throw new Violation("pause", "A clerk pauses before its first try.");
+            throw Violation.of("pause", "A clerk pauses before its first try.");
         }
         if (pause > LONGEST_PAUSE_MILLIS) {
-            throw new Violation("pause", "A clerk pauses for " + pause + " ms between two tries; 1,000 are allowed.");
+            throw Violation.of(
+                    "pause",
+                    "A clerk paused for more than 1,000 ms between two tries.",
+                    "A clerk pauses for " + pause + " ms between two tries; 1,000 are allowed.");
         }
         pausedMillis += pause;
         if (pausedMillis >= SHORTEST_PAUSE_MILLIS) {
@@ -77,7 +88,7 @@ final class ClerkOperation {
             triesWithoutPause = 0;
         }
         if (++triesWithoutPause > 2 * lastTry.length) {
-            throw new Violation("pause", "A clerk begins a third round of tries without having paused for 10 ms.");
+            throw Violation.of("pause", "A clerk begins a third round of tries without having paused for 10 ms.");
         }
     }
 
@@ -100,24 +111,26 @@ final class ClerkOperation {
     void endsWith(Versioned<String> found) {
         requireAnswered();
         if (!answer.current().equals(found)) {
-            throw new Violation(
-                    "truth", "A read gives something other than the server's answer, " + answer.current() + ".");
+            throw Violation.of(
+                    "truth",
+                    "A read returned something other than the version and value in the server's answer.",
+                    "A read gives something other than the server's answer, " + answer.current() + ".");
         }
     }
 
     void endsWith(PutResult result) {
         requireAnswered();
         if (result == null) {
-            throw new Violation("API", "A write gives null.");
+            throw Violation.of("API", "A write gives null.");
         }
         if (result == PutResult.DONE && !hasWritten) {
-            throw new Violation("truth", "A write gives DONE, but none of its tries has written the value.");
+            throw Violation.of("truth", "A write gives DONE, but none of its tries has written the value.");
         }
         if (result == PutResult.MAYBE && answer.written()) {
-            throw new Violation("truth", "A write gives MAYBE, although the server has said that it is written.");
+            throw Violation.of("truth", "A write gives MAYBE, although the server has said that it is written.");
         }
         if (result == PutResult.MAYBE && !isInDoubt) {
-            throw new Violation(
+            throw Violation.of(
                     "truth", "A write gives MAYBE, although none of its tries ended with UNKNOWN or without a reply.");
         }
         isCalledRefused = result == PutResult.REFUSED;
@@ -127,16 +140,16 @@ final class ClerkOperation {
     /** Also asked when the run is over: a try may arrive after its operation has ended. */
     void requireRefusalHolds() {
         if (isCalledRefused && hasWritten) {
-            throw new Violation("truth", "A write gives REFUSED, but one of its tries writes the value.");
+            throw Violation.of("truth", "A write gives REFUSED, but one of its tries writes the value.");
         }
     }
 
     private void requireAnswered() {
         if (answer == null) {
-            throw new Violation("tries", "A clerk ends an operation to which no server has replied DONE.");
+            throw Violation.of("tries", "A clerk ends an operation to which no server has replied DONE.");
         }
         if (world.nowMillis() > idleSinceMillis) {
-            throw new Violation("pause", "A clerk pauses although it has its answer.");
+            throw Violation.of("pause", "A clerk pauses although it has its answer.");
         }
     }
 }

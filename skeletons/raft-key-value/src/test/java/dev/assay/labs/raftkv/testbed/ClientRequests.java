@@ -1,19 +1,34 @@
 package dev.assay.labs.raftkv.testbed;
 
+import dev.assay.simulator.Mix;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** All requests of a run. */
 final class ClientRequests<C, A> {
+    /** Ids that decrease, that look like "none", or that are equal as an {@code int}. */
+    private static final List<Long> FIRST_IDS =
+            List.of(2L, 1L, 0L, -1L, (1L << 32) + 1, Long.MAX_VALUE, Long.MIN_VALUE);
+
     private final Map<RequestId, ClientRequest<C, A>> byId = new LinkedHashMap<>();
     /** Equal commands are told apart by identity: a record of texts and numbers is its own copy in the simulator. */
     private final IdentityHashMap<C, ClientRequest<C, A>> byCommand = new IdentityHashMap<>();
     private final Map<Integer, Long> lastNumbers = new HashMap<>();
+    private boolean scramblesIds;
+
+    void scrambleIds() {
+        scramblesIds = true;
+    }
 
     RequestId nextId(int client) {
-        return new RequestId(client, lastNumbers.merge(client, 1L, Long::sum));
+        long number = lastNumbers.merge(client, 1L, Long::sum);
+        if (scramblesIds) {
+            number = number <= FIRST_IDS.size() ? FIRST_IDS.get((int) number - 1) : Mix.mix(number);
+        }
+        return new RequestId(client, number);
     }
 
     void add(ClientRequest<C, A> request) {

@@ -14,20 +14,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** For {@code assay explore}: three servers that have just booted, and clients that read and write one key. */
 public final class Plays implements Playground<RaftKeyValueSolution> {
     @Override
     public void open(RaftKeyValueSolution solution, Schedule schedule, ClientMoves clients) {
         KeyValueWorkload workload = new KeyValueWorkload(solution, 3, schedule);
+        workload.group().judgeSnapshots().world().bootAll();
+        offer(workload, clients);
+    }
+
+    /** Adds what clients can ask of a group, and the check for the end of a run. */
+    public static void offer(KeyValueWorkload workload, ClientMoves clients) {
         ReplicaGroup<KeyCommand, KeyAnswer> group = workload.group();
-        group.world().bootAll();
         List<ClientRequest<KeyCommand, KeyAnswer>> requests = new ArrayList<>();
-        for (int id : List.of(0, 1, 2)) {
+        for (int id : IntStream.range(0, group.size()).toArray()) {
             BooleanSupplier runs = () -> group.world().isAlive(id);
             Consumer<KeyCommand> ask = command -> requests.add(group.ask(id, requests.size() + 1, command));
             clients.request(
                     "put at S" + id, runs, () -> ask.accept(new Put("x", "v" + requests.size(), version(requests))));
+            clients.request("stale put at S" + id, runs, () -> ask.accept(new Put("x", "stale", 0)));
             clients.request("get at S" + id, runs, () -> ask.accept(new Get("x")));
         }
         clients.check("all answers are linearizable", workload::finish);

@@ -39,8 +39,11 @@ final class SnapshotPace implements Monitor<RaftMessage> {
             latest[id] = Math.max(latest[id], taken.index());
             credit[id] -= FEWEST_ENTRIES;
             if (credit[id] < 0) {
-                throw new Violation("log", "S" + id + " takes more than one snapshot for " + FEWEST_ENTRIES
-                        + " entries. Each one writes the whole state.");
+                throw Violation.of(
+                        "log",
+                        "A replica took more than one snapshot for every 5 entries, on average.",
+                        "S" + id + " takes more than one snapshot for " + FEWEST_ENTRIES
+                                + " entries. Each one writes the whole state.");
             }
         }
     }
@@ -53,8 +56,11 @@ final class SnapshotPace implements Monitor<RaftMessage> {
     private void requireShortLog(int id) {
         long entries = group.process(id).index() - latest[id];
         if (entries > MOST_ENTRIES) {
-            throw new Violation("log", "S" + id + " has come " + entries + " entries beyond its latest snapshot; "
-                    + MOST_ENTRIES + " are allowed.");
+            throw Violation.of(
+                    "log",
+                    "When committed() returned, its index was more than 30 beyond the server's latest snapshot.",
+                    "S" + id + " has come " + entries + " entries beyond its latest snapshot; " + MOST_ENTRIES
+                            + " are allowed.");
         }
     }
 }

@@ -41,8 +41,12 @@ final class TruthfulReplies<C, A> implements Monitor<RaftMessage> {
         } else if (effect instanceof ServerEffect.Executed executed) {
             ClientRequest<C, A> request = group.requests.withId(executed.request());
             if (request.is(ReplyStatus.ELSEWHERE)) {
-                throw new Violation("truth", "S" + id + " executes request " + request.id + ", to which S"
-                        + request.server + " has replied ELSEWHERE. An entry can outlive its leader.");
+                throw Violation.of(
+                        "truth",
+                        "A command was executed after its request had been answered with ELSEWHERE. An entry can"
+                                + " outlive its leader.",
+                        "S" + id + " executes request " + request.id + ", to which S" + request.server
+                                + " has replied ELSEWHERE. An entry can outlive its leader.");
             }
             if (request.server == id) {
                 due.add(request);
@@ -52,31 +56,49 @@ final class TruthfulReplies<C, A> implements Monitor<RaftMessage> {
 
     private void replied(int id, ClientRequest<C, A> request) {
         if (request.server != id || !waiting.remove(request)) {
-            throw new Violation("reply", "S" + id + " replied to request " + request.id
-                    + ", which does not wait there: it has had its reply, or came to another server or boot.");
+            throw Violation.of(
+                    "reply",
+                    "A replica replied to a request that was not waiting there: it had already been answered, or had"
+                            + " come to another server or boot.",
+                    "S" + id + " replied to request " + request.id
+                            + ", which does not wait there: it has had its reply, or came to another server or boot.");
         }
         if (request.is(ReplyStatus.DONE)) {
             requireExecuted(id, request);
         } else if (request.is(ReplyStatus.ELSEWHERE) && request.answer != null) {
-            throw new Violation("truth",
+            throw Violation.of(
+                    "truth",
+                    "A replica replied ELSEWHERE to a request whose command had been executed.",
                     "S" + id + " replied ELSEWHERE to request " + request.id + ", whose command has been executed.");
         } else if (request.is(ReplyStatus.UNKNOWN) && request.ledTerm == 0) {
-            throw new Violation("reply", "S" + id + " replied UNKNOWN to request " + request.id
-                    + ", but it did not lead when that came, so it knows: ELSEWHERE.");
+            throw Violation.of(
+                    "reply",
+                    "A replica that did not lead when a request came replied UNKNOWN. It has to reply ELSEWHERE.",
+                    "S" + id + " replied UNKNOWN to request " + request.id
+                            + ", but it did not lead when that came, so it knows: ELSEWHERE.");
         } else if (request.ledTerm != 0 && request.ledTerm == group.process(id).ledTerm()) {
-            throw new Violation("reply", "S" + id + " replied " + request.reply.status() + " to request " + request.id
-                    + " although it still leads. A leader's only reply is DONE.");
+            throw Violation.of(
+                    "reply",
+                    "A replica replied ELSEWHERE or UNKNOWN although it still leads. A leader's only reply is DONE.",
+                    "S" + id + " replied " + request.reply.status() + " to request " + request.id
+                            + " although it still leads. A leader's only reply is DONE.");
         }
     }
 
     private void requireExecuted(int id, ClientRequest<C, A> request) {
         if (request.answer == null) {
-            throw new Violation("truth", "S" + id + " replied DONE to request " + request.id
-                    + ", but no machine has executed the command of that request.");
+            throw Violation.of(
+                    "truth",
+                    "A replica replied DONE to a request whose command no machine had executed.",
+                    "S" + id + " replied DONE to request " + request.id
+                            + ", but no machine has executed the command of that request.");
         }
         if (!request.answer.equals(request.reply.answer())) {
-            throw new Violation("truth", "S" + id + " replied to request " + request.id
-                    + " with another answer than the machine's, which was " + request.answer + ".");
+            throw Violation.of(
+                    "truth",
+                    "A replica replied with a different answer than the machine gave to that request's command.",
+                    "S" + id + " replied to request " + request.id
+                            + " with another answer than the machine's, which was " + request.answer + ".");
         }
     }
 
@@ -92,15 +114,22 @@ final class TruthfulReplies<C, A> implements Monitor<RaftMessage> {
 
     private void requireMayWait(int id, ClientRequest<C, A> request) {
         if (request.ledTerm == 0) {
-            throw new Violation("reply",
+            throw Violation.of(
+                    "reply",
+                    "A replica that does not lead did not reply ELSEWHERE at once.",
                     "S" + id + " does not lead, and has not replied ELSEWHERE to request " + request.id + " at once.");
         }
         if (request.ledTerm != group.process(id).ledTerm()) {
-            throw new Violation("reply",
+            throw Violation.of(
+                    "reply",
+                    "A replica was told that it no longer leads, and left a request waiting.",
                     "S" + id + " was told that it leads no longer, and leaves request " + request.id + " waiting.");
         }
         if (due.contains(request)) {
-            throw new Violation("reply", "S" + id + " has executed request " + request.id + ", and has not replied.");
+            throw Violation.of(
+                    "reply",
+                    "A replica executed the command of a request that was waiting there, and did not reply.",
+                    "S" + id + " has executed request " + request.id + ", and has not replied.");
         }
     }
 }

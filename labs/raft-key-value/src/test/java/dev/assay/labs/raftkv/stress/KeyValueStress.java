@@ -1,0 +1,136 @@
+package dev.assay.labs.raftkv.stress;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Part;
+import dev.assay.exam.Schedules;
+import dev.assay.exam.play.ClientMoves;
+import dev.assay.labs.raftkv.KeyAnswer;
+import dev.assay.labs.raftkv.KeyCommand;
+import dev.assay.labs.raftkv.KeyCommand.Get;
+import dev.assay.labs.raftkv.KeyCommand.Put;
+import dev.assay.labs.raftkv.RaftKeyValueSolution;
+import dev.assay.labs.raftkv.open.RunningTotal;
+import dev.assay.labs.raftkv.open.RunningTotal.Plus;
+import dev.assay.labs.raftkv.testbed.Costs;
+import dev.assay.labs.raftkv.testbed.KeyValueWorkload;
+import dev.assay.labs.raftkv.testbed.Plays;
+import dev.assay.labs.raftkv.testbed.ReplicaGroup;
+import dev.assay.simulator.Draw;
+import dev.assay.simulator.Plan;
+import dev.assay.simulator.RandomStream;
+import dev.assay.simulator.Schedule;
+import dev.assay.simulator.Swarm;
+import org.junit.jupiter.api.Test;
+
+/** A randomized search for mistakes in the replica, the machine and the clerk. */
+@Part(id = Part.STRESS, title = "Stress")
+final class KeyValueStress {
+    @Test
+    @Check(
+            id = "X1",
+            title = "The machine executes random commands, and takes and restores snapshots",
+            schedules = 20,
+            hint = "A write needs exactly the key's version. A snapshot has every key, and restore replaces them all.")
+    void machine(RaftKeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> new RandomCommands(solution, schedule.stream("commands")).run());
+    }
+
+    @Test
+    @Check(
+            id = "X2",
+            title = "Replicas get bursts of requests while leaders are cut off, replaced and crashed",
+            schedules = 20,
+            hint = "Only index and term together identify an entry. A deposed leader's entries may still be committed.")
+    void replicas(RaftKeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            ReplicaGroup<Plus, Long> group = totals(solution, schedule);
+            new LeaderChanges(group, schedule, (random, server) -> {
+                        int client = Draw.oneOf(random, 1, 1, 2, Integer.MAX_VALUE);
+                        group.ask(server, client, new Plus(1 + random.nextInt(2)));
+                    })
+                    .run();
+            group.settle(new Plus(1));
+        });
+    }
+
+    @Test
+    @Check(
+            id = "X3",
+            title = "Reads and writes are executed in the order of the log while leaders change",
+            schedules = 8,
+            hint = "Reads and refused writes go through the log too: a leader's own state may be out of date.")
+    void store(RaftKeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            ReplicaGroup<KeyCommand, KeyAnswer> group =
+                    new ReplicaGroup<>(solution, solution::keyValues, KeyAnswer.class, 3, schedule).judgeSnapshots();
+            new LeaderChanges(group, schedule, (random, server) -> {
+                        KeyCommand command = random.chance(500) ? new Get("x") : new Put("x", "v", random.nextInt(8));
+                        group.ask(server, 1 + random.nextInt(3), command);
+                    })
+                    .run();
+            group.settle(new Get("x"));
+        });
+    }
+
+    @Test
+    @Check(
+            id = "X4",
+            title = "Clients use the store on a faulty network while servers crash",
+            schedules = 5,
+            hint = "Every reply must be true, and all answers must fit one order of the commands.")
+    void faults(RaftKeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("clients");
+            Swarm swarm = Swarm.draw(schedule);
+            KeyValueWorkload workload = new KeyValueWorkload(solution, 3 + random.nextInt(3), schedule);
+            ReplicaGroup<KeyCommand, KeyAnswer> group = workload.group().judgeSnapshots();
+            ClientMoves moves = ClientMoves.unattended();
+            Plays.offer(workload, moves);
+            group.boot();
+            group.network().options(swarm.links());
+            Plan plan = swarm.plan(schedule, group.size());
+            long millis = Math.max(2_000, plan.steps().stream().mapToLong(Plan.Step::afterMillis).sum());
+            for (int number = 0; number < 200; number++) {
+                RandomStream request = schedule.stream("request", number);
+                if (schedule.choose(10, "request", number) > 0) {
+                    group.world().after(request.nextLong(0, millis), () -> moves.askAtRandom(request));
+                }
+            }
+            long end = group.world().nowMillis() + millis + 1;
+            plan.run(group.world());
+            group.world().runFor(end - group.world().nowMillis());
+            moves.runChecks();
+        });
+    }
+
+    @Test
+    @Check(
+            id = "X5",
+            title = "Replicas and the machine stay within the limits on time and memory",
+            hint = "Submit one entry for each command, and keep nothing of a request once it is answered.")
+    void costs(RaftKeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Costs.requireSpeed(totals(solution, schedule), 2 + schedule.stream("delay").nextInt(8), Plus::new);
+            Costs.requireBoundedMemory(totals(solution, schedule), Plus::new);
+            Costs.requireBoundedMemory(solution.keyValues());
+        });
+    }
+
+    @Test
+    @Check(
+            id = "X6",
+            title = "The tries of clerks fail in random ways while other clients write",
+            schedules = 40,
+            hint = "After UNKNOWN or a timeout, the write may take effect now or later. Retry until a reply is DONE.")
+    void clerks(RaftKeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> new RandomTries(solution, schedule).run());
+    }
+
+    /** Three to five replicas of a machine that adds numbers. */
+    private static ReplicaGroup<Plus, Long> totals(RaftKeyValueSolution solution, Schedule schedule) {
+        RandomStream random = schedule.stream("group");
+        ReplicaGroup<Plus, Long> group =
+                new ReplicaGroup<>(solution, RunningTotal::new, Long.class, Draw.oneOf(random, 3, 3, 4, 5), schedule);
+        return (random.chance(500) ? group.scrambleIds() : group).judgeSnapshots();
+    }
+}

@@ -1,0 +1,103 @@
+package dev.assay.labs.raftkv.testbed;
+
+import dev.assay.exam.Footprint;
+import dev.assay.exam.Require;
+import dev.assay.kit.StateMachine;
+import dev.assay.kit.port.Versioned;
+import dev.assay.labs.raftkv.KeyAnswer;
+import dev.assay.labs.raftkv.KeyCommand;
+import dev.assay.labs.raftkv.KeyCommand.Get;
+import dev.assay.labs.raftkv.KeyCommand.Put;
+import dev.assay.labs.raftkv.ReplyStatus;
+import dev.assay.simulator.LinkOptions;
+import dev.assay.simulator.Violation;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/** The limits on time and memory of replicas and of the key/value machine. */
+public final class Costs {
+    private static final int REQUESTS = 600;
+
+    private Costs() {}
+
+    /**
+     * Boots a group, and requires that an idle leader replies after one round trip and that an idle log does not grow.
+     *
+     * @param oneWayMillis how long a message takes, 1 to 20
+     * @param commands makes a new command from a number
+     */
+    public static <C, A> void requireSpeed(ReplicaGroup<C, A> group, int oneWayMillis, IntFunction<C> commands) {
+        group.network().options(LinkOptions.delay(oneWayMillis * 1_000L, oneWayMillis * 1_000L));
+        int leader = group.boot();
+        for (int number = 1; number <= 40; number++) {
+            ClientRequest<C, A> request = group.ask(leader, 1, commands.apply(number));
+            group.world().runFor(3L * oneWayMillis);
+            if (!request.is(ReplyStatus.DONE)) {
+                throw Violation.of("speed", "An idle leader has not replied after one and a half round trips.");
+            }
+            group.world().runFor(10L * oneWayMillis);
+            long length = group.lastIndex(leader);
+            group.world().runFor(10L * oneWayMillis);
+            if (group.lastIndex(leader) > length) {
+                throw Violation.of("log", "The log grows although there is neither a request nor an election.");
+            }
+        }
+    }
+
+    /**
+     * Boots a group, and requires that replicas and snapshots keep nothing for each request that has been answered.
+     *
+     * @param commands makes a new command from a number; the machine's state must not grow with them
+     */
+    public static <C, A> void requireBoundedMemory(ReplicaGroup<C, A> group, IntFunction<C> commands) {
+        int leader = group.boot();
+        for (int number = 1; number <= 100; number++) {
+            group.execute(leader, commands.apply(number));
+        }
+        long[] before = IntStream.range(0, group.size()).mapToLong(id -> slots(group, id)).toArray();
+        for (int number = 1; number <= REQUESTS; number++) {
+            group.ask((leader + 1) % group.size(), 0, commands.apply(number));
+            group.execute(leader, commands.apply(number));
+        }
+        for (int id = 0; id < group.size(); id++) {
+            long growth = slots(group, id) - before[id];
+            if (growth >= REQUESTS) {
+                throw Violation.of(
+                        "size",
+                        "A replica or its snapshot grew with the number of requests, although all were answered.",
+                        "All requests have their replies, but the replica of S" + id
+                                + " and its snapshot have grown by " + growth + " fields and elements.");
+            }
+        }
+    }
+
+    /** Requires that a new machine keeps nothing for reads, refused writes, or earlier values of a key. */
+    public static void requireBoundedMemory(StateMachine<KeyCommand, KeyAnswer> machine) {
+        long before = slots(machine);
+        int rounds = 1_000;
+        for (int version = 0; version < rounds; version++) {
+            KeyAnswer written = new KeyAnswer(new Versioned<>(version + 1, "v" + version), true);
+            KeyAnswer answer = machine.apply(new Put("k", "v" + version, version));
+            Require.equal("store", "The machine's answer to a write over the key's version", written, answer);
+            machine.apply(new Get("r" + version));
+            machine.apply(new Put("w" + version, "refused", 7));
+        }
+        long growth = slots(machine) - before;
+        if (growth >= rounds) {
+            throw Violation.of(
+                    "size",
+                    "The machine or its snapshot grew with the number of commands, although only one key was written.",
+                    "With one key written, the machine and its snapshot have grown by " + growth
+                            + " fields and elements.");
+        }
+    }
+
+    private static long slots(ReplicaGroup<?, ?> group, int id) {
+        return Footprint.slots(group.replica(id)).orElse(0)
+                + group.snapshot(id).map(snapshot -> Footprint.slots(snapshot).orElse(0)).orElse(0L);
+    }
+
+    private static long slots(StateMachine<KeyCommand, KeyAnswer> machine) {
+        return Footprint.slots(machine).orElse(0) + Footprint.slots(Snapshots.of(machine)).orElse(0);
+    }
+}
