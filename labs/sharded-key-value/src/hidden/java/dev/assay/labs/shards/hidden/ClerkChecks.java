@@ -1,8 +1,8 @@
 package dev.assay.labs.shards.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.kit.port.KeyValues;
 import dev.assay.kit.port.PutResult;
@@ -11,6 +11,7 @@ import dev.assay.labs.shards.Configuration;
 import dev.assay.labs.shards.Controller;
 import dev.assay.labs.shards.ShardsSolution;
 import dev.assay.labs.shards.testbed.Participant;
+import dev.assay.labs.shards.testbed.RetryPace;
 import dev.assay.labs.shards.testbed.ShardKeys;
 import dev.assay.labs.shards.testbed.ShardedSystem;
 import dev.assay.simulator.service.Fault;
@@ -27,9 +28,9 @@ final class ClerkChecks {
     private static final String KEY = ShardKeys.in(0, "k");
     private static final Configuration WITHOUT_GROUP_ONE = new Configuration(2, List.of(40, 40, 2, 2, 3, 3));
     private static final List<Consumer<KeyValues>> OPERATIONS = List.of(
-            clerk -> Expect.equal("get", "The value that was written before", new Versioned<>(1, "one"),
+            clerk -> Require.equal("get", "The value that was written before", new Versioned<>(1, "one"),
                     clerk.get(KEY)),
-            clerk -> Expect.equal("put", "The result of a write that reaches its owner once", PutResult.DONE,
+            clerk -> Require.equal("put", "The result of a write that reaches its owner once", PutResult.DONE,
                     clerk.put(KEY, "two", 1)));
 
     /** A quick move is over before a clerk's time-out; during a slow one its next try is answered with NotHere. */
@@ -73,7 +74,7 @@ final class ClerkChecks {
                     system.world().runFor(60_000);
                     int before = client.calls();
                     client.run("visit every shard", ClerkChecks::visitEveryShard);
-                    Expect.equal("calls", "The number of calls of a clerk that knows the configuration",
+                    Require.equal("calls", "The number of calls of a clerk that knows the configuration",
                             3 * Configuration.SHARDS, client.calls() - before);
                 }
             }
@@ -86,7 +87,7 @@ final class ClerkChecks {
                     + "that looks like yours may be another client's.")
     void doubtMovesAlong(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofClerks(solution, schedules, runs -> {
-            for (Fault first : ShardedRuns.LOSSES) {
+            for (Fault first : ShardedSystem.LOSSES) {
                 for (Fault second : List.of(Faults.NONE, new Fault.Refused(), new Fault.LostReply())) {
                     for (ShardMove move : ShardMove.values()) {
                         runs.run(system -> writeWithFaults(system, first, second, move, false));
@@ -111,7 +112,7 @@ final class ClerkChecks {
         });
         client.failAt("put", second).run("put, get, put", clerk -> {
             clerk.put(KEY, "two", 1);
-            Expect.equal("get", "The value after a write", new Versioned<>(2, "two"), clerk.get(KEY));
+            Require.equal("get", "The value after a write", new Versioned<>(2, "two"), clerk.get(KEY));
             clerk.put(KEY, "late", 1);
         });
     }
@@ -128,7 +129,7 @@ final class ClerkChecks {
                 RetryPace.watch(system, Faults.none(), client.begin("use a frozen shard", operation));
                 system.controller("c2").run("recover", Controller::recover);
             });
-            ShardedRuns.OUTAGES.forEach(outage -> runs.run(system -> RetryPace.watch(system,
+            ShardedSystem.OUTAGES.forEach(outage -> runs.run(system -> RetryPace.watch(system,
                     ShardedSystem.outageOf(1, outage), firstClient(system).begin("use an absent group", operation))));
         }));
     }
@@ -138,7 +139,7 @@ final class ClerkChecks {
             hint = "It will never answer NotHere. What else is a reason to read the configuration?")
     void formerOwnerIsGone(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofClerks(solution, schedules, runs -> OPERATIONS.forEach(operation ->
-                ShardedRuns.OUTAGES.forEach(outage -> runs.run(system -> {
+                ShardedSystem.OUTAGES.forEach(outage -> runs.run(system -> {
                     Participant<KeyValues> client = firstClient(system);
                     system.await(removeGroupOne(system.controller("c1")));
                     system.setNetwork(ShardedSystem.outageOf(1, outage));

@@ -1,15 +1,16 @@
 package dev.assay.labs.shards.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.shards.Configuration;
 import dev.assay.labs.shards.Controller;
 import dev.assay.labs.shards.ShardsSolution;
+import dev.assay.labs.shards.testbed.Changes;
 import dev.assay.labs.shards.testbed.Participant;
+import dev.assay.labs.shards.testbed.RetryPace;
 import dev.assay.labs.shards.testbed.ShardedSystem;
-import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.Request;
@@ -22,9 +23,6 @@ import org.junit.jupiter.api.Test;
 /** Controllers of the submission, on the reference's groups. */
 @Part(id = "C", title = "Controllers")
 final class ControllerChecks {
-    private static final int CALLS_A_MOVE = 6;
-    private static final int FURTHER_CALLS = 12;
-
     /** What a controller can be doing when it is interrupted. */
     private static final List<BiConsumer<ShardedSystem, Participant<Controller>>> JOBS =
             List.of(ControllerChecks::changing, ControllerChecks::recovering);
@@ -58,11 +56,7 @@ final class ControllerChecks {
                 controller.recover();
                 for (String text : List.of("2:7,7,7,500,500,500", "3:7,7,2,2,500,500", "4:7,7,2,2,500,500",
                         "5:2,2,500,500,7,7", "6:2,2,500,500,7,9")) {
-                    Configuration next = Configuration.parse(text);
-                    long moves = Reconfigurations.moves(controller.query(), next);
-                    int before = subject.calls();
-                    Reconfigurations.changeAlone(system, controller, next);
-                    requireFewCalls(moves, subject.calls() - before);
+                    Changes.makeCheaply(system, subject, controller, Configuration.parse(text));
                 }
                 for (long wrong : List.of(5L, 6L, 8L)) {
                     controller.change(new Configuration(wrong, ShardedSystem.FIRST.owners()));
@@ -76,13 +70,6 @@ final class ControllerChecks {
         }));
     }
 
-    private static void requireFewCalls(long moves, int calls) {
-        if (calls > CALLS_A_MOVE * moves + FURTHER_CALLS) {
-            throw new Violation("calls", "A change that moves " + moves + " shards makes " + calls + " calls; "
-                    + CALLS_A_MOVE + " for each and " + FURTHER_CALLS + " more are allowed.");
-        }
-    }
-
     @Test
     @Check(id = "C2", title = "Each call of a controller in turn is lost, late or unanswered", points = 6,
             hint = "A step that is refused may have been taken by your own first try. MAYBE can mean that it is "
@@ -92,15 +79,15 @@ final class ControllerChecks {
             loseEachCall(runs, (system, subject) -> subject.run("initialize, and two changes", controller -> {
                 controller.initialize(ShardedSystem.FIRST);
                 system.writeEveryShard();
-                Reconfigurations.changeAlone(system, controller, Reconfigurations.SECOND);
-                Reconfigurations.changeAlone(system, controller, Reconfigurations.after(controller.query()));
+                Changes.makeAlone(system, controller, Reconfigurations.SECOND);
+                Changes.makeAlone(system, controller, Reconfigurations.after(controller.query()));
             }));
             loseEachCall(runs, ControllerChecks::recovering);
         });
     }
 
     private static void loseEachCall(ShardedRuns runs, BiConsumer<ShardedSystem, Participant<Controller>> job) {
-        runs.callsIn(job).forEach(call -> ShardedRuns.LOSSES.forEach(loss ->
+        runs.callsIn(job).forEach(call -> ShardedSystem.LOSSES.forEach(loss ->
                 runs.run(system -> job.accept(system, system.controller("c1").failAt(call, loss)))));
     }
 
@@ -136,8 +123,8 @@ final class ControllerChecks {
 
     @Test
     @Check(id = "C5", title = "A controller stands still at each call while another one takes over", points = 6,
-            hint = "When it goes on, all that it has read may be several changes old. Write over the version that "
-                    + "your decision rests on, and keep nothing from one call of yours to the next.",
+            hint = "After a pause, everything it has read may be several changes old. Write over the version that "
+                    + "your decision rests on, and check the result: after REFUSED, your plan is not stored.",
             keeps = "It tries every pause; E1 meets a few of them by chance.")
     void pauseAtEachCall(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofControllers(solution, schedules, runs -> JOBS.forEach(job ->
@@ -208,21 +195,33 @@ final class ControllerChecks {
         changing(system,
                 system.controller("c1").failAt(call, fault, () -> system.controller("c2").begin("compete", rival)));
         system.awaitAll();
-        Expect.that("change", system.published().number() > 1,
+        Require.that("change", system.published().number() > 1,
                 "Two controllers have returned, and the change of neither is published.");
         // This would publish a plan that a change has left behind after giving false.
         system.controller("c3").run("recover", Controller::recover);
     }
 
     @Test
-    @Check(id = "C8", title = "A group is away for a long time during a change", points = 3,
-            hint = "The change waits for it, however long that takes, with pauses of 10 to 1,000 ms.")
+    @Check(id = "C8", title = "A group is away for a long time while a controller needs it", points = 3,
+            hint = "change, recover and initialize all wait for it, however long, with pauses of 10 to 1,000 ms.")
     void changeWaitsForGroup(ShardsSolution solution, Schedules schedules) {
-        ShardedRuns.ofControllers(solution, schedules, runs -> ShardedRuns.OUTAGES.forEach(outage ->
-                IntStream.of(1, 3).forEach(away -> runs.run(system -> {
-                    system.initialize();
-                    RetryPace.watch(system, ShardedSystem.outageOf(away, outage), system.controller("c1")
-                            .begin("change to 2", controller -> controller.change(Reconfigurations.SECOND)));
-                }))));
+        ShardedRuns.ofControllers(solution, schedules, runs -> ShardedSystem.OUTAGES.forEach(outage -> {
+            IntStream.of(1, 3).forEach(away -> runs.run(system -> {
+                system.initialize();
+                RetryPace.watch(system, ShardedSystem.outageOf(away, outage), system.controller("c1")
+                        .begin("change to 2", controller -> controller.change(Reconfigurations.SECOND)));
+            }));
+            otherMethodsWait(runs, outage);
+        }));
+    }
+
+    private static void otherMethodsWait(ShardedRuns runs, Fault outage) {
+        runs.run(system -> RetryPace.watch(system, ShardedSystem.outageOf(3, outage), system.controller("c1")
+                .begin("initialize", controller -> controller.initialize(ShardedSystem.FIRST))));
+        runs.run(system -> {
+            changing(system, system.controller("c0").failAt("freeze", new Fault.CrashAfter()));
+            RetryPace.watch(system, ShardedSystem.outageOf(3, outage),
+                    system.controller("c1").begin("recover", Controller::recover));
+        });
     }
 }

@@ -1,36 +1,22 @@
 package dev.assay.labs.shards.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
-import dev.assay.exam.Footprint;
 import dev.assay.exam.Part;
-import dev.assay.kit.StateMachine;
-import dev.assay.kit.port.Versioned;
-import dev.assay.labs.shards.GroupAnswer;
+import dev.assay.exam.Require;
 import dev.assay.labs.shards.GroupAnswer.Applied;
-import dev.assay.labs.shards.GroupAnswer.Frozen;
 import dev.assay.labs.shards.GroupAnswer.NotHere;
-import dev.assay.labs.shards.GroupOperation;
-import dev.assay.labs.shards.GroupOperation.Delete;
-import dev.assay.labs.shards.GroupOperation.Freeze;
 import dev.assay.labs.shards.GroupOperation.Get;
 import dev.assay.labs.shards.GroupOperation.Install;
-import dev.assay.labs.shards.GroupOperation.Put;
 import dev.assay.labs.shards.ShardsSolution;
+import dev.assay.labs.shards.testbed.GroupMemory;
 import dev.assay.labs.shards.testbed.GroupReplica;
 import dev.assay.labs.shards.testbed.ShardKeys;
-import dev.assay.simulator.Violation;
-import dev.assay.simulator.service.PlainData;
 import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** A group's state machine, called directly. */
 @Part(id = "B", title = "One group by the book")
 final class GroupChecks {
-    /** The keys of the test of memory take 10,000 slots, and so do the values; empty tables take a few hundred. */
-    private static final long MOST_SLOTS_LEFT = 2_000;
-
     @Test
     @Check(id = "B1", title = "A group reads and writes the keys of the shards that it serves", points = 3,
             hint = "A new group serves nothing. A Put replaces the version that it names, whatever the value is.",
@@ -61,25 +47,7 @@ final class GroupChecks {
     @Check(id = "B4", title = "A deleted shard takes no memory", points = 2,
             hint = "After a Delete only the shard's number is left: no key, no value, no old answer.")
     void deletionFreesMemory(ShardsSolution solution) {
-        StateMachine<GroupOperation, GroupAnswer> machine = solution.group();
-        machine.apply(new Install(0, 1, Map.of()));
-        long empty = Footprint.slots(machine).orElse(0);
-        String padding = "-".repeat(400);
-        Map<String, Versioned<String>> data = new TreeMap<>();
-        for (int key = 0; key < 100; key++) {
-            data.put(ShardKeys.in(1, key + padding), new Versioned<>(1, padding + key));
-        }
-        machine.apply(new Install(1, 1, data));
-        data.keySet().forEach(key -> machine.apply(new Put(key, key + "!", 1)));
-        data.replaceAll((key, old) -> new Versioned<>(2, key + "!"));
-        Expect.that("group", new Frozen(data).equals(PlainData.copy(machine.apply(new Freeze(1, 2)))),
-                "A Freeze does not give what was written to the shard.");
-        machine.apply(new Delete(1, 2));
-        long left = Footprint.slots(machine).orElse(0) - empty;
-        if (left > MOST_SLOTS_LEFT) {
-            throw new Violation("memory", "After a shard was deleted the group keeps " + left + " words of memory"
-                    + " more than before it was installed.");
-        }
+        GroupMemory.requireFreedByDelete(solution);
     }
 
     @Test
@@ -95,9 +63,9 @@ final class GroupChecks {
         GroupReplica used = new GroupReplica(solution);
         used.apply(new Install(0, 5, Map.of()));
         used.restoreFrom(new GroupReplica(solution));
-        Expect.equal("restore", "The answer to a Get after the snapshot of a new group was restored", new NotHere(),
+        Require.equal("restore", "The answer to a Get after the snapshot of a new group was restored", new NotHere(),
                 used.apply(new Get(ShardKeys.in(0, "k"))));
-        Expect.equal("restore", "The answer to an Install after the snapshot of a new group was restored",
+        Require.equal("restore", "The answer to an Install after the snapshot of a new group was restored",
                 new Applied(), used.apply(new Install(0, 1, Map.of())));
     }
 }

@@ -1,6 +1,6 @@
 package dev.assay.labs.shards.hidden;
 
-import dev.assay.exam.Expect;
+import dev.assay.exam.Require;
 import dev.assay.kit.port.Versioned;
 import dev.assay.labs.shards.GroupAnswer;
 import dev.assay.labs.shards.GroupAnswer.Applied;
@@ -38,7 +38,7 @@ final class GroupScripts {
     }
 
     private void require(String what, GroupOperation operation, GroupAnswer expected) {
-        Expect.equal("group", what, expected, group.apply(operation));
+        Require.equal("group", what, expected, group.apply(operation));
     }
 
     private void requireRefused(String what, GroupOperation... operations) {
@@ -139,5 +139,9 @@ final class GroupScripts {
         requireRefused("The answer to a late Freeze or Delete of a shard that has come back",
                 new Freeze(SHARD, 500), new Delete(SHARD, 500));
         freeze(502);
+        installAndWrite((1L << 32) + 1);
+        requireRefused("The answer to a Put over a version that is larger by 2^32",
+                new Put(KEY, "no", WRITTEN.version() + (1L << 32)));
+        freeze(Long.MAX_VALUE);
     }
 }

@@ -1,11 +1,10 @@
 package dev.assay.labs.shards.hidden;
 
-import dev.assay.exam.Expect;
 import dev.assay.labs.shards.Configuration;
 import dev.assay.labs.shards.Controller;
+import dev.assay.labs.shards.testbed.Changes;
 import dev.assay.labs.shards.testbed.ShardedSystem;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * The changes that tests make. After {@link #SECOND} shard 0 returns to its first owner and shard 2 goes on to a third
@@ -25,25 +24,13 @@ final class Reconfigurations {
         return new Configuration(now.number() + 1, CYCLE.get(Math.floorMod(now.number() - 1, CYCLE.size())));
     }
 
-    static long moves(Configuration from, Configuration to) {
-        return IntStream.range(0, Configuration.SHARDS).filter(shard -> from.owner(shard) != to.owner(shard)).count();
-    }
-
-    /** A change while no other controller makes calls: it has to succeed and to leave the service settled. */
-    static void changeAlone(ShardedSystem system, Controller controller, Configuration next) {
-        Expect.that("change", controller.change(next),
-                "A change gives false, although the service was recovered and no other controller makes calls.");
-        system.requireSettled();
-        system.writeEveryShard();
-    }
-
     /** Recovers and makes changes, while no other controller makes calls. */
     static void takeOver(ShardedSystem system, Controller controller, int changes) {
         controller.recover();
         system.requireSettled();
         system.writeEveryShard();
         for (int made = 0; made < changes; made++) {
-            changeAlone(system, controller, after(system.published()));
+            Changes.makeAlone(system, controller, after(system.published()));
         }
     }
 }

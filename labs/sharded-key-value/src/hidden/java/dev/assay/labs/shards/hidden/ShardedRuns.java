@@ -8,7 +8,6 @@ import dev.assay.labs.shards.testbed.Participant;
 import dev.assay.labs.shards.testbed.ShardedSystem;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Explorer;
-import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.PortCall;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,17 +17,6 @@ import java.util.stream.Stream;
 
 /** The many runs of one test, in which one part is the submission's and the others are the reference's. */
 record ShardedRuns(Schedule schedule, ShardedSystem.Deployment deployment) {
-    /** What the network can do to a call. */
-    static final List<Fault> LOSSES = List.of(
-            new Fault.LostRequest(),
-            new Fault.LostReply(),
-            new Fault.Refused(),
-            new Fault.LateEffect(310),
-            new Fault.LateEffect(ShardedSystem.LATEST_MILLIS));
-
-    /** The two ways in which a group can be away. */
-    static final List<Fault> OUTAGES = List.of(new Fault.Refused(), new Fault.LostRequest());
-
     static void ofControllers(ShardsSolution solution, Schedules schedules, Consumer<ShardedRuns> test) {
         ShardsSolution reference = Submission.reference(ShardsSolution.class);
         schedules.forEach(schedule ->

@@ -1,6 +1,6 @@
 package dev.assay.labs.shards.testbed;
 
-import dev.assay.exam.Expect;
+import dev.assay.exam.Require;
 import dev.assay.labs.shards.Configuration;
 import dev.assay.simulator.Violation;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ final class ConfigurationHistory {
     private final List<Proposal> open = new ArrayList<>();
 
     Configuration latest() {
-        Expect.that("publish", !published.isEmpty(), "No configuration is published after initialize.");
+        Require.that("publish", !published.isEmpty(), "No configuration is published after initialize.");
         return published.getLast();
     }
 
@@ -39,12 +39,19 @@ final class ConfigurationHistory {
     void end(Proposal proposal, boolean isAccepted) {
         open.remove(proposal);
         if (isAccepted && !published.contains(proposal.next)) {
-            throw new Violation("change", "A controller reports success, but its configuration "
-                    + proposal.next.text() + " has not been published.");
+            throw Violation.of(
+                    "change",
+                    "A controller reported success, but its configuration had not been published.",
+                    "A controller reports success, but its configuration " + proposal.next.text()
+                            + " has not been published.");
         }
         if (!isAccepted && !proposal.mayBeRefused) {
-            throw new Violation("change", "The change to configuration " + proposal.next.number() + " gives false,"
-                    + " although its number follows the published one and no other change is unfinished.");
+            throw Violation.of(
+                    "change",
+                    "A change returned false, although its number followed the published one and no other change was"
+                            + " unfinished.",
+                    "The change to configuration " + proposal.next.number() + " gives false,"
+                            + " although its number follows the published one and no other change is unfinished.");
         }
     }
 
@@ -63,11 +70,18 @@ final class ConfigurationHistory {
         Configuration next = Stream.concat(open.stream().map(one -> one.next), published.stream())
                 .filter(known -> known.text().equals(text))
                 .findFirst()
-                .orElseThrow(() -> new Violation("publish", "\"" + text + "\" is published, but no change was asked"
-                        + " for that has this text, or the change has given false."));
+                .orElseThrow(() -> Violation.of(
+                        "publish",
+                        "A controller published a configuration that no running change had asked for. It may belong"
+                                + " to a change that had already returned false.",
+                        "\"" + text + "\" is published, but no change was asked"
+                                + " for that has this text, or the change has given false."));
         if (!follows(next)) {
-            throw new Violation("number", "A configuration with the number " + next.number() + " is published when"
-                    + " the number " + (published.size() + 1) + " is due.");
+            throw Violation.of(
+                    "number",
+                    "A configuration was published whose number does not follow the published one.",
+                    "A configuration with the number " + next.number() + " is published when" + " the number "
+                            + (published.size() + 1) + " is due.");
         }
         published.add(next);
         return next;
@@ -76,8 +90,11 @@ final class ConfigurationHistory {
     /** Requires that an answer was the published configuration at some time since another one was. */
     void requirePublishedSince(Configuration before, Configuration answer) {
         if (!published.contains(answer) || answer.number() < before.number()) {
-            throw new Violation("query", "query gives " + answer + ", which was not the published configuration at"
-                    + " any moment of the call.");
+            throw Violation.of(
+                    "query",
+                    "query() returned a configuration that was not the published one at any moment of the call.",
+                    "query gives " + answer + ", which was not the published configuration at"
+                            + " any moment of the call.");
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.assay.labs.shards.testbed;
 
-import dev.assay.exam.Expect;
+import dev.assay.exam.Require;
 import dev.assay.kit.StateMachine;
 import dev.assay.labs.shards.GroupAnswer;
 import dev.assay.labs.shards.GroupOperation;
@@ -15,7 +15,7 @@ public final class GroupReplica {
     /** A replica that has executed nothing. */
     public GroupReplica(ShardsSolution solution) {
         machine = solution.group();
-        Expect.that("API", machine != null, "The solution's group() gives null.");
+        Require.that("API", machine != null, "The solution's group() gives null.");
     }
 
     /** Executes an operation. */
@@ -26,14 +26,14 @@ public final class GroupReplica {
     /** The same, for an answer that is looked at once and passed on to nobody. */
     GroupAnswer applyWithoutCopy(GroupOperation operation) {
         GroupAnswer answer = machine.apply(operation);
-        Expect.that("API", answer != null, "A group's apply gives null.");
+        Require.that("API", answer != null, "A group's apply gives null.");
         return answer;
     }
 
     /** Replaces this replica's state by a snapshot of another one, and gives this replica. */
     public GroupReplica restoreFrom(GroupReplica other) {
         Record snapshot = other.machine.snapshot();
-        Expect.that("API", snapshot != null, "A group's snapshot gives null.");
+        Require.that("API", snapshot != null, "A group's snapshot gives null.");
         machine.restore(PlainValues.copy(snapshot, "from one replica to another"));
         return this;
     }

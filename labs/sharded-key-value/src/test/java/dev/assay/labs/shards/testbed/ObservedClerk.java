@@ -1,6 +1,6 @@
 package dev.assay.labs.shards.testbed;
 
-import dev.assay.exam.Expect;
+import dev.assay.exam.Require;
 import dev.assay.kit.port.KeyValues;
 import dev.assay.kit.port.PutResult;
 import dev.assay.kit.port.Versioned;
@@ -21,14 +21,14 @@ final class ObservedClerk implements KeyValues {
         name = process.name();
         groups = new GroupConnection(system);
         clerk = solution.clerk(new StoreConnection(system, process.clock()), groups, process.clock());
-        Expect.that("API", clerk != null, "The solution's clerk() gives null.");
+        Require.that("API", clerk != null, "The solution's clerk() gives null.");
     }
 
     @Override
     public Versioned<String> get(String key) {
         long began = system.world().nowNanos();
         Versioned<String> read = PlainData.copy(new Found(clerk.get(key))).value();
-        Expect.that("API", read != null, "The clerk's get gives null.");
+        Require.that("API", read != null, "The clerk's get gives null.");
         system.history().get(name, key, began, system.world().nowNanos(), read);
         return read;
     }

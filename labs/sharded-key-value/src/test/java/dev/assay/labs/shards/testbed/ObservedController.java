@@ -1,6 +1,6 @@
 package dev.assay.labs.shards.testbed;
 
-import dev.assay.exam.Expect;
+import dev.assay.exam.Require;
 import dev.assay.labs.shards.Configuration;
 import dev.assay.labs.shards.Controller;
 import dev.assay.labs.shards.ShardsSolution;
@@ -16,7 +16,7 @@ final class ObservedController implements Controller {
         history = system.configurations();
         controller = solution.controller(
                 new StoreConnection(system, process.clock()), new GroupConnection(system), process.clock());
-        Expect.that("API", controller != null, "The solution's controller() gives null.");
+        Require.that("API", controller != null, "The solution's controller() gives null.");
     }
 
     @Override

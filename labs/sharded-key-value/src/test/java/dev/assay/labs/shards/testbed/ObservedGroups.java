@@ -1,6 +1,6 @@
 package dev.assay.labs.shards.testbed;
 
-import dev.assay.exam.Expect;
+import dev.assay.exam.Require;
 import dev.assay.kit.port.Versioned;
 import dev.assay.labs.shards.Configuration;
 import dev.assay.labs.shards.GroupAnswer;
@@ -69,7 +69,7 @@ final class ObservedGroups {
 
     private void note(Copy copy, GroupOperation applied) {
         switch (applied) {
-            case Get get -> throw new Violation("API", "A group answers a Get with neither Found nor NotHere.");
+            case Get get -> throw Violation.of("API", "A group answers a Get with neither Found nor NotHere.");
             case Put put -> written.put(put.key(), new Versioned<>(put.version() + 1, put.value()));
             case Freeze freeze -> {
                 frozen.add(copy);
@@ -98,22 +98,34 @@ final class ObservedGroups {
         List<Integer> serving = new ArrayList<>(groups.keySet());
         serving.removeIf(group -> !serves(group, shard));
         if (serving.size() > 1) {
-            throw broken("owner", shard, "Groups " + serving.get(0) + " and " + serving.get(1) + " both serve shard "
-                    + shard + ".");
+            throw broken(
+                    "owner",
+                    shard,
+                    "Two groups served the same shard.",
+                    "Groups " + serving.get(0) + " and " + serving.get(1) + " both serve shard " + shard + ".");
         }
         if (!serving.isEmpty()) {
             requireComplete(serving.getFirst(), shard);
         } else if (!configurations.mayMove(shard)) {
-            throw broken("served", shard, "No group serves shard " + shard + ". Only a shard that moves between"
-                    + " the published configuration and the next one may be without a group.");
+            throw broken(
+                    "served",
+                    shard,
+                    "No group served a shard, although it does not move between the published configuration and the"
+                            + " next one.",
+                    "No group serves shard " + shard + ". Only a shard that moves between"
+                            + " the published configuration and the next one may be without a group.");
         }
     }
 
     private void requireComplete(int group, int shard) {
         written.forEach((key, latest) -> {
             if (Configuration.shardOf(key) == shard && !new Found(latest).equals(group(group).peek(key))) {
-                throw broken("data", shard, "Group " + group + " serves shard " + shard + " without the latest write"
-                        + " of " + key + ", which made version " + latest.version() + ".");
+                throw broken(
+                        "data",
+                        shard,
+                        "A group served a shard without the latest write of one of its keys.",
+                        "Group " + group + " serves shard " + shard + " without the latest write" + " of " + key
+                                + ", which made version " + latest.version() + ".");
             }
         });
     }
@@ -122,8 +134,12 @@ final class ObservedGroups {
     void requireReadyFor(Configuration next) {
         for (int shard = 0; shard < Configuration.SHARDS; shard++) {
             if (!serves(next.owner(shard), shard)) {
-                throw broken("publish", shard, "Configuration " + next.number() + " is published while group "
-                        + next.owner(shard) + " does not serve its shard " + shard + ".");
+                throw broken(
+                        "publish",
+                        shard,
+                        "A configuration was published while a shard was not served by its owner in it.",
+                        "Configuration " + next.number() + " is published while group " + next.owner(shard)
+                                + " does not serve its shard " + shard + ".");
             }
         }
     }
@@ -132,15 +148,23 @@ final class ObservedGroups {
         Configuration now = configurations.latest();
         for (int shard = 0; shard < Configuration.SHARDS; shard++) {
             if (!serves(now.owner(shard), shard)) {
-                throw broken("settled", shard, "The controller is done, but shard " + shard + " is not served by group "
-                        + now.owner(shard) + ", its owner in the published configuration " + now.number() + ".");
+                throw broken(
+                        "settled",
+                        shard,
+                        "A controller returned, but a shard was not served by its published owner.",
+                        "The controller is done, but shard " + shard + " is not served by group " + now.owner(shard)
+                                + ", its owner in the published configuration " + now.number() + ".");
             }
             requireComplete(now.owner(shard), shard);
         }
         if (!frozen.isEmpty()) {
             Copy left = frozen.iterator().next();
-            throw broken("settled", left.shard(), "The controller is done, but group " + left.group()
-                    + " still keeps a frozen copy of shard " + left.shard() + ".");
+            throw broken(
+                    "settled",
+                    left.shard(),
+                    "A controller returned, but a group still kept a frozen copy of a shard.",
+                    "The controller is done, but group " + left.group() + " still keeps a frozen copy of shard "
+                            + left.shard() + ".");
         }
     }
 
@@ -148,14 +172,14 @@ final class ObservedGroups {
         for (String key : PROBES) {
             long version = written.containsKey(key) ? written.get(key).version() : 0;
             Put put = new Put(key, "v" + (version + 1), version);
-            Expect.equal("put", "The owner's answer to a Put over the present version", new Applied(),
+            Require.equal("put", "The owner's answer to a Put over the present version", new Applied(),
                     apply(configurations.latest().owner(put.shard()), put));
         }
     }
 
     /** A violation whose trace shows what was last done to the shard at each group. */
-    private Violation broken(String rule, int shard, String sentence) {
+    private Violation broken(String rule, int shard, String statement, String sentence) {
         groups.keySet().forEach(group -> world.reads(name(group), "shard " + shard));
-        return new Violation(rule, sentence);
+        return Violation.of(rule, statement, sentence);
     }
 }

@@ -1,6 +1,6 @@
 package dev.assay.labs.shards.testbed;
 
-import dev.assay.exam.Expect;
+import dev.assay.exam.Require;
 import dev.assay.kit.port.PutResult;
 import dev.assay.labs.shards.GroupAnswer;
 import dev.assay.labs.shards.GroupAnswer.Applied;
@@ -19,7 +19,7 @@ final class PutTries {
         if (operation instanceof Put) {
             applied += answer instanceof Applied ? 1 : 0;
             isRefusedAfterSilence |= hadSilence && answer instanceof Refused;
-            Expect.that("once", applied <= 1, "One put of a clerk has written two versions.");
+            Require.that("once", applied <= 1, "One put of a clerk has written two versions.");
         }
     }
 
@@ -29,11 +29,11 @@ final class PutTries {
 
     void requireTrue(PutResult told) {
         switch (told) {
-            case null -> throw new Violation("API", "The clerk's put gives null.");
-            case DONE -> Expect.that("truth", applied == 1, "A put gives DONE, but none of its tries has written.");
-            case REFUSED -> Expect.that("truth", applied == 0,
+            case null -> throw Violation.of("API", "The clerk's put gives null.");
+            case DONE -> Require.that("truth", applied == 1, "A put gives DONE, but none of its tries has written.");
+            case REFUSED -> Require.that("truth", applied == 0,
                     "A put gives REFUSED, but one of its tries has written the value.");
-            case MAYBE -> Expect.that("truth", isRefusedAfterSilence,
+            case MAYBE -> Require.that("truth", isRefusedAfterSilence,
                     "A put gives MAYBE, but none of its tries was refused after one that ended with OutcomeUnknown.");
         }
     }

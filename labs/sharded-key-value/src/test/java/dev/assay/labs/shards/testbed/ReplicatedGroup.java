@@ -50,13 +50,22 @@ public final class ReplicatedGroup {
     private void replicate(GroupOperation operation, GroupAnswer answer) {
         GroupAnswer restarted = restarting.apply(operation);
         if (!answer.equals(restarted)) {
-            throw new Violation("replicas", "The leader answers " + operation + " with " + answer
-                    + ", but a replica that restarts from its snapshots answers " + restarted + ".");
+            throw Violation.of(
+                    "replicas",
+                    "A replica that restarted from its own snapshot gave a different answer than one that kept"
+                            + " running.",
+                    "The leader answers " + operation + " with " + answer
+                            + ", but a replica that restarts from its snapshots answers " + restarted + ".");
         }
         GroupAnswer caughtUp = isLagging ? answer : lagging.apply(operation);
         if (!answer.equals(caughtUp)) {
-            throw new Violation("replicas", "The leader answers " + operation + " with " + answer
-                    + ", but a replica whose state was replaced by the leader's snapshot answers " + caughtUp + ".");
+            throw Violation.of(
+                    "replicas",
+                    "A replica whose state was replaced by the leader's snapshot gave a different answer than the"
+                            + " leader.",
+                    "The leader answers " + operation + " with " + answer
+                            + ", but a replica whose state was replaced by the leader's snapshot answers " + caughtUp
+                            + ".");
         }
         if (++executed % interval == 0) {
             restarting = new GroupReplica(solution).restoreFrom(restarting);

@@ -1,8 +1,8 @@
 package dev.assay.labs.shards.open;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.kit.port.Versioned;
 import dev.assay.labs.shards.Configuration;
@@ -24,6 +24,7 @@ import dev.assay.labs.shards.testbed.Participant;
 import dev.assay.labs.shards.testbed.ReplicatedGroup;
 import dev.assay.labs.shards.testbed.ShardKeys;
 import dev.assay.labs.shards.testbed.ShardedSystem;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.service.Fault;
 import java.util.Collections;
 import java.util.List;
@@ -56,10 +57,10 @@ final class ShardsTest {
     void join(ShardsSolution solution) {
         Configuration now = new Configuration(4, List.of(1, 1, 1, 2, 2, 2));
         Configuration next = solution.plan(now, Collections.unmodifiableSet(new TreeSet<>(List.of(1, 2, 3))));
-        Expect.equal("plan", "The number of the plan after configuration 4", 5L, next.number());
-        Expect.equal("balance", "The sorted list of owners", List.of(1, 1, 2, 2, 3, 3),
+        Require.equal("plan", "The number of the plan after configuration 4", 5L, next.number());
+        Require.equal("balance", "The sorted list of owners", List.of(1, 1, 2, 2, 3, 3),
                 next.owners().stream().sorted().toList());
-        Expect.equal("moves", "The number of shards that move", 2L,
+        Require.equal("moves", "The number of shards that move", 2L,
                 IntStream.range(0, Configuration.SHARDS).filter(one -> now.owner(one) != next.owner(one)).count());
     }
 
@@ -86,7 +87,8 @@ final class ShardsTest {
     }
 
     private static void expect(ReplicatedGroup group, String when, GroupOperation operation, GroupAnswer answer) {
-        Expect.equal("group", "The answer to " + operation + " " + when, answer, group.apply(operation));
+        String what = "The answer to " + operation + " " + when;
+        Require.equal("group", FixedText.of("A group's answer ", when), what, answer, group.apply(operation));
     }
 
     @Test
@@ -97,7 +99,7 @@ final class ShardsTest {
             for (Configuration next : List.of(AWAY, BACK)) {
                 controller.change(next);
                 system.requireSettled();
-                Expect.equal("query", "What query gives after a change", next, controller.query());
+                Require.equal("query", "What query gives after a change", next, controller.query());
             }
         }));
     }
@@ -134,7 +136,7 @@ final class ShardsTest {
             Fault pause = ShardedSystem.standStillDuring(() ->
                     system.controller("c2").begin("recover, change to 3", controller -> {
                         controller.recover();
-                        Expect.equal("change", "The result of a change after recover", true, controller.change(BACK));
+                        Require.equal("change", "The result of a change after recover", true, controller.change(BACK));
                     }));
             system.controller("c1").failAt("install", pause).run("change to 2", controller -> controller.change(AWAY));
         });
@@ -160,7 +162,7 @@ final class ShardsTest {
                         system.controller("c1").begin("change to 2", controller -> controller.change(AWAY)))
                 .run("put, get", clerk -> {
                     clerk.put(KEY, "red", 0);
-                    Expect.equal("get", "The value after the move", new Versioned<>(1, "red"), clerk.get(KEY));
+                    Require.equal("get", "The value after the move", new Versioned<>(1, "red"), clerk.get(KEY));
                 }));
     }
 }

@@ -5,6 +5,7 @@ import dev.assay.labs.shards.Configuration;
 import dev.assay.labs.shards.Controller;
 import dev.assay.labs.shards.ShardsSolution;
 import dev.assay.simulator.Blame;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.history.KeyValueHistory;
@@ -32,6 +33,17 @@ public final class ShardedSystem {
     public static final Configuration FIRST = new Configuration(1, List.of(1, 1, 2, 2, 3, 3));
     /** How late a request can arrive. */
     public static final long LATEST_MILLIS = 4_000;
+
+    /** What the network can do to a call. */
+    public static final List<Fault> LOSSES = List.of(
+            new Fault.LostRequest(),
+            new Fault.LostReply(),
+            new Fault.Refused(),
+            new Fault.LateEffect(310),
+            new Fault.LateEffect(LATEST_MILLIS));
+
+    /** The two ways in which a group can be away. */
+    public static final List<Fault> OUTAGES = List.of(new Fault.Refused(), new Fault.LostRequest());
 
     private static final long TIMEOUT_MILLIS = 300;
     /** A lost call costs at most 1.3 s, and no test loses more than a few dozen calls of one process. */
@@ -78,7 +90,7 @@ public final class ShardedSystem {
      * Runs a scenario in a new system, waits for all that it has begun and for late requests, and requires that the
      * service is settled and the clerks' answers are linearizable.
      *
-     * @throws Violation if a rule is broken; its sentence ends with the planned faults that have struck
+     * @throws Violation if a rule is broken; its texts end with the faults that have struck
      */
     public static void run(Schedule schedule, Deployment deployment, Consumer<ShardedSystem> scenario) {
         ShardedSystem system = new ShardedSystem(schedule, deployment);
@@ -86,9 +98,10 @@ public final class ShardedSystem {
             scenario.accept(system);
             system.finish();
         } catch (Violation violation) {
-            throw system.struck.isEmpty()
+            String kinds = Fault.kinds(system.world.injectedFaults());
+            throw kinds.isEmpty()
                     ? violation
-                    : violation.saying(violation.sentence() + " (" + String.join("; ", system.struck) + ")");
+                    : violation.during(kinds, system.struck.isEmpty() ? kinds : String.join("; ", system.struck));
         }
     }
 
@@ -169,8 +182,11 @@ public final class ShardedSystem {
     /** Lets time pass until one thing has ended, or has died. */
     public void await(Request<?> request) {
         if (!world.runUntil(() -> request.state() != Request.State.RUNNING, PATIENCE_MILLIS)) {
-            throw new Violation("ends", "After " + PATIENCE_MILLIS + " ms a controller or a clerk has still not"
-                    + " returned from this: " + request.what() + ".");
+            throw Violation.of(
+                    "ends",
+                    "A controller or a clerk had still not returned after two minutes.",
+                    "After " + PATIENCE_MILLIS + " ms a controller or a clerk has still not" + " returned from this: "
+                            + request.what() + ".");
         }
         world.runFor(0); // a violation may be due at this very moment, see endWith
     }
@@ -179,8 +195,14 @@ public final class ShardedSystem {
         begun.add(request);
         request.whenEnded(() -> {
             if (request.failure() != null) {
-                endWith(new Violation("ends", "A controller or a clerk lets "
-                        + request.failure().getClass().getSimpleName() + " escape instead of asking again."));
+                endWith(Violation.of(
+                        "ends",
+                        FixedText.of(
+                                "A controller or a clerk let ",
+                                Blame.kind(request.failure()),
+                                " escape instead of retrying."),
+                        "A controller or a clerk lets " + request.failure().getClass().getSimpleName()
+                                + " escape instead of asking again."));
             }
         });
         return request;
@@ -200,7 +222,10 @@ public final class ShardedSystem {
             } catch (Violation violation) {
                 throw endWith(violation);
             } catch (RuntimeException thrown) {
-                throw endWith(new Violation("API", "A group threw " + Blame.describe(thrown, studentPackage) + "."));
+                throw endWith(Violation.of(
+                        "API",
+                        FixedText.of("A group threw ", Blame.kind(thrown), "."),
+                        "A group threw " + Blame.describe(thrown, studentPackage) + "."));
             }
         });
     }

@@ -1,7 +1,6 @@
-package dev.assay.labs.shards.hidden;
+package dev.assay.labs.shards.testbed;
 
-import dev.assay.exam.Expect;
-import dev.assay.labs.shards.testbed.ShardedSystem;
+import dev.assay.exam.Require;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.PortCall;
@@ -9,10 +8,10 @@ import dev.assay.simulator.service.Request;
 import dev.assay.simulator.service.World;
 
 /** Watches how often a process asks while it cannot go on. */
-final class RetryPace {
+public final class RetryPace {
     private static final long WAIT_MILLIS = 20_000;
     /** More than a whole change may take, so a try is free to read the store as often as it has use for. */
-    private static final int MOST_CALLS_WITHOUT_PAUSE = 50;
+    private static final int MAX_CALLS_WITHOUT_PAUSE = 50;
     /** A call of 2 ms, and the shortest pause. */
     private static final long SHORTEST_GAP_MILLIS = 12;
     /** A time-out of 300 ms, the longest pause, and some room. */
@@ -27,15 +26,15 @@ final class RetryPace {
         lastMillis = world.nowMillis();
     }
 
-    /** Lets a long time pass with this network, in which one request alone makes calls, and then mends the network. */
-    static void watch(ShardedSystem system, Faults network, Request<?> waiting) {
+    /** Lets 20 s pass with this network, in which only one request makes calls, and then repairs the network. */
+    public static void watch(ShardedSystem system, Faults network, Request<?> waiting) {
         RetryPace pace = new RetryPace(system.world());
         system.setNetwork(call -> {
             pace.count(call);
             return network.at(call);
         });
         system.world().runFor(WAIT_MILLIS);
-        Expect.that("ends", !waiting.isAnswered(), "A controller or a clerk gives up instead of asking again.");
+        Require.that("ends", !waiting.isAnswered(), "A controller or a clerk gives up instead of asking again.");
         pace.requireShortGap();
         system.setNetwork(Faults.none());
     }
@@ -44,16 +43,23 @@ final class RetryPace {
         requireShortGap();
         callsWithoutPause = world.nowMillis() - lastMillis < SHORTEST_GAP_MILLIS ? callsWithoutPause + 1 : 1;
         lastMillis = world.nowMillis();
-        if (callsWithoutPause > MOST_CALLS_WITHOUT_PAUSE) {
-            throw new Violation("pause", "While it waits, " + call.instance() + " makes " + callsWithoutPause
-                    + " calls in a row without a pause of 10 ms.");
+        if (callsWithoutPause > MAX_CALLS_WITHOUT_PAUSE) {
+            throw Violation.of(
+                    "pause",
+                    "While it waited for a group, a controller or a clerk made many calls in a row without a pause"
+                            + " of 10 ms.",
+                    "While it waits, " + call.instance() + " makes " + callsWithoutPause
+                            + " calls in a row without a pause of 10 ms.");
         }
     }
 
     private void requireShortGap() {
         long gap = world.nowMillis() - lastMillis;
         if (gap > LONGEST_GAP_MILLIS) {
-            throw new Violation("pause", "For " + gap + " ms there is no new try; a pause lasts at most 1,000 ms.");
+            throw Violation.of(
+                    "pause",
+                    "While it waited for a group, a controller or a clerk paused for more than 1,000 ms.",
+                    "For " + gap + " ms there is no new try; a pause lasts at most 1,000 ms.");
         }
     }
 }

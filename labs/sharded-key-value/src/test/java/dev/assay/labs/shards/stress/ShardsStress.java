@@ -1,0 +1,97 @@
+package dev.assay.labs.shards.stress;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Part;
+import dev.assay.exam.Schedules;
+import dev.assay.labs.shards.Configuration;
+import dev.assay.labs.shards.ShardsSolution;
+import dev.assay.labs.shards.testbed.GroupMemory;
+import dev.assay.labs.shards.testbed.PlanRules;
+import dev.assay.labs.shards.testbed.ShardedSystem;
+import dev.assay.labs.shards.testbed.ShardedWorkload;
+import dev.assay.simulator.Draw;
+import dev.assay.simulator.RandomStream;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** A randomized search for mistakes in plans, groups, controllers and clerks. */
+@Part(id = Part.STRESS, title = "Stress")
+final class ShardsStress {
+    @Test
+    @Check(
+            id = "X1",
+            title = "Plans for random configurations and groups are balanced, minimal and repeatable",
+            schedules = 100,
+            hint = "Groups that already have the most shards should get the spare places. Break ties by group number.")
+    void plans(ShardsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("plan");
+            List<Integer> known = IntStream.range(0, 1 + random.nextInt(9))
+                    .mapToObj(unused -> Draw.scaled(random, 1, Integer.MAX_VALUE))
+                    .distinct()
+                    .toList();
+            List<Integer> owners = IntStream.range(0, Configuration.SHARDS)
+                    .mapToObj(shard -> Draw.from(random, known))
+                    .toList();
+            // Parsing makes new Integer objects, as reading from the store does.
+            Configuration now = Configuration.parse(new Configuration(Draw.scaled(random, 1, 1L << 40), owners).text());
+            List<Integer> groups = Draw.shuffled(random, known).subList(0, 1 + random.nextInt(known.size()));
+            PlanRules.requireBalanced(solution, now, groups);
+            PlanRules.requireFewestMoves(solution, now, groups);
+            PlanRules.requireRepeatable(solution, now, groups);
+        });
+    }
+
+    @Test
+    @Check(
+            id = "X2",
+            title = "A group executes random operations, and is restored from snapshots",
+            schedules = 50,
+            hint = "GroupOperation says which answer is due when. A snapshot has each shard's state, number and keys.")
+    void group(ShardsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> new RandomOperations(solution, schedule.stream("operations")).run());
+        GroupMemory.requireFreedByDelete(solution);
+    }
+
+    @Test
+    @Check(
+            id = "X3",
+            title = "Controllers compete, lose calls, are paused and die at random points",
+            schedules = 60,
+            hint = "Anything can happen between two of your calls. Check the result of every write to the store.")
+    void controllers(ShardsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> ShardedSystem.run(
+                schedule, own(solution), system -> new RandomControllers(system, schedule).run()));
+    }
+
+    @Test
+    @Check(
+            id = "X4",
+            title = "The tries of a clerk fail while its shard moves and another clerk writes",
+            schedules = 20,
+            hint = "Read the configuration again after any failed try. After a timeout, a refusal means MAYBE.")
+    void clerks(ShardsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule ->
+                ShardedSystem.run(schedule, own(solution), system -> new RandomClerks(system, schedule).run()));
+    }
+
+    @Test
+    @Check(
+            id = "X5",
+            title = "Groups, controllers and clerks work together under random faults",
+            schedules = 4,
+            hint = "If another stress test fails too, start there: its failure is easier to read.")
+    void everything(ShardsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("workload");
+            int shards = 1 + random.nextInt(Configuration.SHARDS);
+            new ShardedWorkload(schedule, 1 + random.nextInt(4), shards, Draw.oneOf(random, 10, 40, 100))
+                    .run(solution, random.nextInt(10));
+        });
+    }
+
+    private static ShardedSystem.Deployment own(ShardsSolution solution) {
+        return new ShardedSystem.Deployment(solution, solution, solution);
+    }
+}

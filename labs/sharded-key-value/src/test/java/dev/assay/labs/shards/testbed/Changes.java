@@ -1,0 +1,46 @@
+package dev.assay.labs.shards.testbed;
+
+import dev.assay.exam.Require;
+import dev.assay.labs.shards.Configuration;
+import dev.assay.labs.shards.Controller;
+import dev.assay.simulator.Violation;
+import java.util.stream.IntStream;
+
+/** Changes of the configuration that nothing disturbs, and that therefore have to succeed. */
+public final class Changes {
+    private static final int CALLS_PER_MOVE = 6;
+    private static final int FURTHER_CALLS = 12;
+
+    private Changes() {}
+
+    /** How many shards have different owners in two configurations. */
+    public static long moves(Configuration from, Configuration to) {
+        return IntStream.range(0, Configuration.SHARDS).filter(shard -> from.owner(shard) != to.owner(shard)).count();
+    }
+
+    /** A change while no other controller makes calls: it has to succeed and to leave the service settled. */
+    public static void makeAlone(ShardedSystem system, Controller controller, Configuration next) {
+        Require.that(
+                "change",
+                controller.change(next),
+                "A change returned false, although the service was recovered and no other controller made calls.");
+        system.requireSettled();
+        system.writeEveryShard();
+    }
+
+    /** The same where no call fails, so that the limit on calls applies. */
+    public static void makeCheaply(
+            ShardedSystem system, Participant<Controller> process, Controller controller, Configuration next) {
+        long moves = moves(controller.query(), next);
+        int before = process.calls();
+        makeAlone(system, controller, next);
+        int calls = process.calls() - before;
+        if (calls > CALLS_PER_MOVE * moves + FURTHER_CALLS) {
+            throw Violation.of(
+                    "calls",
+                    "An undisturbed change made more than 6 calls for each shard that moves, plus 12.",
+                    "A change that moves " + moves + " shards makes " + calls + " calls; " + CALLS_PER_MOVE
+                            + " for each and " + FURTHER_CALLS + " more are allowed.");
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package dev.assay.labs.shards.testbed;
+
+import dev.assay.exam.Footprint;
+import dev.assay.exam.Require;
+import dev.assay.kit.StateMachine;
+import dev.assay.kit.port.Versioned;
+import dev.assay.labs.shards.GroupAnswer;
+import dev.assay.labs.shards.GroupAnswer.Frozen;
+import dev.assay.labs.shards.GroupOperation;
+import dev.assay.labs.shards.GroupOperation.Delete;
+import dev.assay.labs.shards.GroupOperation.Freeze;
+import dev.assay.labs.shards.GroupOperation.Install;
+import dev.assay.labs.shards.GroupOperation.Put;
+import dev.assay.labs.shards.ShardsSolution;
+import dev.assay.simulator.Violation;
+import dev.assay.simulator.service.PlainData;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Measures what a group keeps of a shard that it has deleted. */
+public final class GroupMemory {
+    /** The keys of the test of memory take 10,000 slots, and so do the values; empty tables take a few hundred. */
+    private static final long MAX_SLOTS_LEFT = 2_000;
+
+    private GroupMemory() {}
+
+    /** Installs, writes, freezes and deletes a large shard, and requires that its memory is free afterwards. */
+    public static void requireFreedByDelete(ShardsSolution solution) {
+        StateMachine<GroupOperation, GroupAnswer> machine = solution.group();
+        machine.apply(new Install(0, 1, Map.of()));
+        long empty = Footprint.slots(machine).orElse(0);
+        String padding = "-".repeat(400);
+        Map<String, Versioned<String>> data = new TreeMap<>();
+        for (int key = 0; key < 100; key++) {
+            data.put(ShardKeys.in(1, key + padding), new Versioned<>(1, padding + key));
+        }
+        machine.apply(new Install(1, 1, data));
+        data.keySet().forEach(key -> machine.apply(new Put(key, key + "!", 1)));
+        data.replaceAll((key, old) -> new Versioned<>(2, key + "!"));
+        Require.that("group", new Frozen(data).equals(PlainData.copy(machine.apply(new Freeze(1, 2)))),
+                "A Freeze does not give what was written to the shard.");
+        machine.apply(new Delete(1, 2));
+        long left = Footprint.slots(machine).orElse(0) - empty;
+        if (left > MAX_SLOTS_LEFT) {
+            throw Violation.of(
+                    "memory",
+                    "A group still kept keys, values or answers of a shard after it had deleted the shard.",
+                    "After a shard was deleted the group keeps " + left + " words of memory"
+                            + " more than before it was installed.");
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package dev.assay.labs.shards.testbed;
+
+import dev.assay.exam.Require;
+import dev.assay.simulator.Violation;
+import dev.assay.simulator.service.Faults;
+import dev.assay.simulator.service.PortCall;
+import dev.assay.simulator.service.Request;
+import dev.assay.simulator.service.World;
+
+/** Watches how often a process asks while it cannot go on. */
+public final class RetryPace {
+    private static final long WAIT_MILLIS = 20_000;
+    /** More than a whole change may take, so a try is free to read the store as often as it has use for. */
+    private static final int MAX_CALLS_WITHOUT_PAUSE = 50;
+    /** A call of 2 ms, and the shortest pause. */
+    private static final long SHORTEST_GAP_MILLIS = 12;
+    /** A time-out of 300 ms, the longest pause, and some room. */
+    private static final long LONGEST_GAP_MILLIS = 1_400;
+
+    private final World world;
+    private int callsWithoutPause;
+    private long lastMillis;
+
+    private RetryPace(World world) {
+        this.world = world;
+        lastMillis = world.nowMillis();
+    }
+
+    /** Lets 20 s pass with this network, in which only one request makes calls, and then repairs the network. */
+    public static void watch(ShardedSystem system, Faults network, Request<?> waiting) {
+        RetryPace pace = new RetryPace(system.world());
+        system.setNetwork(call -> {
+            pace.count(call);
+            return network.at(call);
+        });
+        system.world().runFor(WAIT_MILLIS);
+        Require.that("ends", !waiting.isAnswered(), "A controller or a clerk gives up instead of asking again.");
+        pace.requireShortGap();
+        system.setNetwork(Faults.none());
+    }
+
+    private void count(PortCall call) {
+        requireShortGap();
+        callsWithoutPause = world.nowMillis() - lastMillis < SHORTEST_GAP_MILLIS ? callsWithoutPause + 1 : 1;
+        lastMillis = world.nowMillis();
+        if (callsWithoutPause > MAX_CALLS_WITHOUT_PAUSE) {
+            throw Violation.of(
+                    "pause",
+                    "While it waited for a group, a controller or a clerk made many calls in a row without a pause"
+                            + " of 10 ms.",
+                    "While it waits, " + call.instance() + " makes " + callsWithoutPause
+                            + " calls in a row without a pause of 10 ms.");
+        }
+    }
+
+    private void requireShortGap() {
+        long gap = world.nowMillis() - lastMillis;
+        if (gap > LONGEST_GAP_MILLIS) {
+            throw Violation.of(
+                    "pause",
+                    "While it waited for a group, a controller or a clerk paused for more than 1,000 ms.",
+                    "For " + gap + " ms there is no new try; a pause lasts at most 1,000 ms.");
+        }
+    }
+}
