@@ -157,6 +157,19 @@ public final class Grader implements AutoCloseable {
         return grade(new Walk(lab.withPublicTests(), watcher), path, Optional.of(earlier));
     }
 
+    /**
+     * Runs chosen tests of those that a student has, for practice.
+     *
+     * @param earlier the student's own solution of an earlier lab, in place of the given one
+     * @throws Rejected as {@link #checkOn} does
+     */
+    public Graded check(Lab lab, String path, TestChoice choice, Optional<EarlierSolution> earlier, Watcher watcher)
+            throws Rejected {
+        Walk walk = new Walk(lab.withPublicTests(), watcher);
+        walk.choice = choice;
+        return grade(walk, path, earlier);
+    }
+
     private Graded grade(Walk walk, String path, Optional<EarlierSolution> earlier) throws Rejected {
         SubmittedSources submission;
         try {
@@ -246,6 +259,7 @@ public final class Grader implements AutoCloseable {
         private final Watcher watcher;
         private final List<RunReport.Step> steps = new ArrayList<>();
         private EarlierSolution.Built earlier = EarlierSolution.Built.NOTHING;
+        private TestChoice choice = TestChoice.ALL;
 
         Walk(Lab lab, Watcher watcher) {
             this.lab = lab;
@@ -313,11 +327,13 @@ public final class Grader implements AutoCloseable {
             Thread.ofPlatform().daemon().name("grader's version").start(Grader.this::version);
             FutureTask<DesignReview> review = new FutureTask<>(() -> DesignReview.of(manifest, classes, contract(lab)));
             Thread.ofPlatform().daemon().name("review of the design").start(review);
-            ExaminationResult examined = in("examine", () -> examiner.examine(request, watcher));
+            TestChoice.Chosen chosen = choice.apply(request, classes, compiler, installation);
+            ExaminationResult examined = in("examine", () -> examiner.examine(chosen.request(), watcher));
             RunReport run = run(Optional.of(submission), Optional.of(examined));
             return switch (examined) {
                 case ExaminationResult.Outcomes outcomes -> {
-                    Scorer scorer = scorer(request);
+                    Scorer scorer = new Scorer(
+                            chosen.request().lab().manifest(), GradeInputs.of(version(), request), SEED_FACTOR);
                     DesignReview design;
                     try {
                         design = of(review);
@@ -326,6 +342,7 @@ public final class Grader implements AutoCloseable {
                     }
                     List<Diagnostic> warnings = new ArrayList<>(classes.warnings());
                     warnings.addAll(design.advice());
+                    warnings.addAll(chosen.warnings());
                     yield new Graded.Verdict(
                             scorer.graded(submission, warnings, trapped, design.judged(outcomes)),
                             submission.files(),

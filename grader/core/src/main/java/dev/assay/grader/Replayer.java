@@ -11,6 +11,7 @@ import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.intake.Diagnostic;
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SubmittedSources;
@@ -22,6 +23,7 @@ import dev.assay.grader.trace.FailedRun;
 import dev.assay.grader.trace.ReplayAnswer;
 import dev.assay.grader.trace.TraceFile;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -39,6 +41,7 @@ public final class Replayer implements AutoCloseable {
     private final AotCaches caches;
     private final Compiler compiler;
     private final Optional<EarlierSolution> earlier;
+    private OwnTests own = OwnTests.NONE;
 
     /**
      * A replayer of an installation.
@@ -56,6 +59,18 @@ public final class Replayer implements AutoCloseable {
         this.announce = announce;
         this.caches = AotCaches.in(installation.cache(), announce);
         this.compiler = new Compiler(caches);
+    }
+
+    /**
+     * Prepares for the trace of a student's own test, which no manifest lists.
+     *
+     * @return a stand-in for the test, to pass to {@link #replay} or {@link #debug}
+     */
+    public LabManifest.Test ownTest(OwnTests tests, TraceFile trace) {
+        own = tests;
+        return new LabManifest.Test(
+                trace.test().id(), OwnTests.PART.id(), trace.test().title(), LabManifest.Visibility.PUBLIC, 0, 1, "",
+                LabManifest.Feedback.HINT, List.of(), "");
     }
 
     /**
@@ -171,6 +186,16 @@ public final class Replayer implements AutoCloseable {
                                 ExaminationRequest.of(lab, way.submission(admitted, beneath))
                                 .withReference(way.reference(lab, admissionCheck))
                                 .withTests(List.of(test.withoutNeeds()));
+                        if (OwnTests.isOwn(test.id())) {
+                            TestChoice.Chosen chosen = new TestChoice(own, List.of(test.id()))
+                                    .apply(request.withTests(List.of()), classes, compiler, installation);
+                            request = chosen.request();
+                            if (request.tests().isEmpty()) {
+                                List<Diagnostic> why = new ArrayList<>(chosen.warnings());
+                                why.add(Diagnostic.error("", "src/test/java has no test %s".formatted(test.id())));
+                                yield new ReplayResult.Ungradable(why, List.of());
+                            }
+                        }
                         yield answer(trace, way.run(request, trace.run().replay().orElseThrow()));
                     }
                 };

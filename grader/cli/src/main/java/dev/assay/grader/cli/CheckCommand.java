@@ -3,6 +3,8 @@ package dev.assay.grader.cli;
 import dev.assay.grader.EarlierSolution;
 import dev.assay.grader.Grader;
 import dev.assay.grader.Grader.Graded;
+import dev.assay.grader.OwnTests;
+import dev.assay.grader.TestChoice;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
@@ -107,13 +109,14 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     /** What is checked. */
-    private record Subject(Lab lab, String path, Optional<EarlierSolution> earlier) {}
+    private record Subject(Installation program, Lab lab, String path, Optional<EarlierSolution> earlier) {}
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         Installation program = packs.on(installation.get());
         LabAndPath named = LabAndPath.named(first, second, program.labFolders(), spec);
-        Subject subject = new Subject(chosen(named.lab()), named.path(), on.of(named.lab(), program.labFolders()));
+        Subject subject =
+                new Subject(program, named.lab(), named.path(), on.of(named.lab(), program.labFolders()));
         subject.earlier().ifPresent(own -> terminal.say("running on your %s in %s; a grade runs on the given one"
                 .formatted(own.lab().manifest().id(), own.path())));
         if (watch) {
@@ -137,22 +140,16 @@ final class CheckCommand implements Callable<Integer> {
         }
     }
 
-    /** The lab with the tests that --test names, whatever they need; with all its tests if none is named. */
-    private Lab chosen(Lab lab) {
-        if (onlyTests.isEmpty()) {
-            return lab;
-        }
-        List<String> ids = lab.manifest().tests().stream().map(LabManifest.Test::id).toList();
+    /** The ids of a student's own tests are known only after they have been compiled. */
+    private void requireNamedTests(Scorecard card, Lab lab) {
         for (String id : onlyTests) {
-            if (!ids.contains(id)) {
-                throw usage("--test: there is no test %s; the tests are %s".formatted(id, String.join(", ", ids)));
+            boolean isUnknown = card.status() == Scorecard.Status.GRADED
+                    && card.tests().stream().noneMatch(test -> test.id().equals(id));
+            if (isUnknown) {
+                throw usage("--test: there is no test %s, or it does not compile; the supplied tests are %s".formatted(
+                        id, String.join(", ", lab.manifest().tests().stream().map(LabManifest.Test::id).toList())));
             }
         }
-        List<LabManifest.Test> tests = lab.manifest().tests().stream()
-                .filter(test -> onlyTests.contains(test.id()))
-                .map(LabManifest.Test::withoutNeeds)
-                .toList();
-        return new Lab(lab.manifest().withTests(tests).withPublicTests(), lab.folder());
     }
 
     private ParameterException usage(String message) {
@@ -165,10 +162,10 @@ final class CheckCommand implements Callable<Integer> {
             throws IOException, Rejected {
         Graded graded;
         try {
-            Grader.Watcher watcher = GradeCommand.watcher(line);
-            graded = subject.earlier().isPresent()
-                    ? grader.checkOn(subject.earlier().get(), subject.lab(), subject.path(), watcher)
-                    : grader.grade(subject.lab(), subject.path(), watcher);
+            OwnTests own = noOwnTests ? OwnTests.NONE : OwnTests.in(subject.path(), subject.program(), subject.lab());
+            graded = grader.check(
+                    subject.lab(), subject.path(), new TestChoice(own, onlyTests), subject.earlier(),
+                    GradeCommand.watcher(line));
         } finally {
             line.clear();
         }
@@ -178,6 +175,7 @@ final class CheckCommand implements Callable<Integer> {
                 yield ExitCode.TROUBLE;
             }
             case Graded.Verdict verdict -> {
+                requireNamedTests(verdict.card(), subject.lab());
                 tell(verdict.card(), subject);
                 new FailurePage(terminal, folder, out, PAGE).write(verdict.card(), verdict.sources(), verdict.traces());
                 yield exitCode(verdict.card());
@@ -215,6 +213,9 @@ final class CheckCommand implements Callable<Integer> {
                 .of(subject.path(), out.toString())
                 .runOn(subject.earlier().map(EarlierSolution::path).orElse(""));
         terminal.out().print(TerminalCard.render(card, style));
+        if (card.max() > 0 && card.status() == Scorecard.Status.GRADED) {
+            terminal.out().println("These points are for practice: the real grade uses other random schedules.");
+        }
         terminal.out().flush();
     }
 

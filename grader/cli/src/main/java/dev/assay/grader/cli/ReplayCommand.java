@@ -1,5 +1,6 @@
 package dev.assay.grader.cli;
 
+import dev.assay.grader.OwnTests;
 import dev.assay.grader.ReplayResult;
 import dev.assay.grader.Replayer;
 import dev.assay.grader.explore.PlayFile;
@@ -18,7 +19,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
@@ -122,7 +122,7 @@ final class ReplayCommand implements Callable<Integer> {
         }
         Installation program = packs.on(installation.get());
         Lab lab = course.on(program.labFolders().lab(trace.lab().id()));
-        return answer(trace, replay(program, lab, test(lab, trace), trace));
+        return answer(trace, replay(program, lab, trace));
     }
 
     private int replayPlay() throws InterruptedException {
@@ -172,11 +172,13 @@ final class ReplayCommand implements Callable<Integer> {
                         file, trace.test().id(), manifest.id())));
     }
 
-    private ReplayResult replay(Installation program, Lab lab, LabManifest.Test test, TraceFile trace)
-            throws IOException {
+    private ReplayResult replay(Installation program, Lab lab, TraceFile trace) throws IOException {
         ProgressLine line = new ProgressLine(terminal, false);
         String code = path == null ? "." : path;
         try (Replayer replayer = new Replayer(program, on.of(lab, program.labFolders()), line::announce)) {
+            LabManifest.Test test = OwnTests.isOwn(trace.test().id())
+                    ? replayer.ownTest(OwnTests.in(code, program, lab), trace)
+                    : test(lab, trace);
             if (!replayer.isOfThisBuild(lab, trace)) {
                 line.announce(("the trace was made with another build of %s, or for a course whose key or overrides "
                         + "are not given here; the run may go another way for that alone").formatted(trace.lab().id()));

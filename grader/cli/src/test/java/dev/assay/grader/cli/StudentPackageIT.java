@@ -43,7 +43,9 @@ class StudentPackageIT {
         assertEquals(0, result.exitCode(), result.out() + result.err());
         project = out.resolve("raft-election");
         // What is made once a machine is here already; how it is made, other tests show.
-        Path caches = Files.createDirectories(folder.resolve("caches/assay/raft-election"));
+        Matcher program = Pattern.compile("/assay/([0-9a-f]{16})").matcher(Files.readString(project.resolve("assay")));
+        assertTrue(program.find(), "the launcher names the folder of its caches");
+        Path caches = Files.createDirectories(folder.resolve("caches/assay").resolve(program.group(1)));
         Path ours = Files.createDirectories(Path.of(System.getProperty("assay.home")).resolve("cache"));
         try (Stream<Path> made = Files.list(ours)) {
             for (Path library : made.filter(file -> file.toString().endsWith(".jar")).toList()) {
@@ -92,7 +94,9 @@ class StudentPackageIT {
                         name=$(printf 'Gr\\303\\266\\303\\237e')
                         echo "package raft; final class $name {}" > "src/main/java/raft/$name.java"
                         mkdir -p -m 700 "$TMPDIR/assay-$(id -u)"
-                        cp -R ../caches/assay/raft-election "$TMPDIR/assay-$(id -u)"
+                        for shared in ../caches/assay/*; do
+                    mkdir "$TMPDIR/assay-$(id -u)/${shared##*/}" && cp "$shared"/*.jar "$TMPDIR/assay-$(id -u)/${shared##*/}"
+                done
                         exec ./assay check
                         """)
                 .directory(folder.toFile())
@@ -115,7 +119,7 @@ class StudentPackageIT {
     @DisplayName("is offered what can be done there, and told why there is no grade")
     void commands() throws Exception {
         Run help = assay("--help");
-        for (String command : List.of("labs", "check", "replay", "explore", "allowed", "doctor")) {
+        for (String command : List.of("labs", "check", "stress", "replay", "explore", "allowed", "doctor")) {
             assertTrue(help.output().contains("\n  " + command + " "), help.output());
         }
         assertFalse(help.output().matches("(?s).*\n  (grade|verify|skeleton|publish) .*"), help.output());

@@ -294,6 +294,13 @@ public record LabManifest(
                 byStress.get(false), design, new Guidance(guidance.rules(), guidance.closed(), byStress.get(true)));
     }
 
+    /** This manifest with one more part, unchecked. */
+    public LabManifest withPart(Part part) {
+        return new LabManifest(
+                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest,
+                Stream.concat(parts.stream(), Stream.of(part)).toList(), tests, design, guidance);
+    }
+
     /** This manifest without its stress tests. */
     public LabManifest withoutStressTests() {
         return withDeclaredTests(tests);

@@ -238,7 +238,7 @@ class TerminalCardTest {
     void scoreOnly() {
         String card = TerminalCard.render(Audience.STUDENT.of(mixed("Wrong."), SampleLab.MANIFEST), NARROW);
         assertFalse(card.contains("4711"));
-        assertTrue(card.contains("A hidden test. The lab says no more about it."), card);
+        assertTrue(card.contains("This hidden test failed. Its title and hint say"), card);
     }
 
     @Test

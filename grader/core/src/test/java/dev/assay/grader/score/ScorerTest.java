@@ -66,7 +66,8 @@ class ScorerTest {
                 new TestScore(
                         "A1", "A", "Takes a step", true, TestStatus.FAILED, 0, 35_00, 10, OptionalInt.of(2),
                         Optional.of("M1"), Optional.of("Wrong."), Optional.of("sample/Solution.java"),
-                        OptionalInt.of(12), Optional.of("Hint of A1."), Optional.empty(), List.of()),
+                        OptionalInt.of(12), Optional.of("Hint of A1."), Optional.empty(), List.of(),
+                        Optional.empty(), true),
                 test(card, "A1"));
         TestScore skipped = test(card, "A2");
         assertEquals(TestStatus.SKIPPED, skipped.status());

@@ -97,7 +97,7 @@ final class Examination {
     private TestResult run(ExaminationOrder.Test test, SubmissionClassLoader parent) {
         FaultAttribution attribution = new FaultAttribution(test);
         SolutionLoader submission = new SolutionLoader(
-                SolutionLoader.SUBMISSION, order.submission(), test.isOwn() ? parent.forOwnTests() : parent);
+                SolutionLoader.SUBMISSION, order.classesFor(test), test.isOwn() ? parent.forOwnTests() : parent);
         Optional<ClassLoader> reference = order.reference().isEmpty()
                 // Students have no reference: their open tests run on their own classes throughout.
                 ? Optional.<ClassLoader>of(submission).filter(own -> !test.isHidden())

@@ -50,6 +50,9 @@ public record ExaminationOrder(
     /** What the ids of a student's own tests begin with. */
     public static final String OWN_PREFIX = "own.";
 
+    /** Marks the classes of a student's own tests among those of the submission; no class name has a colon. */
+    public static final String OWN_CLASS = "own:";
+
     /** Copies the collections, not the class files. */
     public ExaminationOrder {
         tests = List.copyOf(tests);
@@ -84,6 +87,17 @@ public record ExaminationOrder(
         return new ExaminationOrder(
                 mode, labId, solutionType, entry, rootSeed, seed, seedFactor, fuelPerTest, tests, publicJar, hiddenJar,
                 submission, reference, withTraces, replay);
+    }
+
+    /** The classes that a test runs on: the submission's, and for a student's own test those of such tests too. */
+    public SortedMap<String, byte[]> classesFor(Test test) {
+        SortedMap<String, byte[]> classes = new TreeMap<>();
+        submission.forEach((name, bytes) -> {
+            if (test.isOwn() || !name.startsWith(OWN_CLASS)) {
+                classes.putIfAbsent(name.substring(name.indexOf(':') + 1), bytes);
+            }
+        });
+        return classes;
     }
 
     /** What all randomness of a test is derived from. */

@@ -1,5 +1,6 @@
 package dev.assay.grader.report.html;
 
+import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.trace.TraceFile;
 import java.util.Map;
@@ -29,7 +30,7 @@ final class FailureSections {
     private Element told(TestScore test, String file, TraceFile trace) {
         String command = trace.run().replay().isPresent() ? file : "";
         Element story = new FailureSection(test.id(), trace.run()).told(chars == 0, command);
-        if (!command.isEmpty() && !trace.test().isHidden()) {
+        if (!command.isEmpty() && !trace.test().isHidden() && !test.id().startsWith(ExaminationOrder.OWN_PREFIX)) {
             story.add(Element.of("p", "again")
                     .text("Step through it in the browser, and try other ways: ")
                     .text("code", "", "assay explore " + file));

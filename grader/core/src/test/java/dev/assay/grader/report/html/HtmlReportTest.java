@@ -115,7 +115,7 @@ class HtmlReportTest {
     void audience() {
         String page = page(Audience.STUDENT.of(mixed(), SampleLab.MANIFEST));
         assertFalse(page.contains("4711"), page);
-        assertTrue(page.contains("A hidden test. The lab says no more about it."), page);
+        assertTrue(page.contains("This hidden test failed. Its title and hint say"), page);
     }
 
     @Test

@@ -1,0 +1,151 @@
+package dev.assay.grader.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.publish.Bundle;
+import dev.assay.grader.publish.student.StudentPackage;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How students find their own bugs: stress, tests of their own, open tests, and full feedback. */
+class PracticeIT {
+    private static final String LAB = "key-value-server";
+    private static final Installation BUILT =
+            new Installation(Path.of(System.getProperty("assay.home")), Optional.of(Checkout.root()));
+
+    @TempDir
+    Path folder;
+
+    private static Bundle bundle(String lab, StudentPackage.Contents contents) throws IOException {
+        return new StudentPackage(BUILT, BUILT.labFolders().lab(lab), contents).bundle();
+    }
+
+    /** Unpacks a package into the folder and completes it with the reference solution. */
+    private void solved(StudentPackage.Contents contents) throws IOException {
+        bundle(LAB, contents).writeFolder(folder);
+        new Bundle()
+                .addAll("", Checkout.root().resolve("solutions/" + LAB + "/reference"))
+                .writeFolder(folder);
+    }
+
+    /** Makes the clerk report a write as refused when it cannot know; no public test of version checks notices. */
+    private void addBug() throws IOException {
+        Path clerk = folder.resolve("src/main/java/keyvalue/Clerk.java");
+        String source = Files.readString(clerk);
+        assertTrue(source.contains("PutResult.MAYBE"));
+        Files.writeString(clerk, source.replace("PutResult.MAYBE", "PutResult.WRONG_VERSION"));
+    }
+
+    /** Runs the package's own program, on the caches of the built one. */
+    private Program.Result assay(String... arguments) throws Exception {
+        List<String> options = List.of(
+                "-Dassay.home=" + folder.resolve(StudentPackage.HOME),
+                "-Dassay.cache=" + BUILT.cache(),
+                "-Dassay.aot=off");
+        return new Program(folder).runIn(options, arguments);
+    }
+
+    @Test
+    void stressFindsABugThatReplaysAndNoneInTheReference() throws Exception {
+        solved(StudentPackage.Contents.DEFAULT);
+        assertEquals(0, assay("stress", "--runs", "2").exitCode());
+        addBug();
+        Program.Result found = assay("stress");
+        assertEquals(1, found.exitCode(), found.out() + found.err());
+        Matcher again = Pattern.compile("again assay (replay \\S+)").matcher(found.out());
+        assertTrue(again.find(), found.out());
+        assertTrue(Files.exists(folder.resolve("assay-out/stress.html")));
+        Program.Result replay = assay(again.group(1).split(" "));
+        assertTrue(replay.out().contains("REPRODUCED") && replay.err().isEmpty(), replay.out() + replay.err());
+    }
+
+    @Test
+    void checkRunsOwnTestsReplaysThemAndReportsEditsWhileAGradeIgnoresThem() throws Exception {
+        solved(StudentPackage.Contents.DEFAULT);
+        String example = Files.readString(folder.resolve("docs/writing-tests.md"))
+                .replaceFirst("(?s).*```java\n(.*?)```.*", "$1");
+        Path tests = Files.createDirectories(folder.resolve("src/test/java/keyvalue"));
+        Files.writeString(tests.resolve("MyTest.java"), example);
+        Files.writeString(
+                tests.resolve("Failing.java"),
+                example.replace("MyTest", "Failing")
+                        .replace("threeRequests", "simulated")
+                        .replace(
+                                "clients.runChecks();",
+                                "clients.runChecks(); dev.assay.exam.Require.that(\"mine\", false, \"As planned.\");"));
+        Files.writeString(tests.resolve("Plain.java"), """
+                package keyvalue;
+                class Plain {
+                    @org.junit.jupiter.api.Test
+                    void plain() {
+                        org.junit.jupiter.api.Assertions.assertEquals(7, new VersionedStore().get("k").version());
+                    }
+                }
+                """);
+        Files.writeString(
+                folder.resolve("src/test/java/dev/assay/labs/keyvalue/open/KeyValueTest.java"),
+                "// mine",
+                StandardOpenOption.APPEND);
+
+        Program.Result check = assay("check");
+        String out = check.out();
+        assertEquals(1, check.exitCode(), out + check.err());
+        assertFalse(out.contains("own.threeRequests"), out);
+        for (String expected : List.of(
+                "expected: <7> but was: <0>",
+                "keyvalue/Plain.java:5",
+                "check --test own.plain",
+                "replay assay-out/traces/own.simulated.json",
+                "This supplied test was edited")) {
+            assertTrue(out.contains(expected), expected + " in " + out);
+        }
+        assertTrue(assay("replay", "assay-out/traces/own.simulated.json").out().contains("REPRODUCED"));
+        assertTrue(assay("check", "--test", "own.threeRequests").out().contains("1 of 1 passed"));
+        assertEquals(
+                0,
+                new Program(folder)
+                        .run("grade", LAB, ".", "--fail-under", "100")
+                        .exitCode());
+    }
+
+    @Test
+    void openTestsShowPointsAndFullFeedbackShowsDrawingsWithoutSeeds() throws Exception {
+        solved(new StudentPackage.Contents(true, false));
+        assertEquals(2, assay("stress").exitCode());
+        addBug();
+        Program.Result check = assay("check");
+        Program.Result grade = new Program(folder).run("grade", LAB, ".", "--feedback", "full", "--out", "graded");
+        assertEquals(1, check.exitCode(), check.err());
+        assertEquals(grade.out().lines().findFirst(), check.out().lines().findFirst());
+        Matcher hidden = Pattern.compile("steps assay replay (\\S+)").matcher(grade.out());
+        assertTrue(hidden.find(), grade.out());
+        assertFalse(Files.readString(folder.resolve(hidden.group(1))).contains("seed"));
+    }
+
+    @Test
+    void aPackageWithOpenTestsHasNeitherClosedTestsNorUnwantedStressTestsNorUnusedPorts() throws IOException {
+        Bundle hotel = bundle("hotel-booking", new StudentPackage.Contents(true, false));
+        String names = String.join("\n", hotel.items().keySet())
+                + new String(
+                        hotel.items()
+                                .get(".assay/labs/hotel-booking/public.jar")
+                                .bytes(),
+                        StandardCharsets.ISO_8859_1);
+        assertTrue(names.contains("/hotel/hidden/") && names.contains("port/Store.java"));
+        for (String absent : List.of("hidden/Capacity", "/stress/", "reference.jar", "port/SortedSets.java")) {
+            assertFalse(names.contains(absent), absent);
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package dev.assay.grader;
+
+import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.grader.compile.Compiled;
+import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.examine.ExaminationRequest;
+import dev.assay.grader.intake.Diagnostic;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Which tests a check or a replay runs. A grade always runs {@link #ALL}.
+ *
+ * @param own the student's own tests, which run after the lab's
+ * @param only ids of the only tests to run, whatever they need; empty for all
+ */
+public record TestChoice(OwnTests own, List<String> only) {
+    /** All of the lab's tests, and no others. */
+    public static final TestChoice ALL = new TestChoice(OwnTests.NONE, List.of());
+
+    /** Copies the list. */
+    public TestChoice {
+        only = List.copyOf(only);
+    }
+
+    /**
+     * A request for the chosen tests; its lab lists just these.
+     *
+     * @param warnings what the student should know about edited tests, and about own tests that do not compile
+     */
+    record Chosen(ExaminationRequest request, List<Diagnostic> warnings) {}
+
+    /** Applies the choice to a request for all of a lab's tests. */
+    Chosen apply(ExaminationRequest all, Compiled.Classes program, Compiler compiler, Installation installation) {
+        List<Diagnostic> warnings = new ArrayList<>();
+        if (only.isEmpty() && own.sources().isEmpty() && own.edited().isEmpty()) {
+            return new Chosen(all, warnings);
+        }
+        own.edited()
+                .forEach(path -> warnings.add(warning(
+                        path,
+                        0,
+                        "This supplied test was edited, but check runs it as it was published. To run your version,"
+                                + " copy it into a new file.")));
+        Lab lab = all.lab();
+        List<LabManifest.Test> tests = new ArrayList<>(all.tests());
+        SortedMap<String, byte[]> classes = new TreeMap<>(all.submission());
+        if (!own.sources().isEmpty()) {
+            switch (own.compile(compiler, installation, lab, program)) {
+                case Compiled.Classes compiled -> {
+                    tests.addAll(OwnTests.discover(compiled));
+                    compiled.bytes().forEach((name, bytes) -> classes.put(ExaminationOrder.OWN_CLASS + name, bytes));
+                }
+                case Compiled.Diagnostics(List<Diagnostic> errors) ->
+                    errors.stream()
+                            .filter(one -> one.severity() == Diagnostic.Severity.ERROR)
+                            .forEach(one -> warnings.add(warning(
+                                    one.file(),
+                                    one.line(),
+                                    "Your own tests were not run, because they do not compile: " + one.message())));
+            }
+        }
+        if (!only.isEmpty()) {
+            tests.removeIf(test -> !only.contains(test.id()));
+            tests.replaceAll(LabManifest.Test::withoutNeeds);
+        }
+        Lab chosen = new Lab(lab.manifest().withPart(OwnTests.PART).withTests(tests).withPublicTests(), lab.folder());
+        return new Chosen(
+                new ExaminationRequest(
+                        chosen, tests, classes, all.reference(), all.rootSeed(), all.seedFactor(), all.withTraces()),
+                warnings);
+    }
+
+    private static Diagnostic warning(String path, int line, String message) {
+        return new Diagnostic(
+                path.isEmpty() ? "" : "src/test/java/" + path, line, 0, Diagnostic.Severity.WARNING, message);
+    }
+}
