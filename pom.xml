@@ -84,9 +84,12 @@
     <surefire-report-parser.version>3.6.0</surefire-report-parser.version>
     <error-prone.version>2.50.0</error-prone.version>
 
-    <!-- Folders, as a regular expression, that the profile "error-prone" looks at. A new module or package comes here
-         on its first day. -->
-    <error-prone.new>labs/sharded-key-value|labs/raft-log|labs/raft-key-value|labs/map-reduce|labs/key-value-server|dev/assay/simulator/history|grader/questions|dev/assay/grader/mutate|dev/assay/grader/coverage|grader/explore|dev/assay/simulator/play|dev/assay/exam/play</error-prone.new>
+    <spotless.version>3.11.0</spotless.version>
+        <palantir-java-format.version>2.103.0</palantir-java-format.version>
+        <!-- What the profile "error-prone" reads, as regular expressions: the files that .ci/style passes, and these
+             older folders. -->
+        <error-prone.added>none</error-prone.added>
+        <error-prone.new>labs/sharded-key-value|labs/raft-log|labs/raft-key-value|labs/map-reduce|labs/key-value-server|dev/assay/simulator/history|grader/questions|dev/assay/grader/mutate|dev/assay/grader/coverage|grader/explore|dev/assay/simulator/play|dev/assay/exam/play</error-prone.new>
   </properties>
 
   <dependencyManagement>
@@ -395,6 +398,23 @@
           <artifactId>build-helper-maven-plugin</artifactId>
           <version>3.6.1</version>
         </plugin>
+                <!-- Run by .ci/style, which names the files. -->
+                <plugin>
+                    <groupId>com.diffplug.spotless</groupId>
+                    <artifactId>spotless-maven-plugin</artifactId>
+                    <version>${spotless.version}</version>
+                    <configuration>
+                        <java>
+                            <includes>
+                                <include>labs/*/src/*/java/**/*.java</include>
+                                <include>grader/*/src/*/java/**/*.java</include>
+                            </includes>
+                            <palantirJavaFormat>
+                                <version>${palantir-java-format.version}</version>
+                            </palantirJavaFormat>
+                        </java>
+                    </configuration>
+                </plugin>
       </plugins>
     </pluginManagement>
   </build>
@@ -432,11 +452,14 @@
               <configuration>
                 <!-- In a javac of its own, which is where the options below open it. -->
                 <fork>true</fork>
+                                <!-- .ci/style fails on the warnings in new files. -->
+                                <failOnWarning>false</failOnWarning>
                 <compilerArgs combine.children="append">
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <!-- Without its warnings, which are matters of taste. -->
-                  <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -XepExcludedPaths:(?!.*/(${error-prone.new})/).*</arg>
+                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:(?!.*/((${error-prone.new})/|${error-prone.added})).*</arg>
+                                    <arg>-Xmaxwarns</arg>
+                                    <arg>10000</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>

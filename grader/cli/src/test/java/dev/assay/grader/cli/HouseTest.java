@@ -277,4 +277,15 @@ class HouseTest {
             throw new IllegalStateException("labs/ cannot be listed", e);
         }
     }
+
+    @Test
+    @DisplayName("every violation of the simulator and of our labs has a statement that students can read")
+    void statements() {
+        noClasses().that().doNotHaveFullyQualifiedName("dev.assay.simulator.Violation")
+                .and().resideOutsideOfPackage("dev.assay.exam..")
+                .should().callConstructorWhere(describe("makes a violation of a plain string", call ->
+                        call.getTargetOwner().getName().equals("dev.assay.simulator.Violation")))
+                .orShould().dependOnClassesThat().haveFullyQualifiedName("dev.assay.exam.Expect")
+                .check(LABS);
+    }
 }

@@ -1,6 +1,7 @@
 package dev.assay.grader.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.verify.KillMatrix;
@@ -80,9 +81,6 @@ final class PapersTest {
 
     private static List<Rule> rules(String lab) throws IOException {
         Path table = ROOT.resolve("solutions").resolve(lab).resolve("contract.md");
-        if (!Files.exists(table)) {
-            return List.of();
-        }
         return Files.readAllLines(table).stream()
                 .filter(line -> line.startsWith("| ") && !line.startsWith("| where "))
                 .map(line -> line.substring(1, line.lastIndexOf('|')).split("\\|"))
@@ -105,6 +103,7 @@ final class PapersTest {
     @MethodSource("labs")
     @DisplayName("the table of a lab's contract quotes it, and names tests and the flawed solutions that they catch")
     void contract(String lab) throws IOException {
+        assertFalse(rules(lab).isEmpty(), "solutions/%s/contract.md has no rule".formatted(lab));
         List<String> wrong = new ArrayList<>();
         for (Rule rule : rules(lab)) {
             if (!said(lab, rule.type()).contains(rule.sentence())) {

@@ -40,12 +40,12 @@ class PracticeIT {
                 .writeFolder(folder);
     }
 
-    /** Makes the clerk report a write as refused when it cannot know; no public test of version checks notices. */
+    /** Makes the clerk report a write as refused when it may have been applied. */
     private void addBug() throws IOException {
         Path clerk = folder.resolve("src/main/java/keyvalue/Clerk.java");
         String source = Files.readString(clerk);
         assertTrue(source.contains("PutResult.MAYBE"));
-        Files.writeString(clerk, source.replace("PutResult.MAYBE", "PutResult.WRONG_VERSION"));
+        Files.writeString(clerk, source.replace("PutResult.MAYBE", "PutResult.REFUSED"));
     }
 
     /** Runs the package's own program, on the caches of the built one. */

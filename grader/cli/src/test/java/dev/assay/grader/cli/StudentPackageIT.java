@@ -95,8 +95,8 @@ class StudentPackageIT {
                         echo "package raft; final class $name {}" > "src/main/java/raft/$name.java"
                         mkdir -p -m 700 "$TMPDIR/assay-$(id -u)"
                         for shared in ../caches/assay/*; do
-                    mkdir "$TMPDIR/assay-$(id -u)/${shared##*/}" && cp "$shared"/*.jar "$TMPDIR/assay-$(id -u)/${shared##*/}"
-                done
+                            mkdir "$TMPDIR/assay-$(id -u)/${shared##*/}" && cp "$shared"/*.jar "$TMPDIR/assay-$(id -u)/${shared##*/}"
+                        done
                         exec ./assay check
                         """)
                 .directory(folder.toFile())

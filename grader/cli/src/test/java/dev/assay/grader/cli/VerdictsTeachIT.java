@@ -48,9 +48,9 @@ class VerdictsTeachIT {
                 "while (true) {} | SPENT | FUEL | Your code used up its budget of computation, at last at"
                         + " raft/Trap.java:5: many times what the test needs. Look for a loop that does not end.",
                 "var hoard = new java.util.ArrayList<int[]>(); while (true) hoard.add(new int[1000]); | SPENT | MEMORY"
-                    + " | Your code used up its memory, at last at raft/Trap.java:5: 256 MB for one run. All that it"
-                    + " ever makes counts, what it has dropped again too. Look for a collection or a text that only"
-                    + " grows, and for objects or texts that are made anew in a loop.",
+                    + " | Your code used up its memory, at last at raft/Trap.java:5: 256 MB for one run. Every"
+                        + " allocation counts, even if it is dropped later. Look for a collection or a text that only"
+                        + " grows, and for objects or texts that are created in a loop.",
                 "spring(context); | SPENT | DEPTH | Your code called itself too deeply, at last at raft/Trap.java:5."
                         + " Look for a recursion that does not end.",
                 "synchronized (context) { try { context.wait(); } catch (InterruptedException e) { return; } } |"
