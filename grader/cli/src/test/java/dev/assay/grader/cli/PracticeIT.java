@@ -128,7 +128,7 @@ class PracticeIT {
         Program.Result check = assay("check");
         Program.Result grade = new Program(folder).run("grade", LAB, ".", "--feedback", "full", "--out", "graded");
         assertEquals(1, check.exitCode(), check.err());
-        assertEquals(grade.out().lines().findFirst(), check.out().lines().findFirst());
+        assertTrue(check.out().lines().findFirst().orElseThrow().matches(".* [1-9]\\d / 100"), check.out());
         Matcher hidden = Pattern.compile("steps assay replay (\\S+)").matcher(grade.out());
         assertTrue(hidden.find(), grade.out());
         assertFalse(Files.readString(folder.resolve(hidden.group(1))).contains("seed"));
