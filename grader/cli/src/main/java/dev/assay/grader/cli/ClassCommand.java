@@ -20,9 +20,10 @@ import picocli.CommandLine.Spec;
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {
+            "  assay class init --time-zone Europe/Berlin --lab \"raft-election=2026-10-09 23:59\"",
             "  assay class grade --lab raft-election --submissions handed-in",
             "  assay class status --lab raft-election",
-            "  assay class export --lab raft-election --format csv --policy policy.json",
+            "  assay class export --lab raft-election --format csv",
             "  assay class report --lab raft-election",
             "  assay class feedback --lab raft-election --submissions submissions.zip",
             "  assay class questions --lab raft-election",
@@ -37,6 +38,8 @@ final class ClassCommand implements Runnable {
 
     static CommandLine withSubcommands(Terminal terminal, Supplier<Installation> stage) {
         return new CommandLine(new ClassCommand())
+                .addSubcommand(new ClassInitCommand(terminal, stage))
+                .addSubcommand(new ClassImportCommand(terminal))
                 .addSubcommand(new ClassGradeCommand(terminal, stage))
                 .addSubcommand(new ClassStatusCommand(terminal))
                 .addSubcommand(new ClassExportCommand(terminal))
@@ -45,7 +48,16 @@ final class ClassCommand implements Runnable {
                 .addSubcommand(new ClassQuestionsCommand(terminal, stage))
                 .addSubcommand(new ClassRegradeCommand(terminal, stage))
                 .addSubcommand(new ClassDisputeCommand(terminal, stage))
-                .addSubcommand(new ClassCorrectCommand(terminal));
+                .addSubcommand(new ClassCorrectCommand(terminal))
+                .addSubcommand(new ClassPointsCommand(terminal))
+                .addSubcommand(new ClassLinkCommand(terminal))
+                .addSubcommand(new ClassSeparateCommand(terminal))
+                .addSubcommand(new ClassWithdrawCommand(terminal))
+                .addSubcommand(new ClassRetimeCommand(terminal))
+                .addSubcommand(new ClassDropCommand(terminal))
+                .addSubcommand(new ClassEraseCommand(terminal))
+                .addSubcommand(new ClassUndoCommand(terminal))
+                .addSubcommand(new ClassHistoryCommand(terminal));
     }
 
     @Override

@@ -4,10 +4,15 @@ import dev.assay.grader.course.Attempt;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.Correction;
 import dev.assay.grader.course.StoredScore;
+import dev.assay.grader.course.people.Person;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.ArgGroup;
@@ -88,6 +93,9 @@ final class ClassCorrectCommand implements Callable<Integer> {
                     + "latest.")
     private String digest;
 
+    @Option(names = "--group", description = "For every member of the student's group.")
+    private boolean isForGroup;
+
     @Mixin
     private StoreOption store;
 
@@ -96,33 +104,46 @@ final class ClassCorrectCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         if (reason.isBlank() || reason.length() > MOST_REASON_CHARS) {
             throw usage("--reason: the student reads it, so say it in 1 to %d characters".formatted(MOST_REASON_CHARS));
         }
         try (ClassStore grades = store.openExisting()) {
-            Attempt before = meant(own(grades));
-            grades.correct(new Correction(
-                    labId, student, before.submission(), Optional.ofNullable(testId), points(before), reason.strip(),
-                    Instant.now()));
-            List<Attempt> all = own(grades);
-            Attempt after = all.stream()
-                    .filter(one -> one.submission().equals(before.submission())).findFirst().orElseThrow();
-            terminal.out().println("%s, %s: %s -> %s points".formatted(
-                    student, labId, points(before.points()), points(after.points())));
-            mentionOthers(grades, after, all);
+            Person person = store.person(grades, student, labId);
+            student = person.id();
+            Attempt meant = meant(own(grades));
+            Set<String> ids = (isForGroup ? SubmissionOption.group(store, grades.ledger(), labId, person) : List.of(person))
+                    .stream().map(Person::id).collect(Collectors.toSet());
+            Map<String, Attempt> before = withSources(grades, meant, ids);
+            // All are checked before any is stored.
+            before.values().stream()
+                    .map(one -> new Correction(
+                            labId, one.student().id(), one.submission(), Optional.ofNullable(testId), points(one),
+                            reason.strip(), Instant.now()))
+                    .toList()
+                    .forEach(grades::correct);
+            withSources(grades, meant, ids).forEach((id, after) -> terminal.out().println("%s, %s: %s -> %s points".formatted(
+                    id, labId, points(before.get(id).points()), points(after.points()))));
+            mentionOthers(grades, meant, own(grades), ids);
         }
         return ExitCode.HOLDS;
     }
 
+    private Map<String, Attempt> withSources(ClassStore grades, Attempt meant, Set<String> ids) {
+        Map<String, Attempt> found = new TreeMap<>();
+        grades.ledger().attempts(labId).stream()
+                .filter(one -> ids.contains(one.student().id()) && one.submission().equals(meant.submission()))
+                .forEach(one -> found.put(one.student().id(), one));
+        return found;
+    }
+
     private List<Attempt> own(ClassStore grades) {
-        List<Attempt> own = grades.attempts(labId).stream()
+        List<Attempt> own = grades.ledger().attempts(labId).stream()
                 .filter(attempt -> attempt.student().id().equals(student))
                 .toList();
         if (own.isEmpty()) {
-            throw usage(("nothing of %s is on file for %s; `assay class status` lists who is there, and extraCredit "
-                    + "in a"
-                    + " policy gives points without a submission").formatted(student, labId));
+            throw usage(("nothing of %s is on file for %s; `assay class status` lists who is there, and `assay class"
+                    + " points` gives points without a submission").formatted(student, labId));
         }
         return own;
     }
@@ -173,21 +194,22 @@ final class ClassCorrectCommand implements Callable<Integer> {
     }
 
     /** Who has corrected one submission may have meant another one too. */
-    private void mentionOthers(ClassStore grades, Attempt corrected, List<Attempt> own) {
+    private void mentionOthers(ClassStore grades, Attempt corrected, List<Attempt> own, Set<String> ids) {
         List<Attempt> others =
                 own.stream().filter(one -> !one.submission().equals(corrected.submission())).toList();
         if (!others.isEmpty()) {
             terminal.say("%s has other submissions for this lab, which --submission names: %s".formatted(
                     student, listed(others)));
         }
-        String partners = grades.attempts(labId).stream()
+        String partners = grades.ledger().attempts(labId).stream()
                 .filter(one -> one.submission().equals(corrected.submission()))
                 .map(one -> one.student().id())
-                .filter(id -> !id.equals(student))
+                .filter(id -> !ids.contains(id))
                 .distinct()
                 .collect(Collectors.joining(", "));
         if (!partners.isEmpty()) {
-            terminal.say("the same sources were handed in by %s, whose points stay as they are".formatted(partners));
+            terminal.say(("the same sources were handed in by %s, whose points stay as they are; --group"
+                    + " corrects a whole group").formatted(partners));
         }
     }
 

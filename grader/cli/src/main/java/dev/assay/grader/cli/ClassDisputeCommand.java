@@ -3,6 +3,7 @@ package dev.assay.grader.cli;
 import dev.assay.grader.Grader;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.Dispute;
+import dev.assay.grader.course.GradingSettings;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import java.io.IOException;
@@ -83,13 +84,14 @@ final class ClassDisputeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Installation program = packs.on(installation.get());
-        Lab lab = course.on(program.labFolders().lab(labId));
+        Lab lab = course.on(program.labFolders().lab(labId), store.course());
         if (lab.manifest().test(testId).isEmpty()) {
             throw usage("%s has no test \"%s\"; `assay labs` and score.json list them".formatted(labId, testId));
         }
         try (ClassStore grades = store.openExisting();
                 Grader grader = new Grader(program, terminal::say)) {
-            Dispute dispute = Dispute.over(lab, student, testId, grades, grader);
+            GradingSettings.of(lab).differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
+            Dispute dispute = Dispute.over(lab, store.person(grades, student, labId).id(), testId, grades, grader);
             dispute.evidence().writeZip(out, "");
             terminal.out().println(dispute.isTheSame()
                     ? "The grade is the same to the byte."

@@ -1,11 +1,16 @@
 package dev.assay.grader.cli;
 
 import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.Ledger;
 import dev.assay.grader.course.StoredScore;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.gradebook.CanvasColumn;
+import dev.assay.grader.course.gradebook.CourseFile;
+import dev.assay.grader.course.gradebook.FilledWorksheet;
 import dev.assay.grader.course.gradebook.Mark;
 import dev.assay.grader.course.gradebook.MarkTable;
+import dev.assay.grader.course.gradebook.MoodleWorksheet;
+import dev.assay.grader.course.gradebook.Term;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -14,8 +19,11 @@ import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
@@ -33,15 +41,17 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         description = {
             "Turns the grades in the store into marks, by the rules of your course, and writes them as a table.",
-            "For Canvas, export your gradebook there and name it with --into: the lab's column is filled in, and all"
-                    + " else stays as it is, to the byte. Students without a mark keep what is there."
+            "--into fills a file that you downloaded: Canvas's gradebook (every lab, or one with --lab), or Moodle's"
+                    + " offline grading worksheet. Everything else in it stays as it is, and students without a grade"
+                    + " keep what is there."
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:written", "2:a file, a lab or a column is not there, or cannot be used"},
+        exitCodeList = {"0:written", "2:a file, a lab or a column is not there, or cannot be used", "4:the result could not be written"},
         footerHeading = "%nExamples:%n",
         footer = {
             "  assay class export --format csv > marks.csv",
             "  assay class export --lab chat --format moodle --policy policy.json --out chat.csv",
+            "  assay class export --into worksheet.csv",
             "  assay class export --lab chat --into canvas.csv --column \"Chat lab\" --out for-canvas.csv"
         })
 final class ClassExportCommand implements Callable<Integer> {
@@ -59,7 +69,7 @@ final class ClassExportCommand implements Callable<Integer> {
     @Option(
             names = "--lab",
             paramLabel = "LAB",
-            description = "Only this lab; needed for all formats but csv and json.")
+            description = "Only this lab; needed for the formats moodle and lti.")
     private String labId;
 
     @Option(
@@ -69,8 +79,12 @@ final class ClassExportCommand implements Callable<Integer> {
             description = "csv, json, moodle or lti (default: ${DEFAULT-VALUE}).")
     private MarkTable format;
 
-    @Option(names = "--into", paramLabel = "FILE", description = "Your export of the Canvas gradebook.")
-    private Path canvas;
+    @Option(
+            names = "--into",
+            paramLabel = "FILE",
+            description = "Your export of the Canvas gradebook, or a Moodle grading worksheet. A worksheet is filled "
+                    + "in place unless --out is given; repeat the option for the worksheets of several labs.")
+    private List<Path> into = List.of();
 
     @Option(
             names = "--column",
@@ -114,18 +128,31 @@ final class ClassExportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        boolean isOfOneLab = canvas != null || format == MarkTable.MOODLE || format == MarkTable.LTI;
+        boolean isOfOneLab = into.isEmpty() && (format == MarkTable.MOODLE || format == MarkTable.LTI);
         if (isOfOneLab && labId == null) {
             throw usage("--lab is missing: this table has one column of marks");
         }
+        if (column != null && labId == null) {
+            throw usage("--column names the assignment of one lab; add --lab");
+        }
+        if (into.size() > 1 && (out != null || labId != null)) {
+            throw usage("several worksheets are filled in place, each for its own lab; leave out --out and --lab");
+        }
         MarkTable.Terms terms = new MarkTable.Terms(time(), outOf(), known());
         try (ClassStore grades = store.openExisting()) {
-            List<Mark> all = labId == null ? marks.of(grades) : marks.of(grades, labId);
-            if (canvas != null) {
-                write(inCanvas(grades, all));
-            } else {
+            Term term = marks.term(store, grades);
+            if (labId != null) {
+                MarksOption.requireLab(store, term, labId);
+            }
+            List<String> labs = labId == null ? term.labs() : List.of(labId);
+            term.warnings(labs).forEach(store::say);
+            for (Path file : into) {
+                fill(file, grades.ledger(), term, labs);
+            }
+            if (into.isEmpty()) {
+                List<Mark> all = labId == null ? term.marks() : term.marks(labId);
                 write(format.of(all, terms).getBytes(StandardCharsets.UTF_8));
-                format.notes(all, terms).forEach(terminal::say);
+                format.notes(all, terms).forEach(store::say);
             }
         } catch (UnusableDataException unfit) {
             throw usage("--into " + unfit.getMessage());
@@ -169,18 +196,62 @@ final class ClassExportCommand implements Callable<Integer> {
         return known;
     }
 
-    private byte[] inCanvas(ClassStore grades, List<Mark> all) throws IOException, UnusableDataException {
-        if (!Files.isRegularFile(canvas)) {
-            throw usage("--into %s: there is no such file".formatted(canvas));
+    private void fill(Path file, Ledger ledger, Term term, List<String> labs) throws IOException, UnusableDataException {
+        if (!Files.isRegularFile(file)) {
+            throw usage("--into %s: there is no such file".formatted(file));
         }
-        String title = column != null ? column
-                : grades.attempts(labId).stream().findFirst().map(one -> one.score().labTitle()).orElse(labId);
-        CanvasColumn filled = CanvasColumn.in(canvas, title, all);
-        terminal.say("filled in \"%s\"".formatted(filled.column()));
-        filled.notes().forEach(terminal::say);
+        if (labs.isEmpty()) {
+            throw usage("the store has no grades yet; run `assay class grade` first");
+        }
+        if (MoodleWorksheet.isOne(file)) {
+            fillWorksheet(MoodleWorksheet.read(file), ledger, term);
+        } else if (into.size() > 1) {
+            throw usage("--into %s is not a Moodle worksheet; a Canvas gradebook needs a command of its own".formatted(file));
+        } else {
+            write(inCanvas(file, ledger, term, labs));
+        }
+    }
+
+    private void fillWorksheet(MoodleWorksheet worksheet, Ledger ledger, Term term) throws IOException, UnusableDataException {
+        List<String> fitting = FilledWorksheet.labsOf(worksheet, ledger);
+        if (labId == null ? fitting.size() != 1 : !fitting.isEmpty() && !fitting.contains(labId)) {
+            throw usage("--into %s fits %s; name the lab of this worksheet with --lab"
+                    .formatted(worksheet.file(), fitting.isEmpty() ? "no lab" : String.join(", ", fitting)));
+        }
+        FilledWorksheet filled =
+                FilledWorksheet.of(worksheet, term.marks(labId == null ? fitting.getFirst() : labId), ledger.classList());
+        filled.notes().forEach(store::say);
+        if (out == null) {
+            Path file = worksheet.file().toRealPath();
+            new OutputFolder(file.getParent()).write(file.getFileName().toString(), filled.file());
+            terminal.say("wrote " + worksheet.file());
+        }
+        // As for every other export, `> FILE` must not leave an empty file.
+        if (out != null || (into.size() == 1 && !terminal.colour())) {
+            write(filled.file());
+        }
+    }
+
+    private byte[] inCanvas(Path file, Ledger ledger, Term term, List<String> labs) throws IOException, UnusableDataException {
+        Map<String, List<Mark>> columns = new LinkedHashMap<>();
+        for (String lab : labs) {
+            String title = Optional.ofNullable(column)
+                    .or(() -> store.lab(lab).flatMap(CourseFile.LabSettings::column))
+                    .or(() -> ledger.attempts(lab).stream().findFirst().map(one -> one.score().labTitle()))
+                    .orElse(lab);
+            if (columns.put(title, term.marks(lab)) != null) {
+                throw usage("two labs have the column \"%s\"; give each its own in the course file".formatted(title));
+            }
+        }
+        CanvasColumn filled = CanvasColumn.in(
+                file, columns, student -> ledger.classList().withId(student.id()).orElseThrow().identifiers());
+        store.say("filled in \"%s\"".formatted(filled.column()));
+        filled.notes().forEach(store::say);
         // Canvas has no place for remarks beside marks.
-        all.stream().filter(mark -> mark.points().isPresent() && !mark.remark().isEmpty())
-                .forEach(mark -> terminal.say("%s: %s".formatted(mark.student().id(), mark.remark())));
+        columns.values().stream().flatMap(List::stream)
+                .filter(mark -> mark.points().isPresent() && !mark.remark().isEmpty())
+                .forEach(mark -> store.say("%s%s: %s".formatted(
+                        mark.student().id(), labs.size() > 1 ? ", " + mark.labId() : "", mark.remark())));
         return filled.file();
     }
 

@@ -4,14 +4,19 @@ import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.Student;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.feedback.ClassFeedback;
+import dev.assay.grader.course.gradebook.CourseFile;
+import dev.assay.grader.course.gradebook.Mark;
+import dev.assay.grader.course.gradebook.SkippedStudents;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.publish.PublishedFolder;
+import dev.assay.grader.score.FeedbackLevel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -39,8 +44,6 @@ import picocli.CommandLine.Spec;
 final class ClassFeedbackCommand implements Callable<Integer> {
     /** Names the files of the last time, so that what is no longer true goes. */
     private static final String LIST = ".assay-feedback";
-    private static final int MOST_NAMES = 10;
-    private static final int MOST_CHARS = 60;
 
     private final Terminal terminal;
     private final Supplier<Installation> installation;
@@ -60,6 +63,13 @@ final class ClassFeedbackCommand implements Callable<Integer> {
             description = "What was graded, as `assay class grade` has taken it: the download of Canvas or Moodle, or a "
                     + "roster whose paths lead into one. Its names tell the platform whose feedback it gets.")
     private Path submissions;
+
+    @Option(
+            names = "--feedback",
+            paramLabel = "LEVEL",
+            description = "standard, or full to show the values, line and drawing of hidden failures (default: the "
+                    + "course file's, or standard).")
+    private FeedbackLevel level;
 
     @Mixin
     private MarksOption marks;
@@ -93,23 +103,33 @@ final class ClassFeedbackCommand implements Callable<Integer> {
         Installation program = packs.on(installation.get());
         try (ClassStore grades = store.openExisting()) {
             Lab lab = program.labFolders().lab(labId);
-            ClassFeedback feedback = ClassFeedback.of(
-                    grades, lab.manifest(),  marks.of(grades, labId),
-                    Optional.ofNullable(submissions));
+            boolean isFull = store.course().filter(CourseFile::isFullFeedback).isPresent();
+            FeedbackLevel chosen = level != null ? level : isFull ? FeedbackLevel.FULL : FeedbackLevel.STANDARD;
+            List<Mark> all = marks.of(store, grades, labId);
+            ClassFeedback feedback =
+                    ClassFeedback.of(grades, lab.manifest(), all, Optional.ofNullable(submissions), chosen.audience());
             folder.write(feedback.files());
-            tell(feedback);
+            tell(feedback, all);
         } catch (UnusableDataException unfit) {
             throw usage("--submissions: " + unfit.getMessage());
         }
         return ExitCode.HOLDS;
     }
 
-    private void tell(ClassFeedback feedback) {
+    private void tell(ClassFeedback feedback, List<Mark> all) {
         terminal.out().println("%s: feedback for %d %s".formatted(
                 labId, feedback.students(), feedback.students() == 1 ? "student" : "students"));
-        if (!feedback.silent().isEmpty()) {
-            terminal.out().println("  nothing handed in: " + names(feedback.silent()));
+        Set<Student> silent = Set.copyOf(feedback.silent());
+        SkippedStudents skipped = new SkippedStudents();
+        for (Mark mark : all) {
+            if (silent.contains(mark.student())) {
+                String reason = mark.isWaiting() ? "not graded yet"
+                        : mark.notes().isEmpty() ? "no submission"
+                        : "no graded submission (%s)".formatted(mark.remark());
+                skipped.add(reason, mark.student().label());
+            }
         }
+        skipped.notes().forEach(note -> terminal.out().println("  " + PrintableText.line(note, Integer.MAX_VALUE)));
         terminal.say("wrote " + out.resolve("students"));
         if (feedback.canvas() > 0) {
             terminal.say("wrote %s, %d students".formatted(out.resolve(ClassFeedback.CANVAS), feedback.canvas()));
@@ -118,17 +138,13 @@ final class ClassFeedbackCommand implements Callable<Integer> {
             terminal.say("wrote %s, %d students".formatted(out.resolve(ClassFeedback.MOODLE), feedback.moodle()));
         }
         if (!feedback.unreturned().isEmpty()) {
-            terminal.say("%s has nothing of these, so they are in no package: %s".formatted(
+            store.say("%s has nothing of these, so they are in no package: %s".formatted(
                     submissions, names(feedback.unreturned())));
         }
     }
 
     private static String names(List<Student> students) {
-        return students.stream()
-                        .limit(MOST_NAMES)
-                        .map(student -> PrintableText.line(student.name(), MOST_CHARS))
-                        .collect(Collectors.joining(", "))
-                + (students.size() > MOST_NAMES ? ", and %d more".formatted(students.size() - MOST_NAMES) : "");
+        return students.stream().map(Student::label).collect(Collectors.joining(", "));
     }
 
     private ParameterException usage(String message) {

@@ -4,10 +4,22 @@ import dev.assay.grader.Grader;
 import dev.assay.grader.course.ClassGrading;
 import dev.assay.grader.course.ClassGrading.Result;
 import dev.assay.grader.course.ClassGrading.Status;
+import dev.assay.grader.course.ClassImport;
 import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.Delivery;
 import dev.assay.grader.course.GradingQueue;
+import dev.assay.grader.course.GradingSettings;
+import dev.assay.grader.course.Handin;
+import dev.assay.grader.course.Ledger;
+import dev.assay.grader.course.Run;
+import dev.assay.grader.course.Student;
 import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.gradebook.CourseFile;
+import dev.assay.grader.course.gradebook.MoodleWorksheet;
+import dev.assay.grader.course.handins.DownloadOptions;
 import dev.assay.grader.course.handins.Handins;
+import dev.assay.grader.course.people.Identifier;
+import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
@@ -41,20 +53,20 @@ import picocli.CommandLine.Spec;
         exitCodeList = {
             "0:everything has a grade, which may be that it cannot be graded",
             "1:something was graded again, and not as before; both grades are kept",
-            "2:there is no such lab, nothing was handed in there, or a roster names a path that is not there (all "
-                    + "others "
-                    + "are graded)",
+            "2:there is no such lab, its settings differ from those in the store, nothing was submitted there, or a "
+                    + "roster names a path that is not there (all others are graded)",
             "4:some have no grade because Assay failed; run it again"
         },
         footerHeading = "%nExamples:%n",
         footer = {
             "  assay class grade --lab raft-election --submissions handed-in     a folder or .zip a student",
             "  assay class grade --lab raft-election --submissions download.zip  from a learning platform",
+            "  assay class grade --lab raft-election --submissions moodle.zip --worksheet worksheet.csv",
             "  assay class grade --lab raft-election --submissions roster.csv    student,path,submitted_at,commit"
         })
 final class ClassGradeCommand implements Callable<Integer> {
     private static final int MOST_CHARS = 200;
-    private static final int MOST_REMARK_CHARS = 1_000;
+    private static final String PREFIX_SETTING = "repository prefix";
     private static final long MINUTE_MILLIS = 60_000;
 
     private final Terminal terminal;
@@ -74,15 +86,43 @@ final class ClassGradeCommand implements Callable<Integer> {
             paramLabel = "PLACE",
             required = true,
             description = "A folder with one folder or .zip a student, what Canvas, Moodle, Blackboard, Gradescope, "
-                    + "Google Forms or GitHub Classroom give, or a .csv with the columns student and path, and if you "
-                    + "like name, email, submitted_at, commit.")
+                    + ("Google Forms, GitHub Classroom or Classroom 50 give, or a .csv with the columns"
+                            + " student and path, and if you ")
+                    + "like name, email, submitted_at, commit, group.")
     private Path submissions;
+
+    @Option(
+            names = "--worksheet",
+            paramLabel = "FILE",
+            description = "Moodle's offline grading worksheet, for people, times, drafts, extensions and groups.")
+    private Path worksheet;
+
+    @Option(
+            names = "--groups",
+            paramLabel = "FILE",
+            description = "A CSV file with the columns student and group. A submission of a member, or under the "
+                    + "group's name, counts for every member. The store keeps the groups.")
+    private Path groups;
 
     @Option(
             names = "--time-zone",
             paramLabel = "PLACE",
-            description = "Whose clocks show the times that are written without an offset, like Europe/Berlin.")
+            description = "Time zone for times without an offset, such as Europe/Berlin (default: the course's).")
     private ZoneId timeZone;
+
+    @Option(
+            names = "--repository-prefix",
+            paramLabel = "TEXT",
+            description = "What precedes the account in the names of git repositories.")
+    private String repositoryPrefix;
+
+    @Option(
+            names = "--max-commits",
+            paramLabel = "N",
+            defaultValue = "100",
+            description = "How many commits of a repository count as attempts: the latest N that change the sources "
+                    + "(default: ${DEFAULT-VALUE}).")
+    private int maxCommits;
 
     @Mixin
     private StoreOption store;
@@ -119,29 +159,38 @@ final class ClassGradeCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--again compares grades that are made here; leave out --workers");
         }
+        if (maxCommits < 1) {
+            throw store.usage("--max-commits must be at least 1");
+        }
         int atOnce = jobs.count(spec);
         Installation program = packs.on(installation.get());
-        Lab lab = course.on(program.labFolders().lab(labId));
+        Lab lab = course.on(program.labFolders().lab(labId), store.course());
+        store.course().filter(file -> !file.labs().isEmpty() && file.lab(labId).isEmpty()).ifPresent(file -> {
+            throw store.usage("%s is not a lab of this course (%s); add it to labs in %s"
+                    .formatted(labId, String.join(", ", file.labs().keySet()), file.file()));
+        });
         ProgressLine line = new ProgressLine(terminal, verbose);
-        try (Handins handins = Handins.in(submissions, Optional.ofNullable(timeZone));
-                ClassStore grades = store.open();
+        try (ClassStore grades = store.open();
+                Handins handins = Handins.read(submissions, options(grades, lab));
                 Grader grader = new Grader(program, line::announce)) {
-            handins.students().forEach(grades::note);
-            handins.remarks().forEach(remark -> line.announce(PrintableText.line(remark, MOST_REMARK_CHARS)));
-            int all = handins.all().size();
+            Ledger before = grades.ledger();
+            Run run = start(grades, lab, handins);
+            List<Handin> all = handins.deliveries().stream().map(Delivery::handin).toList();
             long start = System.nanoTime();
             ClassGrading grading = new ClassGrading(lab, grader, grades);
             ClassGrading.Watcher watcher =
-                    (one, count) -> tell(one, count, all, (System.nanoTime() - start) / 1_000_000, line);
+                    (one, count) -> tell(one, count, all.size(), (System.nanoTime() - start) / 1_000_000, line);
             if (isForWorkers) {
                 line.announce("graded by `assay worker` processes with this store, and the same Assay, JDK and course "
                         + "key as here");
             }
             List<Result> results = isForWorkers
-                    ? grading.gradeByWorkers(handins.all(), new GradingQueue(grades, List.of(grading.kind())), watcher)
-                    : grading.grade(handins.all(), atOnce, isAnew, watcher);
+                    ? grading.gradeByWorkers(run, all, new GradingQueue(grades, List.of(grading.kind())), watcher)
+                    : grading.grade(run, all, atOnce, isAnew, watcher);
             line.clear();
-            return summary(results);
+            Run.Outcome outcome = run.finish(handins.isRoster());
+            new RunWarnings(labId, grades.ledger()).of(before, results, outcome).forEach(store::say);
+            return summary(results, outcome.number());
         } catch (UnusableDataException unfit) {
             throw new ParameterException(spec.commandLine(), "--submissions " + unfit.getMessage());
         } finally {
@@ -149,8 +198,64 @@ final class ClassGradeCommand implements Callable<Integer> {
         }
     }
 
+    /** Checks the settings against the store before a large download is unpacked. */
+    private DownloadOptions options(ClassStore grades, Lab lab) throws IOException {
+        List<String> differences = GradingSettings.of(lab).differences(grades, labId);
+        if (!differences.isEmpty()) {
+            throw store.usage((("the settings for %s have changed: %s. Use the earlier settings, or run `assay"
+                    + " class regrade")
+                            + " --lab %s` with the new ones first")
+                    .formatted(labId, String.join("; ", differences), labId));
+        }
+        Optional<MoodleWorksheet> sheet;
+        try {
+            sheet = worksheet == null ? Optional.empty() : Optional.of(MoodleWorksheet.read(worksheet));
+        } catch (UnusableDataException unfit) {
+            throw store.usage("--worksheet: " + unfit.getMessage());
+        }
+        return new DownloadOptions(
+                labId,
+                zone(grades),
+                new Intake().forPackage(lab.manifest().studentPackage()),
+                sheet,
+                Optional.ofNullable(repositoryPrefix).or(() -> store.lab(labId).flatMap(CourseFile.LabSettings::repositoryPrefix)),
+                grades.history().setting(labId, PREFIX_SETTING),
+                maxCommits,
+                grades.ledger().classList());
+    }
+
+    private Optional<ZoneId> zone(ClassStore grades) {
+        return Optional.ofNullable(timeZone).or(() -> store.zone(grades));
+    }
+
+    /** Records the settings and the groups, and prints what there is to say about the download. */
+    private Run start(ClassStore grades, Lab lab, Handins handins) throws IOException {
+        if (groups != null) {
+            try {
+                new ClassImport(grades).read(groups, labId);
+            } catch (UnusableDataException unfit) {
+                throw store.usage("--groups: " + unfit.getMessage());
+            }
+        }
+        GradingSettings.of(lab).record(grades, labId);
+        handins.repositoryPrefix().ifPresent(prefix -> grades.history().record(labId, PREFIX_SETTING, prefix));
+        if (timeZone != null) {
+            StoreOption.rememberZone(grades, timeZone);
+        }
+        handins.remarks().forEach(store::say);
+        List<Delivery> deliveries = handins.deliveries();
+        if (worksheet != null) {
+            store.say("Moodle's download has only each student's latest attempt; an earlier one counts"
+                    + " only if an earlier download was graded");
+        } else if (deliveries.stream().anyMatch(one -> Identifier.parse(one.handin().student().id()).kind() == Identifier.Kind.MOODLE)) {
+            store.say("Moodle's download has no times, addresses, drafts, extensions or group members;"
+                    + " --worksheet reads them from the offline grading worksheet");
+        }
+        return grades.history().start(labId, ClassImport.source(submissions), zone(grades), handins.facts(), deliveries);
+    }
+
     private static void tell(Result result, int count, int all, long millis, ProgressLine line) {
-        String student = PrintableText.line(result.handin().student().id(), MOST_CHARS);
+        String student = PrintableText.line(label(result.handin().student()), MOST_CHARS);
         if (Set.of(Status.MISSING, Status.TROUBLE, Status.DIFFERENT).contains(result.status())) {
             line.announce("%s: %s".formatted(student, PrintableText.line(result.message(), MOST_CHARS)));
         }
@@ -159,12 +264,21 @@ final class ClassGradeCommand implements Callable<Integer> {
                 count, all, aMinute, aMinute == 0 ? 0 : Math.ceilDiv(all - count, aMinute), student));
     }
 
-    private int summary(List<Result> results) {
+    private static String label(Student account) {
+        String id = Identifier.parse(account.id()).value();
+        return account.name().equals(account.id()) ? id : new Student(id, account.name(), "").label();
+    }
+
+    private int summary(List<Result> results, long run) {
         Map<Status, Integer> counts = new EnumMap<>(Status.class);
         results.forEach(one -> counts.merge(one.status(), 1, Integer::sum));
         terminal.out().println("%s: %d submissions".formatted(labId, results.size()));
         counts.forEach((status, count) -> terminal.out().println("  %5d %s".formatted(count, words(status))));
         terminal.out().println("`assay class status --lab %s` lists the grades".formatted(labId));
+        if (counts.keySet().equals(Set.of(Status.UNGRADABLE))) {
+            store.say(("no submission could be graded; if %s is the wrong lab, run `assay class withdraw"
+                    + " --run %d`").formatted(labId, run));
+        }
         if (counts.containsKey(Status.DIFFERENT)) {
             return ExitCode.DOES_NOT_HOLD;
         }

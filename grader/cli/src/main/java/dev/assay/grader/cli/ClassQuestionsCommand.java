@@ -1,6 +1,7 @@
 package dev.assay.grader.cli;
 
 import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.GradingSettings;
 import dev.assay.grader.course.gradebook.Mark;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.lab.Installation;
@@ -12,8 +13,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -98,11 +101,12 @@ final class ClassQuestionsCommand implements Callable<Integer> {
             throw usage("--out: " + objection.get());
         }
         Installation program = packs.on(installation.get());
-        Lab lab = course.on(program.labFolders().lab(labId));
+        Lab lab = course.on(program.labFolders().lab(labId), store.course());
         ProgressLine line = new ProgressLine(terminal, false);
         try (ClassStore grades = store.openExisting();
                 Questioner questioner = new Questioner(program, lab, line::announce)) {
-            List<Mark> asked = chosen(marks.of(grades, labId));
+            GradingSettings.of(lab).differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
+            List<Mark> asked = chosen(grades, marks.of(store, grades, labId));
             ClassQuestions questions = ClassQuestions.of(
                     grades, asked, questioner, QuestionsOption.secret(lab), count, wanted.formats(),
                     (student, before) -> line.show("%d of %d: %s".formatted(
@@ -116,13 +120,9 @@ final class ClassQuestionsCommand implements Callable<Integer> {
         return ExitCode.HOLDS;
     }
 
-    private List<Mark> chosen(List<Mark> all) {
-        for (String id : only) {
-            if (all.stream().noneMatch(mark -> mark.student().id().equals(id))) {
-                throw usage("--student %s: the store has no such student for %s".formatted(id, labId));
-            }
-        }
-        return only.isEmpty() ? all : all.stream().filter(mark -> only.contains(mark.student().id())).toList();
+    private List<Mark> chosen(ClassStore grades, List<Mark> all) {
+        Set<String> ids = only.stream().map(text -> store.person(grades, text, labId).id()).collect(Collectors.toSet());
+        return only.isEmpty() ? all : all.stream().filter(mark -> ids.contains(mark.student().id())).toList();
     }
 
     private void tell(ClassQuestions questions) {

@@ -3,12 +3,14 @@ package dev.assay.grader.cli;
 import dev.assay.grader.Grader;
 import dev.assay.grader.course.ClassGrading.Status;
 import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.GradingSettings;
 import dev.assay.grader.course.Regrading;
 import dev.assay.grader.course.Regrading.Change;
 import dev.assay.grader.course.StoredScore;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -66,12 +68,14 @@ final class ClassRegradeCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         Installation program = packs.on(installation.get());
-        Lab lab = course.on(program.labFolders().lab(labId));
+        Lab lab = course.on(program.labFolders().lab(labId), store.course());
         ProgressLine line = new ProgressLine(terminal, verbose);
         try (ClassStore grades = store.openExisting();
                 Grader grader = new Grader(program, line::announce)) {
+            GradingSettings settings = GradingSettings.of(lab);
+            settings.differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
             AtomicInteger troubles = new AtomicInteger();
             List<Change> changes = new Regrading(lab, grader, grades).run(
                     Runtime.getRuntime().availableProcessors(), (result, count) -> {
@@ -83,6 +87,7 @@ final class ClassRegradeCommand implements Callable<Integer> {
                         line.show("%d graded again: %s".formatted(count, student));
                     });
             line.clear();
+            settings.record(grades, labId);
             changes.forEach(change -> terminal.out().println(words(change)));
             terminal.out().println("%s: %d grades have changed".formatted(labId, changes.size()));
             if (troubles.get() > 0) {

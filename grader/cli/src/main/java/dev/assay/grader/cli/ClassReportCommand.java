@@ -3,6 +3,8 @@ package dev.assay.grader.cli;
 import dev.assay.grader.course.Attempt;
 import dev.assay.grader.course.ClassReport;
 import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.CoursePage;
+import dev.assay.grader.course.gradebook.CourseFile;
 import dev.assay.grader.course.gradebook.Mark;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.verify.KillMatrix;
@@ -24,6 +26,7 @@ import picocli.CommandLine.Option;
         description = {
             "Writes one HTML page about a lab: the spread of points, what each test has cost, mistakes that were made "
                     + "together, who has handed in nothing.",
+            "Without --lab it writes the course page: students by labs, totals, lateness and what needs attention.",
             "It is for instructors: it tells which hidden tests failed by which rules."
         },
         exitCodeListHeading = "%nExit codes:%n",
@@ -35,7 +38,7 @@ final class ClassReportCommand implements Callable<Integer> {
     @Mixin
     private HelpOption help;
 
-    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "A lab's id.")
+    @Option(names = "--lab", paramLabel = "LAB", description = "A lab's id (default: the whole course).")
     private String labId;
 
     @Mixin
@@ -62,16 +65,24 @@ final class ClassReportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         try (ClassStore grades = store.openExisting()) {
-            List<Mark> all = marks.of(grades, labId);
-            List<Attempt> attempts = grades.attempts(labId);
-            String title = attempts.isEmpty() ? labId : attempts.getFirst().score().labTitle();
-            ClassReport report =
-                    new ClassReport(title, attempts, all, matrix(), grades.similarity(labId), isAnonymous);
+            String page = labId != null
+                    ? labPage(grades)
+                    : CoursePage.html(
+                            store.course().flatMap(CourseFile::title).orElse("The course"),
+                            marks.term(store, grades),
+                            isAnonymous);
             Files.createDirectories(out.toAbsolutePath().getParent());
-            Files.writeString(out, report.html());
+            Files.writeString(out, page);
             terminal.say("wrote " + out);
         }
         return ExitCode.HOLDS;
+    }
+
+    private String labPage(ClassStore grades) throws IOException {
+        List<Mark> all = marks.of(store, grades, labId);
+        List<Attempt> attempts = grades.ledger().attempts(labId);
+        String title = attempts.isEmpty() ? labId : attempts.getFirst().score().labTitle();
+        return new ClassReport(title, attempts, all, matrix(), grades.similarity(labId), isAnonymous).html();
     }
 
     /** Where somebody has written down which test catches which known mistake. */

@@ -1,5 +1,6 @@
 package dev.assay.grader.cli;
 
+import dev.assay.grader.course.gradebook.CourseFile;
 import dev.assay.grader.lab.CourseKey;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
@@ -72,9 +73,17 @@ final class CourseChoices {
      * @throws ParameterException if one of the files cannot be used
      */
     Lab on(Lab lab) {
+        return on(lab, Optional.empty());
+    }
+
+    /** The same, with the course file's key and overrides where no option names any. */
+    Lab on(Lab lab, Optional<CourseFile> course) {
+        Optional<Path> key = keyFile().or(() -> course.flatMap(CourseFile::courseKey));
+        Optional<Path> wanted = Optional.ofNullable(overrides)
+                .or(() -> course.flatMap(file -> file.lab(lab.manifest().id())).flatMap(CourseFile.LabSettings::overrides));
         try {
-            Lab keyed = keyFile().isPresent() ? lab.with(CourseKey.read(keyFile().get())) : lab;
-            return overrides == null ? keyed : keyed.with(Overrides.read(overrides, lab.manifest()));
+            Lab keyed = key.isPresent() ? lab.with(CourseKey.read(key.get())) : lab;
+            return wanted.isEmpty() ? keyed : keyed.with(Overrides.read(wanted.get(), lab.manifest()));
         } catch (CourseKey.Unfit | InvalidLab unfit) {
             throw new ParameterException(spec.commandLine(), unfit.getMessage());
         }

@@ -1,107 +1,105 @@
 package dev.assay.grader.cli;
 
-import dev.assay.grader.course.Attempt;
+import dev.assay.grader.course.ClassImport;
 import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.Student;
-import dev.assay.grader.course.gradebook.Gradebook;
+import dev.assay.grader.course.Ledger;
+import dev.assay.grader.course.StoreException;
+import dev.assay.grader.course.gradebook.CourseFile;
 import dev.assay.grader.course.gradebook.Mark;
 import dev.assay.grader.course.gradebook.Policy;
-import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.course.gradebook.Term;
+import dev.assay.grader.course.people.Person;
 import dev.assay.grader.lab.Installation;
-import dev.assay.grader.report.WorkflowCommands;
+import dev.assay.grader.lab.LabManifest;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import picocli.CommandLine.Model.CommandSpec;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
-/** The course's rules about lateness and attempts, and the marks that follow from them. */
+/** The course's rules about lateness and attempts, and the final grades that follow from them. */
 final class MarksOption {
-    private static final int SHOWN = 10;
-    private static final int MOST_CHARS = 1_000;
-
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec spec;
+    private static final String SETTING = "policy";
 
     @Option(
             names = "--policy",
             paramLabel = "FILE",
-            description = "The course's rules: which attempt counts, due dates, late days, exceptions; docs/marks.md "
-                    + "has an example. Without it the best attempt counts and nothing is late.")
+            description = "Rules for attempts, deadlines, late days and exceptions, instead of the course file's; "
+                    + "docs/marks.md has an example. Without either, the best attempt counts and nothing is late.")
     private Path policy;
 
     /**
-     * The marks of all labs in a store. Free late days are spent over the whole course, so one lab's marks can depend
-     * on those due before it.
+     * The final grades in all labs. Free late days are spent over the whole course, so one lab's grades can depend on
+     * the labs due before it.
      *
      * @throws ParameterException if the policy cannot be used
      */
-    List<Mark> of(ClassStore store) {
-        Map<String, List<Attempt>> attempts = new TreeMap<>();
-        store.labs().forEach(lab -> attempts.put(lab, store.attempts(lab)));
-        Policy rules = rules();
-        if (policy != null) {
-            tellWithoutEffect(rules, store, attempts);
+    Term term(StoreOption options, ClassStore store) {
+        Policy rules = rules(options, store);
+        if (!rules.due().isEmpty() || !rules.students().isEmpty()) {
+            reportUnknown(options, rules, store.ledger());
         }
-        Map<String, Set<String>> waiting = new TreeMap<>();
-        attempts.keySet().forEach(lab -> waiting.put(lab, store.waiting(lab)));
-        waiting.forEach((lab, students) -> tell(
-                students, "%s: %d students have a submission that is not graded yet; `assay class grade` goes on"
-                        .formatted(lab, students.size())));
-        return new Gradebook(rules).marks(store.students(), attempts).stream()
-                .map(mark -> waiting.get(mark.labId()).contains(mark.student().id()) ? mark.waiting() : mark)
-                .toList();
+        return new Term(
+                store.ledger(),
+                rules,
+                lab -> options.lab(lab).map(CourseFile.LabSettings::testPoints).orElse(LabManifest.MAX_POINTS));
     }
 
-    private Policy rules() {
-        try {
-            return policy == null ? Policy.LENIENT : Policy.read(policy);
-        } catch (Policy.Unfit unfit) {
-            throw new ParameterException(spec.commandLine(), "--policy " + unfit.getMessage());
+    /**
+     * The final grades in one lab, after printing its warnings. A student without a submission has one without points.
+     *
+     * @throws ParameterException if the lab has none
+     */
+    List<Mark> of(StoreOption options, ClassStore store, String labId) {
+        Term term = term(options, store);
+        requireLab(options, term, labId);
+        term.warnings(List.of(labId)).forEach(options::say);
+        return term.marks(labId);
+    }
+
+    /** Ends the command unless a lab has final grades. */
+    static void requireLab(StoreOption options, Term term, String labId) {
+        if (!term.labs().contains(labId)) {
+            throw options.usage("nothing was graded for \"%s\"; the store has: %s".formatted(labId, String.join(", ", term.labs())));
         }
     }
 
-    /** Rules for labs and students that nobody knows, and due dates for submissions of which nobody knows the time. */
-    private void tellWithoutEffect(Policy rules, ClassStore store, Map<String, List<Attempt>> attempts) {
-        Set<String> labs = new TreeSet<>(attempts.keySet());
-        labs.addAll(Installation.fromSystemProperties().labFolders().ids());
-        List<String> students = store.students().stream().map(Student::id).toList();
-        rules.unknown(labs, students).forEach(one -> say("--policy %s: %s".formatted(policy, one)));
-        attempts.forEach((lab, all) -> {
-            if (rules.due().containsKey(lab)) {
-                Set<String> untimed = new TreeSet<>();
-                all.stream().filter(one -> one.submittedAt().isEmpty()).forEach(one -> untimed.add(one.student().id()));
-                tell(untimed, ("%s: %d students have a submission without a time, which is never late; a roster with the"
-                        + " columns student, path, submitted_at brings times").formatted(lab, untimed.size()));
+    private Policy rules(StoreOption options, ClassStore store) {
+        if (policy == null) {
+            if (options.course().isEmpty()) {
+                store.history().setting("", SETTING).ifPresent(earlier -> options.say(
+                        ("no policy applies, but an earlier command used --policy %s; `assay class init"
+                                + " --policy` keeps it for every command")
+                                .formatted(earlier)));
             }
-        });
-    }
-
-    private void tell(Set<String> students, String sentence) {
-        if (!students.isEmpty()) {
-            String more = students.size() > SHOWN ? ", ..." : "";
-            say(sentence + ": " + String.join(", ", students.stream().sorted().limit(SHOWN).toList()) + more);
+            return options.course().map(CourseFile::policy).orElse(Policy.LENIENT);
+        }
+        try {
+            Policy rules = Policy.read(policy, options.course().flatMap(CourseFile::zone));
+            remember(options, store);
+            return rules;
+        } catch (Policy.Unfit unfit) {
+            throw options.usage("--policy " + unfit.getMessage());
         }
     }
 
-    private void say(String text) {
-        spec.commandLine().getErr().println("assay: " + WorkflowCommands.inert(PrintableText.line(text, MOST_CHARS)));
+    private void remember(StoreOption options, ClassStore store) {
+        try {
+            store.history().record("", SETTING, ClassImport.source(policy));
+        } catch (StoreException readOnly) {
+            options.say("later commands cannot warn if --policy is forgotten: " + readOnly.getMessage());
+        }
     }
 
-    /** The marks of one lab; somebody who has handed in nothing has one without points. */
-    List<Mark> of(ClassStore store, String labId) {
-        List<Mark> marks = of(store).stream().filter(mark -> mark.labId().equals(labId)).toList();
-        if (marks.isEmpty()) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "nothing was graded for \"%s\"; the store has: %s"
-                            .formatted(labId, String.join(", ", store.labs())));
-        }
-        return marks;
+    /** A rule for a lab or a student that does not exist has no effect, and may be misspelled. */
+    private void reportUnknown(StoreOption options, Policy rules, Ledger ledger) {
+        Set<String> labs = new TreeSet<>(ledger.labs());
+        labs.addAll(Installation.fromSystemProperties().labFolders().ids());
+        Set<String> students = ledger.classList().people().stream().map(Person::id).collect(Collectors.toCollection(TreeSet::new));
+        rules.students().keySet().stream().filter(text -> !ledger.classList().find(text, "").isEmpty()).forEach(students::add);
+        String source = policy != null ? "--policy " + policy : options.course().orElseThrow().file().toString();
+        rules.unknown(labs, students).forEach(one -> options.say(source + ": " + one));
     }
 }

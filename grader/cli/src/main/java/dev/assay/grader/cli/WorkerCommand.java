@@ -61,7 +61,8 @@ final class WorkerCommand implements Callable<Integer> {
     @Option(
             names = "--lab",
             paramLabel = "LAB",
-            description = "Grade submissions for this lab only; may be repeated (default: for all).")
+            description = "Grade submissions for this lab only; may be repeated (default: for those of the"
+                    + " course, or all).")
     private List<String> labIds = List.of();
 
     @Option(names = "--until-empty", description = "End when no submission waits.")
@@ -99,8 +100,10 @@ final class WorkerCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--overrides are those of one lab; name it, and no other, with --lab");
         }
+        List<String> wanted =
+                labIds.isEmpty() ? store.course().map(file -> List.copyOf(file.labs().keySet())).orElse(labIds) : labIds;
         Installation program = packs.on(installation.get());
-        try (ClassStore grades = store.open();
+        try (ClassStore grades = store.openForWorker();
                 Grader grader = new Grader(program, terminal::say)) {
             Optional<String> tooLow =
                     requiredLevel == 0 ? Optional.empty() : grader.sandboxStatus().shortOf(requiredLevel);
@@ -108,8 +111,8 @@ final class WorkerCommand implements Callable<Integer> {
                 terminal.say("nothing is graded: " + tooLow.get());
                 return ExitCode.TROUBLE;
             }
-            Map<Kind, ClassGrading> labs = LabNames.meant(program.labFolders(), labIds).stream()
-                    .map(id -> new ClassGrading(course.on(program.labFolders().lab(id)), grader, grades))
+            Map<Kind, ClassGrading> labs = LabNames.meant(program.labFolders(), wanted).stream()
+                    .map(id -> new ClassGrading(course.on(program.labFolders().lab(id), store.course()), grader, grades))
                     .collect(Collectors.toMap(ClassGrading::kind, one -> one));
             GradingQueue queue = new GradingQueue(grades, labs.keySet());
             GradingQueue.Work work = queue.work(atOnce, job -> {

@@ -42,7 +42,7 @@ class ClassFeedbackIT {
         assertTrue(Files.size(folder.resolve("feedback/canvas.zip")) > 0);
         Path own = folder.resolve("feedback/students/12");
         String text = Files.readString(own.resolve("feedback.txt"));
-        assertTrue(text.contains("\nBegin with ") && text.contains("./assay replay "), text);
+        assertTrue(text.contains("\nStart with ") && text.contains("./assay replay "), text);
         assertTrue(Files.readString(own.resolve("report.html")).contains("How it happened, in "));
         Function<String, List<String>> secrets = Secrets.of("raft-election").finder();
         try (Stream<Path> files = Files.walk(folder.resolve("feedback/students"))) {

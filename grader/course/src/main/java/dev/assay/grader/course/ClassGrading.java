@@ -3,7 +3,6 @@ package dev.assay.grader.course;
 import dev.assay.grader.Grader;
 import dev.assay.grader.Parallel;
 import dev.assay.grader.UserFacingException;
-import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Lab;
@@ -74,18 +73,29 @@ public final class ClassGrading {
                     : new Result(handin, Status.UNGRADABLE, score.problem().orElse(""));
         }
 
+        /** The same result with what the intake has left out, unless there is something worse to say. */
+        Result noting(String notes) {
+            return message.isEmpty() ? new Result(handin, status, notes) : this;
+        }
+
         /** What fails for one submission leaves the others alone; without a store nobody gets a grade. */
         static Result orTrouble(Handin handin, Supplier<Result> work) {
             try {
                 return work.get();
-            } catch (StoreException failure) {
-                throw failure;
-            } catch (UserFacingException failure) {
-                ProcessEnd.stopIfNear();
-                return new Result(handin, Status.TROUBLE, failure.getMessage());
-            } catch (RuntimeException failure) {
-                return new Result(handin, Status.TROUBLE, failure.toString());
+            } catch (RuntimeException | Error failure) {
+                return trouble(handin, failure);
             }
+        }
+
+        private static Result trouble(Handin handin, Throwable failure) {
+            if (failure instanceof StoreException fatal) {
+                throw fatal;
+            }
+            ProcessEnd.stopIfNear();
+            return new Result(
+                    handin,
+                    Status.TROUBLE,
+                    failure instanceof UserFacingException ? failure.getMessage() : failure.toString());
         }
     }
 
@@ -105,13 +115,26 @@ public final class ClassGrading {
      * @throws StoreException if the store fails; what is in it by then stays
      */
     public List<Result> grade(List<Handin> handins, int threads, boolean isAnew, Watcher watcher) {
+        Run run = start(handins);
+        List<Result> results = grade(run, handins, threads, isAnew, watcher);
+        run.finish(false);
+        return results;
+    }
+
+    private Run start(List<Handin> handins) {
+        List<Fact> facts = handins.stream().flatMap(handin -> Fact.of(handin.student()).stream()).toList();
+        return store.history().start(lab.manifest().id(), "", Optional.empty(), facts, List.of());
+    }
+
+    /** The same as {@link #grade(List, int, boolean, Watcher)} in a run that the caller starts and finishes. */
+    public List<Result> grade(Run run, List<Handin> handins, int threads, boolean isAnew, Watcher watcher) {
         store.expect(lab.manifest().id(), handins);
         ProgressCount count = new ProgressCount(watcher);
         Result[] results = new Result[handins.size()];
         Parallel.map(oneAfterTheOther(handins), threads, places -> {
             for (int place : places) {
                 Handin handin = handins.get(place);
-                results[place] = count.tell(Result.orTrouble(handin, () -> grading.grade(handin, isAnew)));
+                results[place] = count.tell(Result.orTrouble(handin, () -> grading.grade(run, handin, isAnew)));
             }
             return places;
         });
@@ -138,6 +161,17 @@ public final class ClassGrading {
      */
     public List<Result> gradeByWorkers(List<Handin> handins, GradingQueue queue, Watcher watcher)
             throws InterruptedException {
+        Run run = start(handins);
+        List<Result> results = gradeByWorkers(run, handins, queue, watcher);
+        run.finish(false);
+        return results;
+    }
+
+    /**
+     * The same as {@link #gradeByWorkers(List, GradingQueue, Watcher)} in a run that the caller starts and finishes.
+     */
+    public List<Result> gradeByWorkers(Run run, List<Handin> handins, GradingQueue queue, Watcher watcher)
+            throws InterruptedException {
         store.expect(lab.manifest().id(), handins);
         List<Result> results = new ArrayList<>();
         ProgressCount count = new ProgressCount(watcher);
@@ -147,13 +181,15 @@ public final class ClassGrading {
                 queued.add(enqueue(handin, queue));
             } catch (Rejected rejected) {
                 // Nothing of it would run anywhere, so it can be judged here.
-                results.add(count.tell(grading.grade(handin, false)));
+                results.add(count.tell(Result.orTrouble(handin, () -> grading.grade(run, handin, false))));
+            } catch (RuntimeException | Error failure) {
+                results.add(count.tell(Result.trouble(handin, failure)));
             }
         }
         while (!queued.isEmpty()) {
             List<QueuedHandin> finished = finished(queued, queue.open());
             queued.removeAll(finished);
-            finished.forEach(one -> results.add(count.tell(resultOf(one))));
+            finished.forEach(one -> results.add(count.tell(resultOf(run, one))));
             if (!queued.isEmpty()) {
                 Thread.sleep(POLL_MILLIS);
             }
@@ -171,23 +207,26 @@ public final class ClassGrading {
         /** What will have become of it when its job is gone. */
         private final Status status;
 
-        QueuedHandin(Handin handin, GradingQueue.Job job, Status status) {
+        private final String notes;
+
+        QueuedHandin(Handin handin, GradingQueue.Job job, Status status, String notes) {
             this.handin = handin;
             this.job = job;
             this.status = status;
+            this.notes = notes;
         }
     }
 
     private QueuedHandin enqueue(Handin handin, GradingQueue queue) throws Rejected {
-        store.note(handin.student());
-        SubmittedSources submission = new Intake().read(handin.path());
+        SubmittedSources submission = grading.read(handin);
+        String notes = SubmissionGrading.notes(submission);
         GradingQueue.Job job = new GradingQueue.Job(kind(), submission.digest());
-        if (store.score(job.key()).isPresent()) {
-            return new QueuedHandin(handin, job, Status.KNOWN);
+        if (store.reusableScore(job.key()).isPresent()) {
+            return new QueuedHandin(handin, job, Status.KNOWN, notes);
         }
         store.keep(submission);
         queue.add(job);
-        return new QueuedHandin(handin, job, Status.GRADED);
+        return new QueuedHandin(handin, job, Status.GRADED, notes);
     }
 
     /** Those without an open job, but for what has no time and stands behind something of the same student that has. */
@@ -207,14 +246,14 @@ public final class ClassGrading {
     }
 
     /** A worker stores the grade before its job goes, so it is there now, unless no worker could grade it. */
-    private Result resultOf(QueuedHandin finished) {
+    private Result resultOf(Run run, QueuedHandin finished) {
         GradeKey key = finished.job.key();
         Optional<byte[]> scoreJson = store.score(key);
         if (scoreJson.isEmpty()) {
             return new Result(finished.handin, Status.TROUBLE, "no worker could grade it; the workers say why");
         }
-        store.note(lab.manifest().id(), finished.handin, key, scoreJson.get());
-        return Result.ofGrade(finished.handin, finished.status, scoreJson.get());
+        grading.file(run, finished.handin, key, scoreJson.get());
+        return Result.ofGrade(finished.handin, finished.status, scoreJson.get()).noting(finished.notes);
     }
 
     /**
@@ -224,7 +263,14 @@ public final class ClassGrading {
      * @throws UserFacingException if Assay fails and there is no grade
      */
     public void gradeJob(GradingQueue.Job job) {
-        grading.gradeStored(job);
+        try {
+            grading.gradeStored(job);
+        } catch (UserFacingException failure) {
+            throw failure;
+        } catch (RuntimeException | Error failure) {
+            throw new UserFacingException(
+                    "submission %s has no grade: %s".formatted(Submission.abbreviate(job.submission()), failure), failure);
+        }
     }
 
     /** What work for this lab needs that is not here, in words: the lab, the grader, Java; empty if nothing is. */

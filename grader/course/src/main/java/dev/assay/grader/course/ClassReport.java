@@ -2,6 +2,7 @@ package dev.assay.grader.course;
 
 import com.samskivert.mustache.Mustache;
 import dev.assay.grader.course.gradebook.Mark;
+import dev.assay.grader.course.gradebook.Term;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.report.html.HtmlReport;
 import dev.assay.grader.verify.KillMatrix;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
  */
 public final class ClassReport {
     private static final int BINS = 10;
+    private static final int MIN_SHARE_TO_COMPARE = 5;
     private static final int MOST_CLUSTERS = 12;
     private static final int DEAREST = 5;
     private static final int MOST_WAYS = 3;
@@ -92,8 +94,13 @@ public final class ClassReport {
     /** The page. The same data give the same text. */
     public String html() {
         Map<String, Object> page = new HashMap<>();
-        List<Integer> points = marks.stream().flatMap(mark -> mark.points().stream()).sorted().toList();
-        page.put("style", text(HtmlReport.class, "colours.css") + text(ClassReport.class, "class-report.css"));
+        List<Integer> points = marks.stream()
+                .filter(mark -> mark.attempt().map(Attempt::hasPoints).orElse(true))
+                .flatMap(mark -> mark.points().stream())
+                .sorted()
+                .toList();
+        page.put("style", style());
+        page.put("grades", grades());
         page.put("title", title);
         page.put("students", marks.size());
         page.put("handedIn", latest.size());
@@ -126,12 +133,25 @@ public final class ClassReport {
                 .execute(page);
     }
 
+    static String style() {
+        return text(HtmlReport.class, "colours.css") + text(ClassReport.class, "class-report.css");
+    }
+
+    /** The highest first; the order of ids would identify anonymous students. */
+    private List<Map<String, String>> grades() {
+        return marks.stream()
+                .sorted(Comparator.comparingInt((Mark mark) -> -mark.points().orElse(-1))
+                        .thenComparing(mark -> names.get(mark.student().id())))
+                .map(mark -> Map.of("student", names.get(mark.student().id()), "grade", Term.cell(mark)))
+                .toList();
+    }
+
     private static double median(List<Integer> sorted) {
         int middle = sorted.size() / 2;
         return sorted.size() % 2 == 1 ? sorted.get(middle) : (sorted.get(middle - 1) + sorted.get(middle)) / 2.0;
     }
 
-    private static String decimal(double hundredths) {
+    static String decimal(double hundredths) {
         return String.format(Locale.ROOT, "%.1f", hundredths / HUNDREDTHS);
     }
 
@@ -306,6 +326,10 @@ public final class ClassReport {
 
     /** The flawed solution whose failed tests have most in common with these: common ones over all (Jaccard). */
     private String resemblance(Attempt attempt) {
+        // A submission that fails nearly everything, such as the skeleton, overlaps with any severe mistake.
+        if (attempt.score().score() < attempt.score().max() / MIN_SHARE_TO_COMPARE) {
+            return "";
+        }
         Set<String> failed = attempt.score().tests().stream()
                 .filter(test -> test.max() > 0 && !test.status().equals("passed"))
                 .map(StoredScore.Test::id)
@@ -349,7 +373,7 @@ public final class ClassReport {
                 .toList();
     }
 
-    private static String text(Class<?> beside, String name) {
+    static String text(Class<?> beside, String name) {
         try (InputStream in = beside.getResourceAsStream(name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -1,20 +1,20 @@
 package dev.assay.grader.course;
 
 import com.google.gson.Gson;
+import dev.assay.grader.course.people.ClassList;
+import dev.assay.grader.course.people.Person;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.score.GradeInputs;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import javax.sql.DataSource;
 
 /**
@@ -29,10 +29,14 @@ public final class ClassStore implements AutoCloseable {
 
     private final StoreDatabase database;
     private final CorrectionTable corrections;
+    private final History history;
+    private Ledger ledger;
+    private long writesOfLedger = -1;
 
     private ClassStore(StoreDatabase database) {
         this.database = database;
         this.corrections = new CorrectionTable(database);
+        this.history = new History(database);
     }
 
     /**
@@ -68,6 +72,18 @@ public final class ClassStore implements AutoCloseable {
      * @return its score.json, if there is one under this key; always the same one, if there are several
      */
     public Optional<byte[]> score(GradeKey key) {
+        List<byte[]> all = scores(key);
+        return all.size() < 2
+                ? all.stream().findFirst()
+                : all.stream().min(Comparator.comparing(json -> StoredScore.read(json).dependsOnMachine()));
+    }
+
+    /** A grade that need not be made again, because every machine would give the same one. */
+    Optional<byte[]> reusableScore(GradeKey key) {
+        return score(key).filter(json -> !StoredScore.read(json).dependsOnMachine());
+    }
+
+    private List<byte[]> scores(GradeKey key) {
         return database.query(
                         """
                         select score_json from grade
@@ -77,9 +93,7 @@ public final class ClassStore implements AutoCloseable {
                         key.submission(),
                         key.identity().labDigest(),
                         key.identity().graderVersion(),
-                        key.identity().jdk())
-                .stream()
-                .findFirst();
+                        key.identity().jdk());
     }
 
     /**
@@ -99,17 +113,8 @@ public final class ClassStore implements AutoCloseable {
                 "insert into grade values (?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing",
                 key.submission(), identity.labDigest(), identity.graderVersion(), identity.jdk(), sha256(scoreJson),
                 scoreJson, cost.millis(), cost.fuel());
-        return database.query(
-                                """
-                                select score_digest from grade
-                                where submission = ? and lab_digest = ? and grader = ? and jdk = ?""",
-                                row -> row.getString(1),
-                                key.submission(),
-                                identity.labDigest(),
-                                identity.graderVersion(),
-                                identity.jdk())
-                        .size()
-                == 1;
+        List<byte[]> all = scores(key);
+        return all.size() == 1 || all.stream().filter(json -> !StoredScore.read(json).dependsOnMachine()).count() < 2;
     }
 
     /** Keeps sources, so that they can be graded again. */
@@ -160,13 +165,8 @@ public final class ClassStore implements AutoCloseable {
         database.update(
                 """
                 delete from handin
-                where lab = ? and student = ? and (
-                    submission = ? and submitted_at = ? and exists (
-                        select 1 from handin timed
-                        where timed.lab = handin.lab and timed.student = handin.student
-                            and timed.submission = handin.submission and timed.submitted_at <> handin.submitted_at)
-                    or submission <> ? and submission like ? and submitted_at = ?)""",
-                labId, student, key.submission(), UNKNOWN, key.submission(), UNREAD + "%", time);
+                where lab = ? and student = ? and submission <> ? and submission like ? and submitted_at = ?""",
+                labId, student, key.submission(), UNREAD + "%", time);
         if (time == UNKNOWN) {
             database.update(
                     """
@@ -200,56 +200,71 @@ public final class ClassStore implements AutoCloseable {
 
     /** Ids of the students who have handed in something for a lab that has no grade yet. */
     public Set<String> waiting(String labId) {
-        return new WaitingHandins(database).students(labId);
+        return reload().waiting(labId);
+    }
+
+    /** The runs, actions and recorded settings. */
+    public History history() {
+        return history;
+    }
+
+    /**
+     * The store in terms of people. The snapshot is cached until this object writes, so it may lack what other
+     * processes have written since.
+     */
+    public synchronized Ledger ledger() {
+        return writesOfLedger == database.writes() ? ledger : reload();
+    }
+
+    private synchronized Ledger reload() {
+        long writes = database.writes();
+        ledger = new Ledger(database, history);
+        writesOfLedger = writes;
+        return ledger;
+    }
+
+    /**
+     * Withdraws everything that a run has read. A submission that another run has also read still counts.
+     *
+     * @return the number of the action in the history
+     */
+    public long withdrawRun(long run, String reason) {
+        new WaitingHandins(database).removeRun(run);
+        return history.add(Action.of(Action.Kind.WITHDRAW_RUN, "", Long.toString(run), reason));
+    }
+
+    /**
+     * Deletes a person's accounts, submissions, grades and history, and rewrites the database. This cannot be undone.
+     *
+     * @param reason stays in the history, so it should not name the student
+     * @return the number of the action in the history
+     */
+    public long erase(Person person, String reason) {
+        // Recorded first, so that the numbers of the deleted actions are never used again.
+        long number = history.add(Action.of(Action.Kind.ERASE, "", "", reason));
+        new Erasure(database, history, ledger()).erase(person);
+        database.compact();
+        return number;
+    }
+
+    /** The type of the network file system that the store's file is on; empty if it is local or on a server. */
+    public Optional<String> networkFileSystem() {
+        return database.networkFileSystem();
     }
 
     /** Everybody who takes the course, by id. */
     public List<Student> students() {
-        return database.query("select id, name, email from student order by id", ClassStore::student);
+        return reload().students();
     }
 
     /** The labs that something was handed in for, by id. */
     public List<String> labs() {
-        return database.query("select distinct lab from handin order by lab", row -> row.getString(1));
+        return reload().labs();
     }
 
     /** All that was handed in for a lab, by student and time, what has no time first, its latest behind the rest. */
     public List<Attempt> attempts(String labId) {
-        Map<String, Map<String, String>> chains = new HashMap<>();
-        database.query(
-                """
-                select distinct f.submission, f.test, f.chain
-                from handin h
-                join failure f on f.submission = h.submission and f.lab_digest = h.lab_digest and f.grader = h.grader
-                    and f.jdk = h.jdk
-                where h.lab = ?""",
-                row -> chains.computeIfAbsent(row.getString(1), unused -> new HashMap<>())
-                        .put(row.getString(2), row.getString(3)),
-                labId);
-        Map<List<String>, List<Correction>> corrected = corrections.of(labId).stream()
-                .collect(Collectors.groupingBy(one -> List.of(one.studentId(), one.submission())));
-        return database.query(
-                """
-                select s.id, s.name, s.email, h.submitted_at, h.submission, g.score_json, g.millis, g.fuel
-                from handin h
-                join student s on s.id = h.student
-                join grade g on g.submission = h.submission and g.lab_digest = h.lab_digest and g.grader = h.grader
-                    and g.jdk = h.jdk and g.score_digest = h.score_digest
-                left join latest l on l.lab = h.lab and l.student = h.student and l.submission = h.submission
-                where h.lab = ?
-                order by s.id, h.submitted_at, case when l.submission is null then 0 else 1 end, h.submission""",
-                row -> new Attempt(
-                        student(row),
-                        row.getLong(4) == UNKNOWN
-                                ? Optional.empty()
-                                : Optional.of(Instant.ofEpochMilli(row.getLong(4))),
-                        row.getString(5),
-                        StoredScore.read(row.getBytes(6)),
-                        new Attempt.Cost(row.getLong(7), row.getLong(8)),
-                        chains.getOrDefault(row.getString(5), Map.of()),
-                        Correction.inForce(
-                                corrected.getOrDefault(List.of(row.getString(1), row.getString(5)), List.of()))),
-                labId);
+        return reload().attempts(labId);
     }
 
     /**
@@ -257,28 +272,38 @@ public final class ClassStore implements AutoCloseable {
      * decided before about the same test, or about the sum; all that was decided before stays on file.
      */
     public void correct(Correction correction) {
-        corrections.add(correction);
+        Optional<Person> person = ledger().classList().withId(correction.studentId());
+        // The account that has the submission keeps the correction if a merge is undone.
+        Optional<String> holder = ledger().counted(correction.labId(), correction.studentId()).stream()
+                .filter(one -> one.digest().equals(correction.submission()))
+                .map(Submission::account)
+                .filter(account -> ledger().classList().owner(account).equals(person))
+                .findFirst();
+        corrections.add(correction.of(holder.or(() -> person.map(Person::key)).orElse(correction.studentId())));
     }
 
     /** All that was ever decided about points for a lab, by student, the latest last. */
     public List<Correction> corrections(String labId) {
-        return corrections.of(labId);
+        return reload().corrections(labId);
     }
 
     /** Notes which submissions for a lab look alike, in place of what was known of that. */
     public void note(String labId, Similarity similarity) {
+        ClassList people = ledger().classList();
+        Similarity byAccount = similarity.map(id -> Optional.of(people.withId(id).map(Person::key).orElse(id)));
         database.update(
                 """
                 insert into similarity values (?, ?)
                 on conflict (lab) do update set result = excluded.result""",
-                labId, new Gson().toJson(similarity));
+                labId, new Gson().toJson(byAccount));
     }
 
     /** Which submissions for a lab look alike; empty if nobody has compared them. */
     public Optional<Similarity> similarity(String labId) {
         return database.query("select result from similarity where lab = ?", row -> row.getString(1), labId).stream()
                 .findFirst()
-                .map(json -> new Gson().fromJson(json, Similarity.class));
+                .map(json -> new Gson().fromJson(json, Similarity.class))
+                .map(stored -> stored.map(key -> Optional.of(ledger().classList().owner(key).map(Person::id).orElse(key))));
     }
 
     /**
@@ -291,28 +316,10 @@ public final class ClassStore implements AutoCloseable {
 
     /** The grades that count now for what a student has handed in for a lab, the latest last. */
     public List<Filed> filed(String labId, String studentId) {
-        return database.query(
-                """
-                select h.submission, h.lab_digest, h.grader, h.jdk, h.submitted_at, g.score_json
-                from handin h
-                join grade g on g.submission = h.submission and g.lab_digest = h.lab_digest and g.grader = h.grader
-                    and g.jdk = h.jdk and g.score_digest = h.score_digest
-                left join latest l on l.lab = h.lab and l.student = h.student and l.submission = h.submission
-                where h.lab = ? and h.student = ?
-                order by h.submitted_at, case when l.submission is null then 0 else 1 end, h.submission""",
-                row -> new Filed(
-                        new GradeKey(
-                                row.getString(1),
-                                new GradeInputs(row.getString(2), row.getString(3), row.getString(4))),
-                        row.getLong(5) == UNKNOWN
-                                ? Optional.empty()
-                                : Optional.of(Instant.ofEpochMilli(row.getLong(5))),
-                        row.getBytes(6)),
-                labId, studentId);
-    }
-
-    private static Student student(ResultSet row) throws SQLException {
-        return new Student(row.getString(1), row.getString(2), row.getString(3));
+        Ledger snapshot = ledger();
+        return snapshot.counted(labId, studentId).stream()
+                .map(one -> new Filed(one.key(), one.submittedAt(), snapshot.scoreJson(one)))
+                .toList();
     }
 
     static String sha256(byte[] bytes) {

@@ -26,6 +26,11 @@ public record Correction(
         String reason,
         Instant time) {
 
+    /** The same correction under another id or account of the student. */
+    Correction of(String otherId) {
+        return new Correction(labId, otherId, submission, testId, points, reason, time);
+    }
+
     /**
      * Those that count.
      *

@@ -66,18 +66,22 @@ public final class Regrading {
                 .toList();
     }
 
-    private record OldGrade(Student student, ClassStore.Filed filed) {}
+    private record OldGrade(Student student, String account, ClassStore.Filed filed) {}
 
     private List<OldGrade> outdated() {
         List<OldGrade> outdated = new ArrayList<>();
-        for (Student student : store.students()) {
-            for (ClassStore.Filed filed : store.filed(lab.manifest().id(), student.id())) {
-                boolean wasRead = !filed.key().submission().startsWith(ClassStore.UNREAD);
-                if (wasRead && !filed.key().identity().differenceTo(grading.identity()).isEmpty()) {
-                    outdated.add(new OldGrade(student, filed));
+        Ledger ledger = store.ledger();
+        // Withdrawn submissions and those of dropped students are included, since they can be restored.
+        ledger.submissions(lab.manifest().id()).forEach((id, submissions) -> {
+            for (Submission one : submissions) {
+                if (one.wasRead() && !one.key().identity().differenceTo(grading.identity()).isEmpty()) {
+                    outdated.add(new OldGrade(
+                            ledger.classList().withId(id).orElseThrow().student(),
+                            one.account(),
+                            new ClassStore.Filed(one.key(), one.submittedAt(), ledger.scoreJson(one))));
                 }
             }
-        }
+        });
         return outdated;
     }
 
@@ -97,7 +101,7 @@ public final class Regrading {
     private Optional<Change> replace(OldGrade old) {
         GradeKey key = new GradeKey(old.filed().key().submission(), grading.identity());
         return store.score(key).map(json -> {
-            store.recount(lab.manifest().id(), old.student().id(), key, json);
+            store.recount(lab.manifest().id(), old.account(), key, json);
             return new Change(
                     old.student(),
                     old.filed().submittedAt(),

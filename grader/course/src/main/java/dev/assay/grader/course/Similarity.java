@@ -1,6 +1,9 @@
 package dev.assay.grader.course;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Which submissions for a lab look alike. That is a reason to read both, and proves nothing.
@@ -15,6 +18,20 @@ public record Similarity(List<Pair> pairs, List<List<String>> groups, List<Strin
         pairs = List.copyOf(pairs);
         groups = groups.stream().map(List::copyOf).toList();
         notCompared = List.copyOf(notCompared);
+    }
+
+    /** The same result under other ids. A student for whom the function gives no id is left out. */
+    Similarity map(Function<String, Optional<String>> rename) {
+        UnaryOperator<List<String>> all =
+                ids -> ids.stream().flatMap(id -> rename.apply(id).stream()).toList();
+        return new Similarity(
+                pairs.stream()
+                        .flatMap(pair -> rename.apply(pair.one())
+                                .flatMap(one -> rename.apply(pair.other()).map(two -> new Pair(one, two, pair.percent())))
+                                .stream())
+                        .toList(),
+                groups.stream().map(all).filter(group -> group.size() > 1).toList(),
+                all.apply(notCompared));
     }
 
     /**

@@ -15,9 +15,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 import org.sqlite.SQLiteConfig;
@@ -31,18 +35,25 @@ import org.sqlite.SQLiteException;
  */
 final class StoreDatabase implements AutoCloseable {
     /** Rises with every change of store.sql: who has an older Assay must not overlook what a newer one has written. */
-    static final int VERSION = 3;
+    static final int VERSION = 4;
     private static final String SQLITE = "jdbc:sqlite:";
     private static final String POSTGRES = "jdbc:postgresql:";
     private static final int PATIENCE_MILLIS = 30_000;
     private static final int RETRY_MILLIS = 20;
+    private static final int SOCKET_TIMEOUT_SECONDS = 60;
+    private static final int MAX_NUMBERING_TRIES = 100;
+    private static final long UNKNOWN_TIME = -1;
+    private static final Pattern NETWORK_FILE_SYSTEM = Pattern.compile("(?i)nfs\\d?|cifs|smb.*|afs|fuse\\.sshfs|lustre");
     /** Names the lock of a PostgreSQL database under which its tables are made: "assay" in ASCII. */
     private static final long PREPARING = 0x61_73_73_61_79L;
 
     private final String place;
     private final HikariDataSource connections;
+    private final Optional<Path> file;
+    private final AtomicLong writes = new AtomicLong();
 
-    private StoreDatabase(String place, HikariDataSource connections) {
+    private StoreDatabase(String place, HikariDataSource connections, Optional<Path> file) {
+        this.file = file;
         this.place = place;
         this.connections = connections;
     }
@@ -59,16 +70,17 @@ final class StoreDatabase implements AutoCloseable {
         String shown = place.replaceAll("\\?.*", "").replaceAll("//[^/]*@", "//");
         HikariDataSource connections = null;
         try {
+            Optional<Path> file = Optional.empty();
             if (url.startsWith(SQLITE)) {
-                Path folder = Path.of(url.substring(SQLITE.length())).toAbsolutePath().getParent();
-                Files.createDirectories(folder);
+                file = Optional.of(Path.of(url.substring(SQLITE.length())).toAbsolutePath());
+                Files.createDirectories(file.get().getParent());
             }
             HikariConfig few = new HikariConfig();
             few.setDataSource(url.startsWith(SQLITE) ? file(url) : server(url));
             few.setMinimumIdle(1);
             connections = new HikariDataSource(few);
             prepare(connections, url.startsWith(SQLITE));
-            return new StoreDatabase(shown, connections);
+            return new StoreDatabase(shown, connections, file);
         } catch (SQLException | IOException | HikariPool.PoolInitializationException e) {
             if (connections != null) {
                 connections.close();
@@ -91,12 +103,20 @@ final class StoreDatabase implements AutoCloseable {
         if (url.matches(POSTGRES + "(//[^/@?]*/)?[^/?]*(\\?.*)?")) {
             try {
                 server.setURL(url);
+                // Without these a call can hang for hours after the server has silently gone away.
+                if (!url.contains("socketTimeout=")) {
+                    server.setSocketTimeout(SOCKET_TIMEOUT_SECONDS);
+                }
+                if (!url.contains("tcpKeepAlive=")) {
+                    server.setTcpKeepAlive(true);
+                }
                 return server;
             } catch (IllegalArgumentException e) {
                 // So does this.
             }
         }
-        throw new SQLException("write it as postgresql://HOST/DATABASE?user=...&password=...");
+        throw new SQLException("write it as postgresql://HOST/DATABASE?user=...&password=..., and percent-encode"
+                + " special characters in the password (% as %25, & as %26)");
     }
 
     private static DataSource file(String url) {
@@ -119,26 +139,37 @@ final class StoreDatabase implements AutoCloseable {
                 Statement statement = connection.createStatement()) {
             if (isFile) {
                 letReadersRead(statement);
-            } else {
-                // Who makes a table that another session is just making fails, whether or not it may be there.
-                statement.execute("select pg_advisory_lock(" + PREPARING + ")");
             }
-            statement.execute("create table if not exists assay_store (version integer not null)");
-            int version = version(statement);
+            // Reading the version first lets a role without the right to create tables open a current store.
+            if (version(statement, isFile) < VERSION) {
+                statement.execute(isFile ? "begin immediate" : "begin");
+                if (!isFile) {
+                    // Who makes a table that another session is just making fails, whether or not it may be there.
+                    statement.execute("select pg_advisory_xact_lock(" + PREPARING + ")");
+                }
+                if (version(statement, isFile) < VERSION) {
+                    migrate(statement);
+                }
+                statement.execute("commit");
+            }
+            int version = version(statement, isFile);
             if (version > VERSION) {
                 throw new SQLException("a newer Assay has made it (version %d); use that one".formatted(version));
-            }
-            if (version < VERSION) {
-                migrate(statement);
-            }
-            if (!isFile) {
-                statement.execute("select pg_advisory_unlock(" + PREPARING + ")");
             }
         }
     }
 
     /** The version that a store says it has; 0 if it is new. */
-    private static int version(Statement statement) throws SQLException {
+    private static int version(Statement statement, boolean isFile) throws SQLException {
+        try (ResultSet table = statement.executeQuery(
+                isFile
+                        ? "select 1 from sqlite_master where name = 'assay_store'"
+                        : "select 1 from pg_tables where tablename = 'assay_store'"
+                                + " and schemaname = any (current_schemas(false))")) {
+            if (!table.next()) {
+                return 0;
+            }
+        }
         try (ResultSet version = statement.executeQuery("select max(version) from assay_store")) {
             return version.next() ? version.getInt(1) : 0;
         }
@@ -146,7 +177,7 @@ final class StoreDatabase implements AutoCloseable {
 
     /**
      * Makes what is missing. Until now every version has only brought more tables, so nothing that is there is touched.
-     * The number comes last: who is interrupted begins again.
+     * It runs in one transaction.
      */
     private static void migrate(Statement statement) throws SQLException, IOException {
         for (String one : schema().split(";\\s*(\\n|$)")) {
@@ -225,6 +256,114 @@ final class StoreDatabase implements AutoCloseable {
                 return statement.executeUpdate();
             }
         });
+        writes.incrementAndGet();
+    }
+
+    /** Receives one row. */
+    interface RowConsumer {
+        void accept(ResultSet row) throws SQLException;
+    }
+
+    /** Passes each row of a query to a consumer, which must tolerate seeing rows again after a lost connection. */
+    void forEach(String sql, RowConsumer consumer, Object... values) {
+        query(
+                sql,
+                row -> {
+                    consumer.accept(row);
+                    return true;
+                },
+                values);
+    }
+
+    /** A statement and the values for each of its executions. */
+    record Batch(String sql, List<List<Object>> rows) {
+        static Batch of(String sql, Object... values) {
+            return new Batch(sql, List.of(List.of(values)));
+        }
+    }
+
+    /** Runs a statement once for each list of values, in one transaction. */
+    void updateAll(String sql, List<List<Object>> rows) {
+        if (!rows.isEmpty()) {
+            transaction(List.of(new Batch(sql, rows)));
+        }
+    }
+
+    /** Runs all statements or none. The pool rolls back a connection that is returned uncommitted. */
+    void transaction(List<Batch> batches) {
+        use(() -> {
+            try (Connection connection = connections.getConnection()) {
+                connection.setAutoCommit(false);
+                for (Batch batch : batches) {
+                    try (PreparedStatement statement = connection.prepareStatement(batch.sql())) {
+                        for (List<Object> row : batch.rows()) {
+                            for (int i = 0; i < row.size(); i++) {
+                                statement.setObject(i + 1, row.get(i));
+                            }
+                            statement.addBatch();
+                        }
+                        statement.executeBatch();
+                    }
+                }
+                connection.commit();
+                return true;
+            }
+        });
+        writes.incrementAndGet();
+    }
+
+    /** Runs an insert that returns the next free number, or no row if another process has just taken that number. */
+    long insertNumbered(String sql, Object... values) {
+        for (int i = 0; i < MAX_NUMBERING_TRIES; i++) {
+            List<Long> number = query(sql, row -> row.getLong(1), values);
+            if (!number.isEmpty()) {
+                writes.incrementAndGet();
+                return number.getFirst();
+            }
+        }
+        throw new StoreException("too many commands are writing to the store %s; try again".formatted(place), null);
+    }
+
+    /** Counts the writes through this object, so that a cached snapshot can tell that it is out of date. */
+    long writes() {
+        return writes.get();
+    }
+
+    /** Rewrites the database, so that deleted rows do not remain in free pages or in SQLite's log. */
+    void compact() {
+        if (file.isEmpty()) {
+            update("vacuum full student, handin, latest, correction, similarity, run, fact, delivery, action,"
+                    + " submission, grade, failure, recordings");
+            return;
+        }
+        update("vacuum");
+        if (query("pragma wal_checkpoint(truncate)", row -> row.getInt(1)).getFirst() != 0) {
+            throw new StoreException(
+                    ("the data is deleted, but a copy stays in %s-wal until other commands close the"
+                            + " store").formatted(place),
+                    null);
+        }
+    }
+
+    /** The type of the network file system that a SQLite store is on; empty if it is local or on a server. */
+    Optional<String> networkFileSystem() {
+        try {
+            return file.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(Files.getFileStore(file.get()).type()).filter(NETWORK_FILE_SYSTEM.asMatchPredicate());
+        } catch (IOException e) {
+            return Optional.empty(); // Some containers do not list their mounts, and the store works without this.
+        }
+    }
+
+    /** A time as the tables have it. */
+    static long millis(Optional<Instant> time) {
+        return time.map(Instant::toEpochMilli).orElse(UNKNOWN_TIME);
+    }
+
+    /** The inverse of {@link #millis}. */
+    static Optional<Instant> time(long millis) {
+        return millis == UNKNOWN_TIME ? Optional.empty() : Optional.of(Instant.ofEpochMilli(millis));
     }
 
     private static PreparedStatement prepared(Connection connection, String sql, Object... values)

@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import dev.assay.grader.score.Scorecard;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -29,6 +30,12 @@ public record StoredScore(
     /** What came of a test; empty if there was no such test. */
     public Optional<Test> test(String id) {
         return tests.stream().filter(test -> test.id().equals(id)).findFirst();
+    }
+
+    /** Whether a test ran out of processor time, so that another machine could give another score. */
+    public boolean dependsOnMachine() {
+        return tests.stream().anyMatch(test -> test.status().equals("spent")
+                && test.rule().equals(Optional.of(Scorecard.CPU_TIME)));
     }
 
     /**

@@ -12,4 +12,9 @@ public record Student(String id, String name, String email) {
     public static Student of(String id) {
         return new Student(id, id, "");
     }
+
+    /** The id, followed by the name in parentheses if there is one. */
+    public String label() {
+        return name.equals(id) ? id : "%s (%s)".formatted(id, name);
+    }
 }

@@ -5,7 +5,6 @@ import dev.assay.grader.Grader.Graded;
 import dev.assay.grader.UserFacingException;
 import dev.assay.grader.course.ClassGrading.Result;
 import dev.assay.grader.course.ClassGrading.Status;
-import dev.assay.grader.course.ClassGrading.Watcher;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.Intake;
@@ -20,6 +19,7 @@ import dev.assay.grader.score.Scorecard;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Grades one submission and puts the grade into the store: for runs over a class, for workers, and for regrades. */
 final class SubmissionGrading {
@@ -27,12 +27,14 @@ final class SubmissionGrading {
     private final Grader grader;
     private final ClassStore store;
     private final GradeInputs identity;
+    private final Intake intake;
 
     SubmissionGrading(Lab lab, Grader grader, ClassStore store) {
         this.lab = lab;
         this.grader = grader;
         this.store = store;
         this.identity = grader.identity(lab);
+        this.intake = new Intake().forPackage(lab.manifest().studentPackage());
     }
 
     /** What a grade that is made now depends on beside the submission. */
@@ -40,25 +42,44 @@ final class SubmissionGrading {
         return identity;
     }
 
+    /** Reads the lab's sources from a submission. */
+    SubmittedSources read(Handin handin) throws Rejected {
+        return intake.read(handin.path());
+    }
+
+    /** What the intake has left out of a submission, for the instructor; empty if nothing. */
+    static String notes(SubmittedSources submission) {
+        return submission.notes().stream()
+                .map(note -> (note.file().isEmpty() ? "" : note.file() + ": ") + note.message())
+                .collect(Collectors.joining("; "));
+    }
+
+    /** Makes a grade count for a submission of a run. */
+    void file(Run run, Handin handin, GradeKey key, byte[] scoreJson) {
+        run.deliver(handin, key.submission());
+        store.note(lab.manifest().id(), handin, key, scoreJson);
+    }
+
     /**
      * Reads what was handed in, grades it unless the store has its grade, and notes the attempt.
      *
      * @param isAnew whether it is graded although the store has its grade, and compared with that
      */
-    Result grade(Handin handin, boolean isAnew) {
-        store.note(handin.student());
+    Result grade(Run run, Handin handin, boolean isAnew) {
         try {
-            SubmittedSources submission = new Intake().read(handin.path());
+            SubmittedSources submission = read(handin);
             GradeKey key = new GradeKey(submission.digest(), identity);
-            Optional<byte[]> known = isAnew ? Optional.empty() : store.score(key);
+            Optional<byte[]> known = isAnew ? Optional.empty() : store.reusableScore(key);
             if (known.isPresent()) {
-                store.note(lab.manifest().id(), handin, key, known.get());
-                return new Result(handin, Status.KNOWN, "");
+                file(run, handin, key, known.get());
+                return new Result(handin, Status.KNOWN, notes(submission));
             }
             store.keep(submission);
-            return storeGrade(handin, Optional.of(key), grader.grade(lab, submission, Grader.Watcher.NOBODY));
+            // The notes are not part of the digest, so they must stay out of a grade that other students share.
+            Graded graded = grader.grade(lab, submission.withoutNotes(), Grader.Watcher.NOBODY);
+            return storeGrade(run, handin, Optional.of(key), graded).noting(notes(submission));
         } catch (Rejected rejected) {
-            return rejected.kind() == Rejected.Kind.USAGE ? missing(handin, rejected) : gradeUnreadable(handin);
+            return rejected.kind() == Rejected.Kind.USAGE ? missing(handin, rejected) : gradeUnreadable(run, handin);
         }
     }
 
@@ -68,7 +89,7 @@ final class SubmissionGrading {
      * @throws UserFacingException if Assay fails and there is no grade
      */
     void gradeStored(GradingQueue.Job job) {
-        if (store.score(job.key()).isPresent()) {
+        if (store.reusableScore(job.key()).isPresent()) {
             return;
         }
         SubmittedSources submission = store.submission(job.submission())
@@ -80,10 +101,10 @@ final class SubmissionGrading {
     }
 
     /** What cannot be read has a grade and a score.json, too. */
-    private Result gradeUnreadable(Handin handin) {
+    private Result gradeUnreadable(Run run, Handin handin) {
         ProcessEnd.stopIfNear();
         try {
-            return storeGrade(handin, Optional.empty(), grader.grade(lab, handin.path(), Grader.Watcher.NOBODY));
+            return storeGrade(run, handin, Optional.empty(), grader.grade(lab, handin.path(), Grader.Watcher.NOBODY));
         } catch (Rejected gone) {
             return missing(handin, gone);
         }
@@ -95,9 +116,9 @@ final class SubmissionGrading {
         return new Result(handin, Status.MISSING, why.getMessage());
     }
 
-    private Result storeGrade(Handin handin, Optional<GradeKey> known, Graded graded) {
+    private Result storeGrade(Run run, Handin handin, Optional<GradeKey> known, Graded graded) {
         return switch (graded) {
-            case Graded.Trouble(String message, var run) -> {
+            case Graded.Trouble(String message, var report) -> {
                 ProcessEnd.stopIfNear();
                 yield new Result(handin, Status.TROUBLE, message);
             }
@@ -106,7 +127,7 @@ final class SubmissionGrading {
                 GradeKey key =
                         known.orElseGet(() -> new GradeKey(ClassStore.UNREAD + ClassStore.sha256(json), identity));
                 boolean isAsBefore = storeVerdict(key, verdict, json);
-                store.note(lab.manifest().id(), handin, key, json);
+                file(run, handin, key, json);
                 yield isAsBefore
                         ? Result.ofGrade(handin, Status.GRADED, json)
                         : new Result(handin, Status.DIFFERENT, "the same submission, lab and grader gave two grades");
@@ -119,8 +140,8 @@ final class SubmissionGrading {
         Map<String, String> chains = new TreeMap<>();
         verdict.traces().forEach((test, trace) -> chains.put(test, CausalChain.of(trace.run())));
         // The recordings go first: who finds the grade finds them, too.
-        Scorecard told = Audience.STUDENT.of(verdict.card(), lab.manifest());
-        new Recordings(store).keep(key, Audience.STUDENT.of(told, verdict.traces()));
+        Scorecard told = Audience.STUDENT_FULL.of(verdict.card(), lab.manifest());
+        new Recordings(store).keep(key, Audience.STUDENT_FULL.of(told, verdict.traces()));
         return store.keep(key, scoreJson, cost(verdict.run()), chains);
     }
 

@@ -1,9 +1,6 @@
 package dev.assay.grader.course;
 
-import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * What was handed in and has no grade yet: whoever is interrupted leaves it behind. In the store it stands among the
@@ -11,8 +8,9 @@ import java.util.Set;
  * be read before.
  */
 final class WaitingHandins {
-    private static final String WAITING = ClassStore.UNREAD + "waiting";
-    private static final long UNKNOWN = -1;
+    static final String WAITING = ClassStore.UNREAD + "waiting";
+
+    private static final String REMOVE = "delete from handin where lab = ? and student = ? and submission = ?";
 
     private final StoreDatabase database;
 
@@ -22,32 +20,38 @@ final class WaitingHandins {
 
     /** Notes what is going to be graded, in place of what these students were waiting for before. */
     void add(String labId, List<Handin> handins) {
-        Set<String> students = new HashSet<>();
-        handins.forEach(handin -> students.add(handin.student().id()));
-        students.forEach(student -> remove(labId, student));
-        for (Handin handin : handins) {
-            String student = handin.student().id();
-            long time = handin.submittedAt().map(Instant::toEpochMilli).orElse(UNKNOWN);
-            database.update(
-                    """
-                    insert into handin (lab, student, submission, submitted_at, lab_digest, grader, jdk, score_digest)
-                    select ?, ?, ?, ?, '', '', '', ''
-                    where not exists (select 1 from handin where lab = ? and student = ? and submitted_at = ?)
-                    on conflict do nothing""",
-                    labId, student, WAITING, time, labId, student, time);
-        }
+        database.transaction(List.of(
+                new StoreDatabase.Batch(
+                        REMOVE,
+                        handins.stream()
+                                .map(handin -> List.<Object>of(labId, handin.student().id(), WAITING))
+                                .toList()),
+                new StoreDatabase.Batch(
+                        """
+                        insert into handin (lab, student, submission, submitted_at, lab_digest, grader, jdk, score_digest)
+                        select ?, ?, ?, ?, '', '', '', ''
+                        where not exists (select 1 from handin where lab = ? and student = ? and submitted_at = ?)
+                        on conflict do nothing""",
+                        handins.stream()
+                                .map(handin -> {
+                                    String student = handin.student().id();
+                                    long time = StoreDatabase.millis(handin.submittedAt());
+                                    return List.<Object>of(labId, student, WAITING, time, labId, student, time);
+                                })
+                                .toList())));
     }
 
     /** Notes that there is nothing of a student that could be graded. */
     void remove(String labId, String studentId) {
-        database.update(
-                "delete from handin where lab = ? and student = ? and submission = ?", labId, studentId, WAITING);
+        database.update(REMOVE, labId, studentId, WAITING);
     }
 
-    /** Ids of the students who are waiting for a grade. */
-    Set<String> students(String labId) {
-        return Set.copyOf(database.query(
-                "select distinct student from handin where lab = ? and submission = ?", row -> row.getString(1), labId,
-                WAITING));
+    /** Removes what the students of a run are waiting for. */
+    void removeRun(long run) {
+        database.update(
+                """
+                delete from handin where submission = ? and lab = (select lab from run where id = ?)
+                    and student in (select account from fact where run = ? union select account from delivery where run = ?)""",
+                WAITING, run, run, run);
     }
 }

@@ -79,6 +79,65 @@ create table if not exists similarity (
     lab text primary key,
     result text not null);
 
+-- In handin, latest and correction, "student" is the key of an account. The table student has the accounts that were
+-- stored without a run.
+
+-- One reading of a download, roster or class list. The lab of a class list is empty.
+create table if not exists run (
+    id bigint primary key,
+    lab text not null,
+    source text not null,
+    zone text not null,
+    started_at bigint not null,
+    finished integer not null);
+
+-- What a run says about an account; see Fact.
+create table if not exists fact (
+    run bigint not null,
+    account text not null,
+    kind text not null,
+    value text not null,
+    primary key (run, account, kind, value));
+
+-- The submissions of a run. replaced_by is the later run that corrected the row, or 0.
+create table if not exists delivery (
+    run bigint not null,
+    account text not null,
+    submission text not null,
+    submitted_at bigint not null,
+    origin text not null,
+    sequence bigint not null,
+    replaced_by bigint not null,
+    primary key (run, account, submission, submitted_at));
+
+-- The instructor's decisions, append-only; see Action.
+create table if not exists action (
+    id bigint primary key,
+    recorded_at bigint not null,
+    kind text not null,
+    lab text not null,
+    account text not null,
+    subject text not null,
+    submitted_at bigint not null,
+    value text not null,
+    reason text not null);
+
+-- Settings that later commands must agree with. The lab of a setting of the whole course is empty.
+create table if not exists setting (
+    lab text not null,
+    name text not null,
+    value text not null,
+    primary key (lab, name));
+
+-- The submissions in a store from before version 4 become one run for each lab.
+insert into run
+select row_number() over (order by lab), lab, '', '', -1, 1 from (select distinct lab from handin) labs
+where not exists (select 1 from run);
+
+insert into delivery
+select r.id, h.student, h.submission, h.submitted_at, '', 0, 0 from handin h join run r on r.lab = h.lab
+where r.started_at = -1 and not exists (select 1 from delivery);
+
 -- What waits for a worker. db-scheduler's table, with its names.
 create table if not exists scheduled_tasks (
     task_name text not null,

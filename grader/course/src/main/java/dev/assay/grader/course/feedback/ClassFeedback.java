@@ -1,17 +1,24 @@
 package dev.assay.grader.course.feedback;
 
 import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.Ledger;
 import dev.assay.grader.course.Student;
+import dev.assay.grader.course.Submission;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.gradebook.Mark;
+import dev.assay.grader.course.people.Person;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.publish.Bundle;
+import dev.assay.grader.score.Audience;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVPrinter;
 
@@ -21,7 +28,7 @@ import org.apache.commons.csv.CSVPrinter;
  *
  * @param files all of it, by path
  * @param students how many get something
- * @param silent students who have handed in nothing, and get nothing
+ * @param silent students without a graded submission, who get nothing
  * @param canvas how many are in Canvas' package; 0: there is none
  * @param moodle how many are in Moodle's package; 0: there is none
  * @param unreturned students with feedback that is in no package, though there is one
@@ -41,13 +48,23 @@ public record ClassFeedback(
      *
      * @param store what is on file
      * @param lab says what students may see
-     * @param sentences what the lab's tests can say about broken rules
      * @param marks of everybody, for this lab
      * @param submissions what was graded, as the platform has given it; empty if no package is asked for
      * @throws UnusableDataException if no platform has named anything in it
      */
     public static ClassFeedback of(
             ClassStore store, LabManifest lab, List<Mark> marks, Optional<Path> submissions)
+            throws IOException, UnusableDataException {
+        return of(store, lab, marks, submissions, Audience.STUDENT);
+    }
+
+    /**
+     * The same as {@link #of(ClassStore, LabManifest, List, Optional)} at another feedback level.
+     *
+     * @param audience {@link Audience#STUDENT} or {@link Audience#STUDENT_FULL}
+     */
+    public static ClassFeedback of(
+            ClassStore store, LabManifest lab, List<Mark> marks, Optional<Path> submissions, Audience audience)
             throws IOException, UnusableDataException {
         Optional<PlatformNames> names = Optional.empty();
         if (submissions.isPresent()) {
@@ -58,9 +75,10 @@ public record ClassFeedback(
                         .formatted(submissions.get()));
             }
         }
-        FeedbackWriter writer = new FeedbackWriter(store, lab);
-        Packages all = new Packages(names);
-        marks.forEach(mark -> writer.write(mark).ifPresentOrElse(all::add, () -> all.silent.add(mark.student())));
+        FeedbackWriter writer = new FeedbackWriter(store, lab, audience);
+        Packages all = new Packages(names, store.ledger(), writer);
+        marks.forEach(mark -> writer.write(mark)
+                .ifPresentOrElse(one -> all.add(mark, one), () -> all.silent.add(mark.student())));
         return all.feedback();
     }
 
@@ -69,8 +87,10 @@ public record ClassFeedback(
         private final Optional<PlatformNames> names;
         private final FolderNames folders = new FolderNames();
         private final Bundle files = new Bundle();
-        private final Bundle canvas = new Bundle();
-        private final Bundle moodle = new Bundle();
+        private final Ledger ledger;
+        private final FeedbackWriter writer;
+        private final Map<String, Bundle> canvas = new TreeMap<>();
+        private final Map<String, Bundle> moodle = new TreeMap<>();
         private final List<List<String>> table = new ArrayList<>(
                 List.of(List.of("student", "name", "email", "folder", "feedback")));
         private final List<Student> silent = new ArrayList<>();
@@ -78,27 +98,30 @@ public record ClassFeedback(
         private int inCanvas;
         private int inMoodle;
 
-        Packages(Optional<PlatformNames> names) {
+        Packages(Optional<PlatformNames> names, Ledger ledger, FeedbackWriter writer) {
+            this.ledger = ledger;
+            this.writer = writer;
             this.names = names;
         }
 
-        void add(StudentFeedback one) {
+        void add(Mark mark, StudentFeedback one) {
             Student student = one.student();
             String folder = STUDENTS + folders.of(student.id());
             one.files().items().forEach((path, file) -> files.add(folder + "/" + path, file.bytes()));
             table.add(List.of(
                     cell(student.id()), cell(student.name()), cell(student.email()), folder, cell(one.text())));
-            Optional<String> file = names.flatMap(known -> known.canvas(student.id()));
-            Optional<String> place = names.flatMap(known -> known.moodle(student.id()));
+            Person person = ledger.classList().withId(student.id()).orElseThrow();
+            List<Submission> own = ledger.counted(mark.labId(), student.id());
+            Optional<String> file = names.flatMap(known -> known.canvas(person, own));
+            Optional<String> place = names.flatMap(known -> known.moodle(person, own));
+            // A platform shows a group's file to every member, so it must not have one member's corrections.
+            BinaryOperator<Bundle> forGroup = (first, next) -> writer.writeForGroup(mark).orElseThrow().files();
             if (file.isPresent()) {
-                // Canvas gives it back under the name of what was handed in, so it has to be of the same kind.
-                canvas.add(file.get(), PlatformNames.isZip(file.get())
-                        ? one.files().zipped()
-                        : one.files().items().get(StudentFeedback.TEXT).bytes());
+                canvas.merge(file.get(), one.files(), forGroup);
                 inCanvas++;
             }
             if (place.isPresent()) {
-                one.files().items().forEach((path, item) -> moodle.add(place.get() + "/" + path, item.bytes()));
+                moodle.merge(place.get(), one.files(), forGroup);
                 inMoodle++;
             }
             if (names.isPresent() && file.isEmpty() && place.isEmpty()) {
@@ -109,10 +132,16 @@ public record ClassFeedback(
         ClassFeedback feedback() {
             files.add(TABLE, csv(table));
             if (inCanvas > 0) {
-                files.add(CANVAS, canvas.zipped());
+                Bundle all = new Bundle();
+                // Canvas gives it back under the name of what was handed in, so it has to be of the same kind.
+                canvas.forEach((name, own) -> all.add(
+                        name, PlatformNames.isZip(name) ? own.zipped() : own.items().get(StudentFeedback.TEXT).bytes()));
+                files.add(CANVAS, all.zipped());
             }
             if (inMoodle > 0) {
-                files.add(MOODLE, moodle.zipped());
+                Bundle all = new Bundle();
+                moodle.forEach((name, own) -> own.items().forEach((path, item) -> all.add(name + "/" + path, item.bytes())));
+                files.add(MOODLE, all.zipped());
             }
             return new ClassFeedback(
                     files, table.size() - 1, List.copyOf(silent), inCanvas, inMoodle, List.copyOf(unreturned));

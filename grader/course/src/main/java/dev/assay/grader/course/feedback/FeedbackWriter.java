@@ -24,14 +24,16 @@ import java.util.SortedMap;
 
 /**
  * Writes what a student gets back for a lab: about the submission that counts, or about the last one if none does. Of
- * hidden tests it says what the lab lets students know, as {@link Audience#STUDENT} has it.
+ * hidden tests it says what its {@link Audience} may know.
  */
 final class FeedbackWriter {
     private final ClassStore store;
     private final LabManifest lab;
+    private final Audience audience;
     private final Recordings recordings;
 
-    FeedbackWriter(ClassStore store, LabManifest lab) {
+    FeedbackWriter(ClassStore store, LabManifest lab, Audience audience) {
+        this.audience = audience;
         this.store = store;
         this.lab = lab;
         this.recordings = new Recordings(store);
@@ -39,13 +41,22 @@ final class FeedbackWriter {
 
     /** What belongs to a mark; empty if nothing was handed in. */
     Optional<StudentFeedback> write(Mark mark) {
+        return write(mark, true);
+    }
+
+    /** The same without the student's final grade and remarks, for a file that a whole group reads. */
+    Optional<StudentFeedback> writeForGroup(Mark mark) {
+        return write(mark, false);
+    }
+
+    private Optional<StudentFeedback> write(Mark mark, boolean isPersonal) {
         return mark.filed(store).map(filed -> {
-            Scorecard told = Audience.STUDENT.of(ScoreJson.read(filed.scoreJson()), lab);
-            SortedMap<String, TraceFile> traces = Audience.STUDENT.of(told, recordings.of(filed.key()));
+            Scorecard told = audience.of(ScoreJson.read(filed.scoreJson()), lab);
+            SortedMap<String, TraceFile> traces = audience.of(told, recordings.of(filed.key()));
             Scorecard card = withRecordingsOf(told, traces.keySet());
             List<SourceFile> sources =
                     store.submission(filed.key().submission()).map(SubmittedSources::files).orElse(List.of());
-            List<String> remarks = remarks(mark, card);
+            List<String> remarks = isPersonal ? remarks(mark, card) : List.of();
             String text = FeedbackText.of(card, remarks, StudentFeedback.PAGE);
             Bundle files = new Bundle()
                     .add(StudentFeedback.TEXT, text)
@@ -59,13 +70,14 @@ final class FeedbackWriter {
     /** What the gradebook has made of the points, where that is another number, or took a decision. */
     private static List<String> remarks(Mark mark, Scorecard card) {
         boolean isAsComputed = mark.corrections().isEmpty()
+                && mark.notes().isEmpty()
                 && mark.daysLate() == 0
                 && mark.points().equals(Optional.of(card.score()));
         if (isAsComputed) {
             return List.of();
         }
         String points = mark.points()
-                .map(hundredths -> "Your mark is %s points. ".formatted(Points.words(hundredths)))
+                .map(hundredths -> "Your final grade is %s points. ".formatted(Points.words(hundredths)))
                 .orElse("");
         return List.of((points + mark.remark()).strip());
     }

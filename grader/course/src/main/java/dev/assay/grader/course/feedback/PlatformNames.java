@@ -1,18 +1,27 @@
 package dev.assay.grader.course.feedback;
 
 import dev.assay.grader.course.DelimitedTable;
+import dev.assay.grader.course.Submission;
 import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.handins.CanvasName;
+import dev.assay.grader.course.handins.MoodleName;
+import dev.assay.grader.course.people.Account;
+import dev.assay.grader.course.people.Identifier;
+import dev.assay.grader.course.people.Names;
+import dev.assay.grader.course.people.Person;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.apache.commons.csv.CSVRecord;
@@ -26,15 +35,14 @@ import org.apache.commons.csv.CSVRecord;
  * participant's number out of a folder's name ({@code importziplib.php}).
  */
 final class PlatformNames {
-    private static final Pattern CANVAS = Pattern.compile("[^_]+(?:_LATE)?_(\\d+)_\\d+_.+");
-    private static final Pattern CANVAS_ANONYMOUS = Pattern.compile("(?:LATE_)?anon(?:_LATE)?_([^_]+)_\\d+_.+");
-    private static final Pattern MOODLE = Pattern.compile("([^_]+_(\\d+)_assignsubmission_)[a-z]+(?:_.*)?");
     private static final String ZIP = ".zip";
     /** So deep may lie what a platform has named, in folders that others have put around it. */
     private static final int DEPTH = 4;
 
-    private final Map<String, String> canvas = new HashMap<>();
-    private final Map<String, String> moodle = new HashMap<>();
+    private final Set<String> canvasFiles = new HashSet<>();
+    private final Map<String, String> canvasByUser = new HashMap<>();
+    private final Map<String, List<MoodleName>> moodleByNumber = new HashMap<>();
+    private final Map<String, String> rosterPaths = new HashMap<>();
 
     /**
      * Reads them.
@@ -72,41 +80,82 @@ final class PlatformNames {
         }
     }
 
-    /** @param student whose it is, where a roster says so; elsewhere the number in the name does */
+    /** @param student whose it is, where a roster says so */
     private void take(String path, Optional<String> student) {
-        for (String name : path.split("[/\\\\]")) {
-            for (Pattern pattern : List.of(CANVAS, CANVAS_ANONYMOUS)) {
-                Matcher file = pattern.matcher(name);
-                if (file.matches()) {
-                    // Of several files of a student an archive can hold more than a text.
-                    canvas.merge(student.orElse(file.group(1)), name, (one, other) -> isZip(one) ? one : other);
-                    return;
-                }
+        entry(path).ifPresent(name -> {
+            student.ifPresent(id -> rosterPaths.put(id, name));
+            List<CanvasName> readings = CanvasName.readings(name);
+            if (readings.isEmpty()) {
+                MoodleName folder = MoodleName.parse(name).orElseThrow();
+                moodleByNumber.computeIfAbsent(folder.number(), unused -> new ArrayList<>()).add(folder);
+            } else if (readings.getFirst().fileNumber() > 0) {
+                canvasFiles.add(name);
+                // Of several files of a student an archive can hold more than a text.
+                readings.forEach(file -> canvasByUser.merge(file.user(), name, (one, other) -> isZip(one) ? one : other));
             }
-            Matcher folder = MOODLE.matcher(name);
-            if (folder.matches()) {
-                moodle.putIfAbsent(student.orElse(folder.group(2)), folder.group(1) + "file");
-                return;
-            }
-        }
+        });
+    }
+
+    /** The part of a path that a platform has named. */
+    private static Optional<String> entry(String path) {
+        return Stream.of(path.split("[/\\\\]"))
+                .filter(name -> !CanvasName.readings(name).isEmpty() || MoodleName.parse(name).isPresent())
+                .findFirst();
     }
 
     static boolean isZip(String name) {
         return name.toLowerCase(Locale.ROOT).endsWith(ZIP);
     }
 
-    /** What Canvas has called a student's file. */
-    Optional<String> canvas(String studentId) {
-        return Optional.ofNullable(canvas.get(studentId));
+    /** The names under which a student's submissions arrived, the latest first. */
+    private Stream<String> entries(Person person, List<Submission> submissions) {
+        return Stream.concat(
+                person.identifiers().stream().map(one -> rosterPaths.get(one.value())).filter(Objects::nonNull),
+                submissions.reversed().stream().flatMap(one -> entry(one.origin()).stream()));
     }
 
-    /** What Moodle has called a student's folder, or would have. */
-    Optional<String> moodle(String studentId) {
-        return Optional.ofNullable(moodle.get(studentId));
+    /** What Canvas has called a student's file. */
+    Optional<String> canvas(Person person, List<Submission> submissions) {
+        List<String> numbers = values(person, Identifier.Kind.CANVAS);
+        return entries(person, submissions)
+                .filter(canvasFiles::contains)
+                .findFirst()
+                // An earlier release stored a Canvas user under the bare number.
+                .or(() -> (numbers.isEmpty() ? values(person, Identifier.Kind.ID) : numbers)
+                        .stream()
+                                .map(canvasByUser::get)
+                                .filter(Objects::nonNull)
+                                .filter(name -> !numbers.isEmpty() || !Names.areUnrelated(
+                                        Account.of(person.student()).name(), CanvasName.readings(name).getFirst().name()))
+                                .findFirst())
+                // Canvas ignores a file whose name ends with a part that begins with "link".
+                .map(name -> name.replaceFirst("(_link[^_.]*)([^_]*)$", "$1_feedback$2"));
+    }
+
+    /** What Moodle has called the folder of a student or their group, or would have. */
+    Optional<String> moodle(Person person, List<Submission> submissions) {
+        return Stream.concat(
+                        entries(person, submissions)
+                                .flatMap(name -> MoodleName.parse(name).stream())
+                                .flatMap(own -> folders(own.number(), own.name())),
+                        values(person, Identifier.Kind.ID).stream()
+                                .filter(id -> submissions.stream().allMatch(one -> one.origin().isEmpty()))
+                                .flatMap(id -> folders(id, person.student().name())))
+                .findFirst();
+    }
+
+    private Stream<String> folders(String number, String name) {
+        return moodleByNumber.getOrDefault(number, List.of()).stream()
+                .filter(folder -> Names.agree(folder.name(), name))
+                .map(MoodleName::folder);
+    }
+
+    private static List<String> values(Person person, Identifier.Kind kind) {
+        return person.identifiers().stream().filter(one -> one.kind() == kind).map(Identifier::value).toList();
     }
 
     /** Whether any of the platforms has named anything. */
     boolean isEmpty() {
-        return canvas.isEmpty() && moodle.isEmpty();
+        return canvasFiles.isEmpty() && moodleByNumber.isEmpty();
     }
 }

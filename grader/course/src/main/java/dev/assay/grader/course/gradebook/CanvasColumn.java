@@ -3,24 +3,23 @@ package dev.assay.grader.course.gradebook;
 import dev.assay.grader.course.Student;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.gradebook.EditableTable.Row;
-import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.course.people.Account;
+import dev.assay.grader.course.people.Identifier;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Marks in the instructor's own export of a Canvas gradebook. Canvas makes a new assignment of every title that it does
@@ -36,7 +35,6 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
     private static final String POINTS_POSSIBLE = "points possible";
     /** What a student can be told by; of equals that which Canvas itself looks at first. */
     private static final List<String> IDS = List.of(ID, "sis user id", "sis login id");
-    private static final List<String> NAMES = Stream.concat(IDS.stream(), Stream.of("student")).toList();
     private static final Set<String> ABOUT_STUDENTS = Set.of(
             ID, "sis user id", "sis login id", "student", "lastname", "firstname", "section", "integration id",
             "root account");
@@ -57,15 +55,74 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
      * @throws UnusableDataException if this is no such export, the column is not in it, or has no points that marks can be scaled to
      */
     public static CanvasColumn in(Path export, String title, List<Mark> marks) throws IOException, UnusableDataException {
+        return in(export, Map.of(title, marks), student -> Account.of(student).identifiers());
+    }
+
+    /**
+     * Fills in a column for each of several labs. If there are several, a lab without a column is reported and left
+     * out.
+     *
+     * @param labs the marks of each lab by the title of its column
+     * @param identifiers all that a student is known by
+     * @throws UnusableDataException as {@link #in(Path, String, List)} does
+     */
+    public static CanvasColumn in(
+            Path export, Map<String, List<Mark>> labs, Function<Student, List<Identifier>> identifiers)
+            throws IOException, UnusableDataException {
         EditableTable table = EditableTable.read(export, CanvasColumn::isHeader)
                 .orElseThrow(() -> new UnusableDataException(
-                        "%s is no export of a Canvas gradebook: it has no columns Student and ID".formatted(export)));
-        int column = column(export, table.header(), title);
+                        ("%s is neither a Moodle grading worksheet nor a Canvas gradebook: it has no"
+                                + " columns Student and ID").formatted(export)));
         Map<String, Integer> columns = new HashMap<>();
         for (int i = 0; i < table.header().cells().size(); i++) {
             columns.putIfAbsent(letters(table.header().text(i)), i);
         }
-        return new Filling(export, table, column, columns).with(marks);
+        Map<Student, List<Identifier>> students = new LinkedHashMap<>();
+        labs.values().forEach(marks -> marks.forEach(mark -> students.computeIfAbsent(mark.student(), identifiers)));
+        CanvasRows rows = new CanvasRows(entries(export, table, columns), students);
+        List<String> filled = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
+        for (Map.Entry<String, List<Mark>> lab : labs.entrySet()) {
+            try {
+                int column = column(export, table.header(), lab.getKey());
+                String title = table.header().text(column);
+                new Filling(export, table, column, columns).with(lab.getValue(), rows)
+                        .forEach(note -> notes.add(labs.size() == 1 ? note : title + ": " + note));
+                filled.add(title);
+            } catch (UnusableDataException e) {
+                if (labs.size() == 1) {
+                    throw e;
+                }
+                notes.add("a lab was left out: " + e.getMessage());
+            }
+        }
+        if (filled.isEmpty()) {
+            throw new UnusableDataException("%s has a column for no lab. %s".formatted(export, String.join("; ", notes)));
+        }
+        if (!rows.byName().isEmpty()) {
+            notes.add("matched by name alone; `assay class link STUDENT canvas:NUMBER` confirms it: "
+                    + String.join(", ", rows.byName()));
+        }
+        return new CanvasColumn(table.bytes(), String.join("\", \"", filled), notes);
+    }
+
+    private static List<CanvasRows.Entry> entries(Path export, EditableTable table, Map<String, Integer> columns)
+            throws UnusableDataException {
+        List<CanvasRows.Entry> entries = new ArrayList<>();
+        for (Row row : table.body()) {
+            Function<String, String> cell = title -> letters(row.text(columns.getOrDefault(title, -1)));
+            String name = cell.apply("student").isEmpty()
+                    ? (cell.apply("firstname") + " " + cell.apply("lastname")).strip()
+                    : cell.apply("student");
+            List<String> ids = IDS.stream().map(cell).toList();
+            if (!name.equals(POINTS_POSSIBLE) && !(name + String.join("", ids)).isEmpty()) {
+                entries.add(new CanvasRows.Entry(row, ids, name));
+            }
+        }
+        if (entries.isEmpty()) {
+            throw new UnusableDataException("%s has no students; export the gradebook from Canvas again".formatted(export));
+        }
+        return entries;
     }
 
     private static boolean isHeader(Row row) {
@@ -112,29 +169,29 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
      * @param columns where columns are, by their titles
      */
     private record Filling(Path place, EditableTable table, int column, Map<String, Integer> columns) {
-        CanvasColumn with(List<Mark> marks) throws UnusableDataException {
+        /** Returns what the instructor should know. */
+        List<String> with(List<Mark> marks, CanvasRows rows) throws UnusableDataException {
             Optional<Row> aboutPoints = rowOfPointsPossible();
             Optional<BigDecimal> possible =
                     aboutPoints.isPresent() ? Optional.of(pointsPossible(aboutPoints.get())) : Optional.empty();
-            List<Row> students = table.body().stream()
-                    .filter(row -> !aboutPoints.equals(Optional.of(row)) && names(row).anyMatch(name -> !name.isEmpty()))
-                    .toList();
             char decimalMark = decimalMark();
-            Map<String, List<Row>> rows = rows(students, marks);
             List<String> unknown = new ArrayList<>();
             List<String> several = new ArrayList<>();
             List<String> notAssigned = new ArrayList<>();
             List<String> replaced = new ArrayList<>();
             List<String> kept = new ArrayList<>();
             int filled = 0;
-            int without = 0;
+            List<String> lowered = new ArrayList<>();
+            SkippedStudents without = new SkippedStudents();
             for (Mark mark : marks) {
-                String id = mark.student().id();
-                List<Row> own = rows.getOrDefault(id, List.of());
+                String id = mark.student().label();
+                List<Row> own = rows.of(mark.student());
                 if (mark.points().isEmpty() && !mark.isExcused()) {
-                    without++;
+                    without.add("no mark, so what is there stays (%s)".formatted(mark.remark()), id);
                 } else if (own.isEmpty()) {
-                    unknown.add(id);
+                    unknown.add(id + rows.namesakes(mark.student())
+                            .map(" [has the name of %s; `assay class link` joins them if they are one person]"::formatted)
+                            .orElse(""));
                 } else if (own.size() > 1) {
                     several.add(id);
                 } else if (letters(own.getFirst().text(column)).equals(NOT_ASSIGNED)) {
@@ -153,21 +210,23 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
                     }
                     table.replace(own.getFirst(), column, now);
                     filled++;
+                    if (mark.daysLate() > mark.freeDays()) {
+                        lowered.add(id);
+                    }
                 }
             }
             List<String> notes = new ArrayList<>();
             notes.add("%s, out of %s points".formatted(
                     MarkTable.count(filled, "mark"), possible.map(points -> points.stripTrailingZeros().toPlainString())
                             .orElse("100, for the export has no row \"Points Possible\"")));
-            if (without > 0) {
-                notes.add("%s without a mark, so what is there stays".formatted(MarkTable.count(without, "student")));
-            }
+            notes.addAll(without.notes());
             note(notes, "cannot be graded, so the mark that is there stays", kept);
             note(notes, "had another mark, which was replaced", replaced);
             note(notes, "not in the export", unknown);
             note(notes, "in several rows of the export, which stay as they are", several);
             note(notes, "not assigned to them in Canvas, so nothing was filled in", notAssigned);
-            return new CanvasColumn(table.bytes(), table.header().text(column), notes);
+            note(notes, "late; if the course has a late policy in Canvas too, Canvas deducts a second time", lowered);
+            return notes;
         }
 
         private static void note(List<String> notes, String what, List<String> whom) {
@@ -187,7 +246,7 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
         /** The row with its title; where somebody has lost that, the first one with points and no student. */
         private Optional<Row> rowOfPointsPossible() {
             return table.body().stream()
-                    .filter(row -> names(row).anyMatch(POINTS_POSSIBLE::equals))
+                    .filter(row -> ABOUT_STUDENTS.stream().anyMatch(title -> text(row, title).equals(POINTS_POSSIBLE)))
                     .findFirst()
                     .or(() -> table.body().stream()
                             .takeWhile(row -> IDS.stream().allMatch(id -> text(row, id).isEmpty()))
@@ -207,10 +266,7 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
 
         private static String scaled(Mark mark, Optional<BigDecimal> possible) {
             BigDecimal points = BigDecimal.valueOf(mark.points().orElseThrow(), 2);
-            BigDecimal scaled = possible.isEmpty()
-                    ? points
-                    : points.multiply(possible.get())
-                            .divide(BigDecimal.valueOf(LabManifest.MAX_POINTS, 2), 2, RoundingMode.HALF_UP);
+            BigDecimal scaled = possible.map(mark::scaledTo).orElse(points);
             return scaled.signum() == 0 ? "0" : scaled.stripTrailingZeros().toPlainString();
         }
 
@@ -219,59 +275,6 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
                     .filter(one -> !ABOUT_STUDENTS.contains(one.getKey())).map(Map.Entry::getValue).toList();
             return LocalNumber.decimalMark(
                     table.body().stream().flatMap(row -> numbers.stream().map(row::text)).toList(), table.separator());
-        }
-
-        /** The rows of everybody who has one, by the student's id. */
-        private Map<String, List<Row>> rows(List<Row> students, List<Mark> marks) {
-            Map<String, String> ids = ids(marks);
-            // One's number in Canvas can be another's at the university: the column that knows most of them is ours.
-            List<String> names = NAMES.stream()
-                    .sorted(Comparator.comparingLong((String one) -> -students.stream()
-                            .filter(row -> names(row, one).anyMatch(ids::containsKey)).count()))
-                    .toList();
-            Map<String, List<Row>> rows = new HashMap<>();
-            for (Row row : students) {
-                names.stream()
-                        .flatMap(one -> names(row, one))
-                        .filter(ids::containsKey)
-                        .findFirst()
-                        .ifPresent(name -> rows.computeIfAbsent(ids.get(name), unused -> new ArrayList<>()).add(row));
-            }
-            return rows;
-        }
-
-        /** Students' ids by all that they can be told by. */
-        private static Map<String, String> ids(List<Mark> marks) {
-            Map<String, String> ids = new HashMap<>();
-            Set<String> ambiguous = new HashSet<>();
-            for (Mark mark : marks) {
-                Student student = mark.student();
-                for (String name : List.of(student.name(), student.email(), student.id())) {
-                    String other = letters(name).isEmpty() ? null : ids.put(letters(name), student.id());
-                    if (other != null && !other.equals(student.id())) {
-                        ambiguous.add(letters(name));
-                    }
-                }
-            }
-            // Two people of one name: neither gets the other's mark.
-            ids.keySet().removeAll(ambiguous);
-            return ids;
-        }
-
-        private Stream<String> names(Row row) {
-            return NAMES.stream().flatMap(name -> names(row, name));
-        }
-
-        /** What a row says of a student in a column; of names also the usual order, "Anna Berg" for "Berg, Anna". */
-        private Stream<String> names(Row row, String column) {
-            String name = text(row, column);
-            if (!column.equals("student")) {
-                return Stream.of(name);
-            }
-            List<String> parts = name.isEmpty()
-                    ? List.of(text(row, "lastname"), text(row, "firstname"))
-                    : List.of(name.split(",", 2));
-            return Stream.of(name, letters(String.join(" ", parts.reversed())));
         }
 
         private String text(Row row, String column) {

@@ -10,11 +10,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * A table in somebody else's file, of which cells can be replaced while every other byte stays as it is: encoding,
@@ -31,6 +35,7 @@ final class EditableTable {
     private final char separator;
     private final List<Row> rows;
     private final Map<Integer, Replacement> replacements = new TreeMap<>();
+    private final Map<Row, SortedMap<Integer, String>> added = new HashMap<>();
 
     private EditableTable(Encoded file, char separator, List<Row> rows) {
         this.file = file;
@@ -76,7 +81,10 @@ final class EditableTable {
             try {
                 rows = new Scanner(place, file.text(), separator).rows();
             } catch (UnusableDataException e) {
-                unfit = unfit.or(() -> Optional.of(e));
+                // Any file with quotes fails under a separator that it does not use.
+                if (file.text().lines().limit(MOST_ROWS_ABOVE).anyMatch(line -> line.indexOf(separator) >= 0)) {
+                    unfit = unfit.or(() -> Optional.of(e));
+                }
                 continue;
             }
             for (int i = 0; i < Math.min(rows.size(), MOST_ROWS_ABOVE); i++) {
@@ -106,23 +114,30 @@ final class EditableTable {
 
     /** Writes another text into a cell; a row that is too short gets the cells that it lacks. */
     void replace(Row row, int column, String text) {
+        boolean needsQuotes = text.indexOf(separator) >= 0 || text.chars().anyMatch(c -> "\"\r\n".indexOf(c) >= 0);
+        String quoted = QUOTE + text.replace("\"", "\"\"") + QUOTE;
         if (column < row.cells().size()) {
             Cell cell = row.cells().get(column);
-            boolean isQuoted = cell.isQuoted() || text.indexOf(separator) >= 0;
-            replacements.put(cell.start(), new Replacement(cell.end(), isQuoted ? QUOTE + text + QUOTE : text));
+            replacements.put(cell.start(), new Replacement(cell.end(), needsQuotes || cell.isQuoted() ? quoted : text));
         } else {
-            int end = row.cells().getLast().end();
-            String missing = ("" + separator).repeat(column - row.cells().size() + 1);
-            boolean isQuoted = text.indexOf(separator) >= 0;
-            replacements.put(end, new Replacement(end, missing + (isQuoted ? QUOTE + text + QUOTE : text)));
+            added.computeIfAbsent(row, unused -> new TreeMap<>()).put(column, needsQuotes ? quoted : text);
         }
     }
 
     /** The file with what was replaced. */
     byte[] bytes() {
         StringBuilder text = new StringBuilder();
+        Map<Integer, Replacement> all = new TreeMap<>(replacements);
+        added.forEach((row, cells) -> {
+            int end = row.cells().getLast().end();
+            String more = IntStream.rangeClosed(row.cells().size(), cells.lastKey())
+                    .mapToObj(column -> separator + cells.getOrDefault(column, ""))
+                    .collect(Collectors.joining());
+            // An empty last cell begins where the row ends.
+            all.merge(end, new Replacement(end, more), (last, rest) -> new Replacement(end, last.text() + rest.text()));
+        });
         int copied = 0;
-        for (Map.Entry<Integer, Replacement> one : replacements.entrySet()) {
+        for (Map.Entry<Integer, Replacement> one : all.entrySet()) {
             text.append(file.text(), copied, one.getKey()).append(one.getValue().text());
             copied = one.getValue().end();
         }

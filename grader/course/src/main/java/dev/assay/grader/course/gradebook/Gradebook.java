@@ -1,16 +1,22 @@
 package dev.assay.grader.course.gradebook;
 
 import dev.assay.grader.course.Attempt;
+import dev.assay.grader.course.StoredScore;
 import dev.assay.grader.course.Student;
+import dev.assay.grader.lab.LabManifest;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Applies a policy to everything that was handed in. Labs are gone through in the order in which they are due, and a
@@ -20,10 +26,17 @@ public final class Gradebook {
     private static final int PERCENT = 100;
 
     private final Policy policy;
+    private final BiFunction<String, Student, Standing> standings;
 
     /** A gradebook that is kept by these rules. */
     public Gradebook(Policy policy) {
+        this(policy, (lab, student) -> Standing.PLAIN);
+    }
+
+    /** A gradebook that also knows each student's standing in each lab, by the lab's id. */
+    public Gradebook(Policy policy, BiFunction<String, Student, Standing> standings) {
         this.policy = policy;
+        this.standings = standings;
     }
 
     /**
@@ -38,18 +51,17 @@ public final class Gradebook {
                         .thenComparing(Comparator.naturalOrder()))
                 .toList();
         List<Mark> marks = new ArrayList<>();
-        for (Student student : students) {
-            int free = policy.freeDays();
-            for (String lab : labs) {
-                List<Attempt> own = attempts.get(lab).stream()
-                        .filter(attempt -> attempt.student().id().equals(student.id()))
-                        .toList();
-                Mark mark = mark(student, lab, own, free);
-                free -= mark.freeDays();
+        Map<String, Integer> spent = new HashMap<>();
+        for (String lab : labs) {
+            Map<String, List<Attempt>> byStudent =
+                    attempts.get(lab).stream().collect(Collectors.groupingBy(attempt -> attempt.student().id()));
+            for (Student student : students) {
+                int free = policy.freeDays() - spent.getOrDefault(student.id(), 0);
+                Mark mark = mark(student, lab, byStudent.getOrDefault(student.id(), List.of()), free);
+                spent.merge(student.id(), mark.freeDays(), Integer::sum);
                 marks.add(mark);
             }
         }
-        marks.sort(Comparator.comparingInt(mark -> labs.indexOf(mark.labId())));
         return marks;
     }
 
@@ -62,12 +74,13 @@ public final class Gradebook {
         if (exceptions.excused().contains(lab)) {
             return new Mark(student, lab, Optional.empty(), 0, Optional.empty(), 0, 0, true);
         }
-        int credit = exceptions.extraCredit().getOrDefault(lab, 0);
+        Standing standing = standings.apply(lab, student);
+        Optional<ZonedDateTime> deadline = deadline(lab, exceptions, standing);
         // Whoever has handed in too late gets nothing for it, and is told.
-        int tooLate = attempts.stream().mapToInt(attempt -> daysLate(lab, attempt, exceptions)).min().orElse(0);
+        int tooLate = attempts.stream().mapToInt(attempt -> daysLate(attempt, deadline)).min().orElse(0);
         List<Mark> inTime = attempts.stream()
-                .filter(attempt -> daysLate(lab, attempt, exceptions) <= policy.mostDays())
-                .map(attempt -> mark(student, lab, attempt, exceptions, freeDaysLeft, credit))
+                .filter(attempt -> daysLate(attempt, deadline) <= policy.mostDays())
+                .map(attempt -> mark(student, lab, attempt, daysLate(attempt, deadline), freeDaysLeft))
                 .toList();
         BinaryOperator<Mark> choice = switch (policy.attempts()) {
             case BEST -> BinaryOperator.maxBy(Comparator.comparingInt((Mark mark) -> mark.points().orElseThrow())
@@ -76,21 +89,41 @@ public final class Gradebook {
             // Where nobody knows times, attempts stand in the order in which they came.
             case LAST -> (one, next) -> time(next).isBefore(time(one)) ? one : next;
         };
-        return inTime.stream()
+        Mark chosen = inTime.stream()
                 .reduce(choice)
-                .orElseGet(() -> new Mark(
-                        student, lab, credit == 0 ? Optional.empty() : Optional.of(credit), 0, Optional.empty(), tooLate,
-                        0, false));
+                .orElseGet(() -> new Mark(student, lab, Optional.empty(), 0, Optional.empty(), tooLate, 0, false));
+        return adjusted(chosen, exceptions.extraCredit().getOrDefault(lab, 0), standing);
+    }
+
+    /** Scales the points of the tests and adds the others. A final grade is never negative. */
+    private static Mark adjusted(Mark mark, int credit, Standing standing) {
+        List<String> notes = new ArrayList<>();
+        Optional<Integer> points = mark.points();
+        if (points.isEmpty() && !mark.isTooLate()) {
+            standing.whyNothing().ifPresent(notes::add);
+        }
+        if (points.isPresent() && standing.testPoints() != LabManifest.MAX_POINTS) {
+            points = points.map(own -> (int) Math.round((double) own * standing.testPoints() / LabManifest.MAX_POINTS));
+            notes.add("The tests count for %s of %s points."
+                    .formatted(StoredScore.points(points.get()), StoredScore.points(standing.testPoints())));
+        }
+        if (credit != 0) {
+            notes.add("Extra credit: %s points.".formatted(StoredScore.points(credit)));
+        }
+        standing.manualPoints().forEach(item -> notes.add(item.sentence()));
+        if (credit != 0 || !standing.manualPoints().isEmpty()) {
+            int manual = standing.manualPoints().stream().mapToInt(Standing.ManualPoints::points).sum();
+            points = Optional.of(Math.max(0, points.orElse(0) + credit + manual));
+        }
+        return mark.with(points, notes);
     }
 
     private static Instant time(Mark mark) {
         return mark.submittedAt().orElse(Instant.MIN);
     }
 
-    private Mark mark(
-            Student student, String lab, Attempt attempt, Policy.Exceptions exceptions, int freeDaysLeft, int credit) {
+    private Mark mark(Student student, String lab, Attempt attempt, int late, int freeDaysLeft) {
         int reached = attempt.points();
-        int late = daysLate(lab, attempt, exceptions);
         // A day that saves nothing is not spent.
         int free = reached == 0 || policy.lossPerDay() == 0
                 ? 0
@@ -98,17 +131,28 @@ public final class Gradebook {
         int loss = (int) Math.min(PERCENT, (long) (late - free) * policy.lossPerDay());
         int kept = (reached * (PERCENT - loss) + PERCENT / 2) / PERCENT;
         return new Mark(
-                student, lab, Optional.of(kept + credit), reached, attempt.submittedAt(), late, free, false,
+                student, lab, Optional.of(kept), reached, attempt.submittedAt(), late, free, false,
                 Optional.of(attempt));
     }
 
+    /** The later of the policy's deadline and the platform's; empty if neither has one. */
+    private Optional<ZonedDateTime> deadline(String lab, Policy.Exceptions exceptions, Standing standing) {
+        int extraDays = exceptions.extraDays().getOrDefault(lab, 0);
+        Optional<ZonedDateTime> due = Optional.ofNullable(policy.due().get(lab))
+                .map(time -> standing.isLocalClock() ? time.withZoneSameLocal(ZoneOffset.UTC) : time);
+        if (due.isEmpty()) {
+            return standing.deadline().map(time -> time.atZone(ZoneOffset.UTC).plusDays(extraDays));
+        }
+        ZonedDateTime own = due.get().plusDays(extraDays);
+        return Optional.of(standing.deadline().map(time -> time.atZone(own.getZone())).filter(own::isBefore).orElse(own));
+    }
+
     /** Days that have begun since it was due; without a due date, or without a time, there are none. */
-    private int daysLate(String lab, Attempt attempt, Policy.Exceptions exceptions) {
-        ZonedDateTime due = policy.due().get(lab);
-        if (due == null || attempt.submittedAt().isEmpty()) {
+    private int daysLate(Attempt attempt, Optional<ZonedDateTime> deadline) {
+        if (deadline.isEmpty() || attempt.submittedAt().isEmpty()) {
             return 0;
         }
-        ZonedDateTime last = due.plusDays(exceptions.extraDays().getOrDefault(lab, 0));
+        ZonedDateTime last = deadline.get();
         ZonedDateTime submitted = attempt.submittedAt().get().atZone(last.getZone());
         if (!submitted.isAfter(last.plus(policy.grace()))) {
             return 0;

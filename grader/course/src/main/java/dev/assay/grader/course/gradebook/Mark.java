@@ -5,6 +5,9 @@ import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.Correction;
 import dev.assay.grader.course.Student;
 import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.lab.LabManifest;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +26,7 @@ import java.util.Optional;
  * @param isExcused whether the lab does not count for this student
  * @param attempt the attempt that counts; empty if there is none, or it came too late
  * @param isWaiting whether something was handed in that is not graded yet
+ * @param notes sentences for the student about points that do not come from tests, or about why there are none
  */
 public record Mark(
         Student student,
@@ -34,8 +38,29 @@ public record Mark(
         int freeDays,
         boolean isExcused,
         Optional<Attempt> attempt,
-        boolean isWaiting) {
+        boolean isWaiting,
+        List<String> notes) {
     private static final int MOST_CHARS = 300;
+
+    /** Copies the list. */
+    public Mark {
+        notes = List.copyOf(notes);
+    }
+
+    /** One without notes. */
+    public Mark(
+            Student student,
+            String labId,
+            Optional<Integer> points,
+            int reached,
+            Optional<Instant> submittedAt,
+            int daysLate,
+            int freeDays,
+            boolean isExcused,
+            Optional<Attempt> attempt,
+            boolean isWaiting) {
+        this(student, labId, points, reached, submittedAt, daysLate, freeDays, isExcused, attempt, isWaiting, List.of());
+    }
 
     /** One of somebody all of whose submissions have grades. */
     public Mark(
@@ -66,7 +91,19 @@ public record Mark(
 
     /** The same mark of somebody who has handed in something that is not graded yet. */
     public Mark waiting() {
-        return new Mark(student, labId, points, reached, submittedAt, daysLate, freeDays, isExcused, attempt, true);
+        return new Mark(student, labId, points, reached, submittedAt, daysLate, freeDays, isExcused, attempt, true, notes);
+    }
+
+    Mark with(Optional<Integer> newPoints, List<String> newNotes) {
+        return new Mark(
+                student, labId, newPoints, reached, submittedAt, daysLate, freeDays, isExcused, attempt, isWaiting, newNotes);
+    }
+
+    /** The points for an assignment with another maximum than 100, to two decimal places. There must be points. */
+    BigDecimal scaledTo(BigDecimal maximum) {
+        return BigDecimal.valueOf(points.orElseThrow(), 2)
+                .multiply(maximum)
+                .divide(BigDecimal.valueOf(LabManifest.MAX_POINTS, 2), 2, RoundingMode.HALF_UP);
     }
 
     /** What instructors have decided about the attempt that counts, the latest last. */
@@ -80,7 +117,9 @@ public record Mark(
             return "Excused.";
         }
         if (points.isEmpty() && !isTooLate()) {
-            return isWaiting ? "Not graded yet." : "Nothing was handed in that counts.";
+            return isWaiting
+                    ? "Not graded yet."
+                    : notes.isEmpty() ? "Nothing was handed in that counts." : String.join(" ", notes);
         }
         List<String> sentences = new ArrayList<>();
         attempt.filter(one -> !one.hasPoints())
@@ -92,6 +131,7 @@ public record Mark(
         }
         attempt.ifPresent(one -> one.corrections().forEach(
                 correction -> sentences.add(PrintableText.line(correction.sentence(one.score()), MOST_CHARS))));
+        notes.forEach(note -> sentences.add(PrintableText.line(note, Integer.MAX_VALUE)));
         return String.join(" ", sentences);
     }
 

@@ -10,7 +10,6 @@ import dev.assay.grader.lab.LabManifest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -86,7 +85,7 @@ public enum MarkTable {
                             .map(mark -> List.of(
                                     text(Terms.address(mark.student())),
                                     terms.scaled(mark).min(terms.outOf()).toPlainString(),
-                                    mark.remark())));
+                                    html(mark.remark()))));
         }
 
         @Override
@@ -94,9 +93,13 @@ public enum MarkTable {
             List<String> notes = new ArrayList<>();
             long nameless = marks.stream().filter(mark -> !Terms.address(mark.student()).contains("@")).count();
             if (nameless > 0) {
-                notes.add(("%s no e-mail address, by which Moodle knows students, so there is no row for them; `assay class grade` learns it"
-                        + " from a roster with the columns student, path, email").formatted(
-                                count(nameless, "student") + (nameless == 1 ? " has" : " have")));
+                note(
+                        notes,
+                        (("%s no e-mail address, by which Moodle knows students, so there is no row for"
+                                + " them; `assay class")
+                                + " grade --worksheet` and `assay class import` read addresses").formatted(
+                                        count(nameless, "student") + (nameless == 1 ? " has" : " have")),
+                        marks.stream().map(Mark::student).filter(one -> !Terms.address(one).contains("@")).map(Student::label));
             }
             note(notes, "left out, for Moodle's list does not have their addresses", marks.stream()
                     .filter(mark -> Terms.address(mark.student()).contains("@") && !terms.isKnown(mark.student()))
@@ -141,6 +144,15 @@ public enum MarkTable {
             }
             return WRITER.toJson(all) + "\n";
         }
+
+        @Override
+        public List<String> notes(List<Mark> marks, Terms terms) {
+            SkippedStudents skipped = new SkippedStudents();
+            marks.stream()
+                    .filter(mark -> mark.points().isEmpty())
+                    .forEach(mark -> skipped.add("no score (%s)".formatted(mark.remark()), mark.student().label()));
+            return skipped.notes();
+        }
     };
 
     /**
@@ -166,10 +178,7 @@ public enum MarkTable {
         }
 
         private BigDecimal scaled(Mark mark) {
-            BigDecimal scaled = BigDecimal.valueOf(mark.points().orElseThrow(), 2)
-                    .multiply(outOf)
-                    .divide(BigDecimal.valueOf(LabManifest.MAX_POINTS, 2), 2, RoundingMode.HALF_UP)
-                    .stripTrailingZeros();
+            BigDecimal scaled = mark.scaledTo(outOf).stripTrailingZeros();
             return scaled.scale() < 0 ? scaled.setScale(0) : scaled;
         }
     }
@@ -216,6 +225,11 @@ public enum MarkTable {
 
     static String points(Optional<Integer> hundredths) {
         return hundredths.map(points -> decimal(points).toPlainString()).orElse("");
+    }
+
+    /** Moodle reads feedback comments as HTML. */
+    static String html(String text) {
+        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     }
 
     /** A cell of text that no spreadsheet takes for a formula. */

@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -137,8 +139,18 @@ public record Policy(
      * @throws Unfit if it is not there, is no JSON, or says something that makes no sense
      */
     public static Policy read(Path file) throws Unfit {
+        return read(file, Optional.empty());
+    }
+
+    /**
+     * Reads a policy whose due dates may lack an offset.
+     *
+     * @param zone the course's time zone; empty if it has none
+     * @throws Unfit as {@link #read(Path)} does
+     */
+    public static Policy read(Path file, Optional<ZoneId> zone) throws Unfit {
         try {
-            return new Reader(file.toString()).policy(PolicyJson.parse(TextFile.read(file).text()));
+            return new Reader(file.toString(), zone).policy(PolicyJson.parse(TextFile.read(file).text()));
         } catch (IOException e) {
             throw new Unfit("%s cannot be read as text; is it there?".formatted(file));
         } catch (JsonParseException e) {
@@ -149,22 +161,27 @@ public record Policy(
     /**
      * Reads fields one by one, and refuses those that nobody knows: a misspelled rule would be a rule that is not kept.
      */
-    private record Reader(String file) {
+    record Reader(String file, Optional<ZoneId> zone) {
         Policy policy(JsonElement json) throws Unfit {
             JsonObject all = object(json, "the file", List.of("schema", "attempts", "late", "due", "students"));
             if (!all.has("schema") || !text(all.get("schema"), "schema").equals(SCHEMA)) {
                 throw unfit("schema must be \"%s\"".formatted(SCHEMA));
             }
+            Map<String, ZonedDateTime> due = new TreeMap<>();
+            for (Map.Entry<String, JsonElement> one : entries(all, "due")) {
+                due.put(one.getKey(), time(one.getValue(), "due." + one.getKey()));
+            }
+            return rules(all, due);
+        }
+
+        /** Reads the fields that a policy and a course file share. */
+        Policy rules(JsonObject all, Map<String, ZonedDateTime> due) throws Unfit {
             JsonObject late = all.has("late")
                     ? object(
                             all.get("late"), "late",
                             List.of("graceMinutes", "freeDays", "mostFreeDaysPerLab", "percentPerDay", "mostDays"))
                     : new JsonObject();
             int freeDays = number(late, "freeDays", "late.freeDays", 0, 1_000, 0);
-            Map<String, ZonedDateTime> due = new TreeMap<>();
-            for (Map.Entry<String, JsonElement> one : entries(all, "due")) {
-                due.put(one.getKey(), time(one.getValue(), "due." + one.getKey()));
-            }
             Map<String, Exceptions> students = new TreeMap<>();
             for (Map.Entry<String, JsonElement> one : entries(all, "students")) {
                 students.put(one.getKey(), exceptions(one.getValue(), "students." + one.getKey()));
@@ -211,7 +228,7 @@ public record Policy(
             return new Exceptions(days, excused, credit);
         }
 
-        private JsonObject object(JsonElement json, String place, List<String> known) throws Unfit {
+        JsonObject object(JsonElement json, String place, List<String> known) throws Unfit {
             if (!json.isJsonObject()) {
                 throw unfit("%s must be an object, in braces".formatted(place));
             }
@@ -224,7 +241,7 @@ public record Policy(
             return json.getAsJsonObject();
         }
 
-        private Set<Map.Entry<String, JsonElement>> entries(JsonObject json, String name) throws Unfit {
+        Set<Map.Entry<String, JsonElement>> entries(JsonObject json, String name) throws Unfit {
             if (!json.has(name)) {
                 return Set.of();
             }
@@ -234,14 +251,14 @@ public record Policy(
             return json.getAsJsonObject(name).entrySet();
         }
 
-        private String text(JsonElement json, String place) throws Unfit {
+        String text(JsonElement json, String place) throws Unfit {
             if (!json.isJsonPrimitive() || !json.getAsJsonPrimitive().isString()) {
                 throw unfit("%s must be a text".formatted(place));
             }
             return json.getAsString();
         }
 
-        private int number(JsonObject json, String name, String place, int least, int most, int otherwise)
+        int number(JsonObject json, String name, String place, int least, int most, int otherwise)
                 throws Unfit {
             return json.has(name) ? whole(json.get(name), place, least, most) : otherwise;
         }
@@ -273,16 +290,20 @@ public record Policy(
             return json.getAsBigDecimal();
         }
 
-        private ZonedDateTime time(JsonElement json, String place) throws Unfit {
+        ZonedDateTime time(JsonElement json, String place) throws Unfit {
             String text = text(json, place);
             try {
-                return TimeText.read(text, Optional.empty());
+                ZonedDateTime time = TimeText.read(text, zone);
+                // In the course's zone, late days follow the calendar when the clocks change.
+                return zone.filter(unused -> time.getZone() instanceof ZoneOffset)
+                        .map(time::withZoneSameInstant)
+                        .orElse(time);
             } catch (TimeText.Unclear e) {
                 throw unfit("%s is \"%s\": %s".formatted(place, text, e.getMessage()));
             }
         }
 
-        private Unfit unfit(String what) {
+        Unfit unfit(String what) {
             return new Unfit(file + ": " + what);
         }
     }

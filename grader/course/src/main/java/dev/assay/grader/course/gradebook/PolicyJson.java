@@ -9,9 +9,12 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Reads JSON that people have typed: comments are welcome, and no field stands twice. */
 final class PolicyJson {
+    private static final Pattern TRAILING_COMMA = Pattern.compile(",\\s*[}\\]]");
+
     private PolicyJson() {}
 
     /**
@@ -29,7 +32,8 @@ final class PolicyJson {
             return all;
         } catch (JsonParseException | IllegalStateException | IOException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
-            throw new JsonParseException(String.valueOf(cause.getMessage()).lines().findFirst().orElse(""), e);
+            String hint = TRAILING_COMMA.matcher(text).find() ? "; remove the comma before the closing bracket" : "";
+            throw new JsonParseException(String.valueOf(cause.getMessage()).lines().findFirst().orElse("") + hint, e);
         }
     }
 

@@ -83,7 +83,7 @@ final class Blackboard implements Platform {
             LocalDateTime time = LocalDateTime.parse(text, TIME);
             if (zone.isEmpty()) {
                 remarks.say("Blackboard does not say in which time zone its times are, and they are read as UTC. If"
-                        + " late days count, begin a new store with --time-zone, like --time-zone Europe/Berlin");
+                        + " late days count, run this again with --time-zone, like --time-zone Europe/Berlin");
             }
             return Optional.of(time.atZone(zone.orElse(ZoneOffset.UTC)).toInstant());
         } catch (DateTimeParseException e) {

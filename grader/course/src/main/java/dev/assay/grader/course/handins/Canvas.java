@@ -1,10 +1,18 @@
 package dev.assay.grader.course.handins;
 
 import dev.assay.grader.course.Student;
+import dev.assay.grader.course.people.ClassList;
+import dev.assay.grader.course.people.Identifier;
+import dev.assay.grader.course.people.Person;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Canvas writes {@code bergannna_LATE_9001_551_raft.zip}: name, a mark if it was late, number of the student, number of
@@ -13,38 +21,67 @@ import java.util.regex.Pattern;
  * with all its files, and no time.
  */
 final class Canvas implements Platform {
-    private static final Pattern FILE = Pattern.compile("([^_]+)(_LATE)?_(\\d+)_(?:(\\d{1,18})_(.+)|(text|link)\\.html)");
-    private static final Pattern ANONYMOUS =
-            Pattern.compile("(anon)(_LATE)?_([^_]+)_(?:(\\d{1,18})_(.+)|(text|link)\\.html)");
-    private static final String LATE = "LATE_anon_";
+    /** A shorter number after a name is more likely part of a group's name, as in {@code team_4}. */
+    private static final int MIN_LIKELY_DIGITS = 3;
+
+    private final ClassList known;
+
+    Canvas(ClassList known) {
+        this.known = known;
+    }
 
     @Override
     public void read(DownloadFolder folder) {
+        Map<Path, List<CanvasName>> files = new LinkedHashMap<>();
+        Map<String, Set<String>> namesByUser = new HashMap<>();
+        Set<Integer> usualDigits = new HashSet<>();
         for (Path entry : folder.rest()) {
-            String name = entry.getFileName().toString();
-            // The mark stands in front where there is no name.
-            String ordered = name.startsWith(LATE) ? "anon_LATE_" + name.substring(LATE.length()) : name;
-            Matcher file = FILE.matcher(ordered);
-            Matcher anonymous = ANONYMOUS.matcher(ordered);
-            if (file.matches()) {
-                take(folder, entry, file, file.group(1));
-            } else if (anonymous.matches()) {
-                take(folder, entry, anonymous, anonymous.group(3));
+            List<CanvasName> readings = CanvasName.readings(entry.getFileName().toString());
+            files.put(entry, readings);
+            readings.forEach(one -> namesByUser.computeIfAbsent(one.user(), unused -> new HashSet<>()).add(one.name()));
+            if (readings.size() == 1) {
+                usualDigits.add(readings.getFirst().user().length());
             }
         }
+        files.forEach((entry, all) -> {
+            // Canvas gives a number one name. "ada_quill_2026_10_kv.zip" beside "bo_lind_2026_10_kv.zip" is not Canvas.
+            List<CanvasName> readings = preferring(all, one -> namesByUser.get(one.user()).size() == 1);
+            if (readings.isEmpty() || (namesByUser.get(readings.getFirst().user()).size() > 1 && !isPlain(readings))) {
+                return;
+            }
+            readings = preferring(readings, one -> known.with(Identifier.parse(Identifier.canvas(one.user()))).stream()
+                    .anyMatch(Person::isListed));
+            boolean isGuess = readings.size() > 1;
+            readings = preferring(readings, one -> usualDigits.contains(one.user().length()));
+            CanvasName file = preferring(readings, one -> one.user().length() >= MIN_LIKELY_DIGITS).getFirst();
+            if (isGuess) {
+                folder.remarks().say(
+                        "%s (as user %s)".formatted(entry.getFileName(), file.user()),
+                        "several numbers could be the Canvas user; `assay class import` of the gradebook decides");
+            }
+            take(folder, entry, file);
+        });
     }
 
-    private static void take(DownloadFolder folder, Path entry, Matcher file, String name) {
-        Student student = new Student(file.group(3), name, "");
-        boolean isFile = file.group(5) != null;
-        folder.take(entry, new Upload(
-                student, entry, isFile ? file.group(5) : Upload.BY_PLATFORM, Optional.empty(),
-                isFile ? Long.parseLong(file.group(4)) : 0));
-        if (file.group(2) != null) {
+    private static boolean isPlain(List<CanvasName> readings) {
+        return !readings.getFirst().name().contains("_");
+    }
+
+    /** The readings that pass a test, or all of them if none does. */
+    private static List<CanvasName> preferring(List<CanvasName> readings, Predicate<CanvasName> test) {
+        List<CanvasName> passing = readings.stream().filter(test).toList();
+        return passing.isEmpty() ? readings : passing;
+    }
+
+    private static void take(DownloadFolder folder, Path entry, CanvasName file) {
+        String key = Identifier.canvas(file.user());
+        Student student = new Student(key, file.name().equals(file.user()) ? key : file.name(), "");
+        folder.take(entry, new Upload(student, entry, file.fileName(), Optional.empty(), file.fileNumber()));
+        if (file.isLate()) {
             folder.remarks().say(
-                    student.id(),
+                    file.user(),
                     "marked LATE by Canvas, which does not say when it came. For late days write a roster with the"
-                            + " columns student, path, submitted_at");
+                            + " columns student, path, submitted_at, or use `assay class retime`");
         }
     }
 }

@@ -1,25 +1,31 @@
 package dev.assay.grader.course.handins;
 
+import dev.assay.grader.course.Fact;
 import dev.assay.grader.course.Student;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** A folder of a download while platforms look for what they have put there. */
 final class DownloadFolder {
     private final Path path;
-    private final List<Path> rest;
+    private final Set<Path> rest;
     private final List<Upload> uploads = new ArrayList<>();
     private final List<Student> students = new ArrayList<>();
+    private final List<Fact> facts = new ArrayList<>();
+    private final Set<String> repositoryPrefixes = new TreeSet<>();
     private final Remarks remarks;
 
     DownloadFolder(Path path, Remarks remarks) throws IOException {
         this.path = path;
-        this.rest = new ArrayList<>(entries(path));
+        this.rest = new LinkedHashSet<>(entries(path));
         this.remarks = remarks;
     }
 
@@ -55,6 +61,29 @@ final class DownloadFolder {
     /** Notes somebody who takes the course, whether or not there is anything of theirs. */
     void note(Student student) {
         students.add(student);
+    }
+
+    /** Notes what the platform says about an account. */
+    void note(Fact fact) {
+        facts.add(fact);
+    }
+
+    /** Notes what was cut from the name of a repository to get its account. */
+    void noteRepositoryPrefix(String prefix) {
+        repositoryPrefixes.add(prefix);
+    }
+
+    List<Fact> facts() {
+        return List.copyOf(facts);
+    }
+
+    Set<String> repositoryPrefixes() {
+        return Set.copyOf(repositoryPrefixes);
+    }
+
+    /** Whether no platform has taken an entry yet. */
+    boolean has(Path entry) {
+        return rest.contains(entry);
     }
 
     List<Upload> uploads() {

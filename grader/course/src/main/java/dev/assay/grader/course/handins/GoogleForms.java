@@ -1,6 +1,8 @@
 package dev.assay.grader.course.handins;
 
+import dev.assay.grader.course.Fact;
 import dev.assay.grader.course.Student;
+import dev.assay.grader.course.people.Identifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -17,7 +19,13 @@ final class GoogleForms implements Platform {
     /** Ends the name of the folder. */
     private static final String RESPONSES = "(File responses)";
     private static final Pattern FILE =
-            Pattern.compile("(.+) - ([^.]+?)(?: ?\\((\\d{1,9})\\))?(\\.[A-Za-z0-9.]+)");
+            Pattern.compile("(.+) - (.+?)(?: ?\\((\\d{1,9})\\))?((?i:\\.tar)?\\.[A-Za-z0-9]+)");
+
+    private final DownloadOptions options;
+
+    GoogleForms(DownloadOptions options) {
+        this.options = options;
+    }
 
     @Override
     public void read(DownloadFolder folder) {
@@ -37,12 +45,16 @@ final class GoogleForms implements Platform {
         boolean isNameInFront = isSameBehind && !isSameInFront && !hasSources;
         boolean isOfForm = folder.path().toString().contains(RESPONSES) || hasSources;
         if (!isOfForm && isSameInFront == isSameBehind) {
-            return; // "Berg - Anna.zip" is a name, too.
+            // "Berg - Anna.zip" is a name, too, unless the course has a student of the last part's name.
+            files.values().removeIf(file -> !file.group(2).strip().contains(" ")
+                    || options.known().find(file.group(2).strip(), options.labId()).isEmpty());
         }
         files.forEach((entry, file) -> {
             String student = file.group(isNameInFront ? 1 : 2).strip();
             String name = file.group(isNameInFront ? 2 : 1).strip() + file.group(4);
             long number = file.group(3) == null ? 0 : Long.parseLong(file.group(3));
+            folder.note(new Fact(student, Fact.Kind.ALIAS, Identifier.file(
+                    options.labId(), FileNames.stem(entry.getFileName().toString()))));
             folder.take(entry, new Upload(Student.of(student), entry, name, Optional.empty(), number));
         });
     }

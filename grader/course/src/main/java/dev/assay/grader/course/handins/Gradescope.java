@@ -6,7 +6,6 @@ import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.lab.TextFile;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,6 +13,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.YAMLException;
@@ -32,18 +34,32 @@ final class Gradescope implements Platform {
     /** Results of all tests of a large course stand in it too. */
     private static final int MOST_CHARS = 1 << 30;
 
+    /** Some exports have one between two submissions. */
+    private static final Pattern DOCUMENT_MARKER = Pattern.compile("(?m)^(?:---|\\.\\.\\.)[ \\t]*$");
+
     @Override
     public void read(DownloadFolder folder) throws IOException, UnusableDataException {
         Path metadata = folder.path().resolve(METADATA);
-        if (!folder.rest().contains(metadata)) {
+        if (!folder.has(metadata)) {
             return;
         }
         folder.take(metadata);
-        for (Map.Entry<String, Node> one : fields(parse(metadata)).entrySet()) {
+        Map<String, Node> submissions = fields(parse(metadata));
+        // Students type their ids themselves, so two of them can have the same one.
+        Map<String, Set<String>> addresses = submissions.values().stream()
+                .flatMap(one -> submitters(fields(one)).stream())
+                .filter(student -> !student.email().isEmpty())
+                .collect(Collectors.groupingBy(Student::id, Collectors.mapping(Student::email, Collectors.toSet())));
+        for (Map.Entry<String, Node> one : submissions.entrySet()) {
             Map<String, Node> submission = fields(one.getValue());
             Path path = folder.path().resolve(one.getKey());
-            boolean isThere = folder.rest().contains(path);
-            for (Student student : submitters(submission)) {
+            boolean isThere = folder.has(path);
+            for (Student submitter : submitters(submission)) {
+                Student student = submitter;
+                if (addresses.getOrDefault(submitter.id(), Set.of()).size() > 1 && !submitter.email().isEmpty()) {
+                    student = new Student(submitter.email(), submitter.name(), submitter.email());
+                    folder.remarks().say(student.id(), "known by address, since several have the id " + submitter.id());
+                }
                 folder.note(student);
                 if (isThere) {
                     Optional<Instant> time = time(text(submission, ":created_at"), folder);
@@ -60,7 +76,8 @@ final class Gradescope implements Platform {
         limits.setCodePointLimit(MOST_CHARS);
         try {
             // Only texts are looked at, so nothing is made of what the file says about types.
-            Node all = new Yaml(limits).compose(new StringReader(TextFile.read(metadata).text()));
+            String text = DOCUMENT_MARKER.matcher(TextFile.read(metadata).text()).replaceAll("");
+            Node all = new Yaml(limits).compose(new StringReader(text));
             if (all instanceof MappingNode) {
                 return all;
             }

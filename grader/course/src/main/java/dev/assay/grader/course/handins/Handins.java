@@ -1,20 +1,30 @@
 package dev.assay.grader.course.handins;
 
+import dev.assay.grader.Parallel;
+import dev.assay.grader.course.Delivery;
+import dev.assay.grader.course.Fact;
 import dev.assay.grader.course.Handin;
 import dev.assay.grader.course.ProcessEnd;
 import dev.assay.grader.course.Student;
 import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.people.Account;
+import dev.assay.grader.course.people.Identifier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * What a class has handed in, in the shapes that instructors have it in:
@@ -34,20 +44,26 @@ public final class Handins implements AutoCloseable {
     /** So many folders may lie around those of the students. */
     private static final int MOST_WRAPPERS = 5;
 
-    private final List<Handin> all = new ArrayList<>();
+    private final List<Delivery> deliveries = new ArrayList<>();
+    private final List<Fact> facts = new ArrayList<>();
+    private final Map<String, String> reassigned = new HashMap<>();
     private final Map<String, Student> students = new LinkedHashMap<>();
     private final Remarks remarks = new Remarks();
     private final TemporaryFolder temporary = new TemporaryFolder();
     private final SubmissionChoice choice = new SubmissionChoice(temporary, remarks);
     private final List<Platform> platforms;
-    private final Optional<ZoneId> zone;
+    private final DownloadOptions options;
+    private final GitAttempts git;
+    private boolean isRoster;
+    private Optional<String> repositoryPrefix = Optional.empty();
 
-    private Handins(Optional<ZoneId> zone) {
-        this.zone = zone;
+    private Handins(DownloadOptions options) {
+        this.options = options;
+        this.git = new GitAttempts(options, remarks);
         // Canvas first: its names end with what a student has called the file, and that may look like another's.
         this.platforms = List.of(
-                new Gradescope(), new Canvas(), new Blackboard(zone), new Moodle(), new GitHubClassroom(),
-                new GoogleForms());
+                new Gradescope(), new Canvas(options.known()), new Blackboard(options.zone()),
+                new Moodle(options.labId()), new GitHubClassroom(options), new GoogleForms(options));
     }
 
     /**
@@ -58,7 +74,17 @@ public final class Handins implements AutoCloseable {
      * @throws UnusableDataException if there are none in it
      */
     public static Handins in(Path place, Optional<ZoneId> zone) throws IOException, UnusableDataException {
-        Handins handins = new Handins(zone);
+        return read(place, DownloadOptions.of(zone));
+    }
+
+    /**
+     * Finds the submissions for a lab of a course.
+     *
+     * @param place a folder, an archive or a table
+     * @throws UnusableDataException if there are none in it, or it does not fit the worksheet
+     */
+    public static Handins read(Path place, DownloadOptions options) throws IOException, UnusableDataException {
+        Handins handins = new Handins(options);
         try {
             handins.find(place);
             return handins;
@@ -76,18 +102,86 @@ public final class Handins implements AutoCloseable {
         } else if (Files.isRegularFile(place) && FileNames.isArchive(name)) {
             folder(new ClassArchive(temporary, remarks).unpack(place), FileNames.stem(place.getFileName().toString()));
         } else if (Files.isRegularFile(place) && TABLES.stream().anyMatch(name::endsWith)) {
-            Roster roster = new Roster(place, zone, choice, remarks);
+            if (options.worksheet().isPresent()) {
+                throw new UnusableDataException("%s is a table; with --worksheet, name Moodle's download".formatted(place));
+            }
+            Roster roster = new Roster(place, options.zone(), choice, new ClassArchive(temporary, remarks), remarks);
+            isRoster = true;
             students.putAll(roster.students());
-            all.addAll(roster.handins());
+            facts.addAll(roster.facts());
+            addAll(roster.deliveries(), git::ofRow);
         } else if (Files.isRegularFile(place) && SPREADSHEETS.stream().anyMatch(name::endsWith)) {
             throw new UnusableDataException("%s is a spreadsheet; save it as \"CSV UTF-8\" and name that".formatted(place));
         } else {
             throw new UnusableDataException("%s is neither a folder nor a .zip nor a .csv with a roster".formatted(place));
         }
-        if (all.isEmpty() && students.isEmpty()) {
+        if (deliveries.isEmpty() && students.isEmpty()) {
             throw new UnusableDataException(
                     "%s has no submissions in it; it should have a folder or a .zip for each student".formatted(place));
         }
+        students.values().forEach(this::checkId);
+    }
+
+    /** An id that the store has under another name and address must not give this student that person's grades. */
+    private void checkId(Student student) {
+        options.known().owner(student.id()).stream()
+                .flatMap(person -> person.accounts().stream())
+                .filter(account -> account.key().equals(student.id()))
+                .filter(account -> account.contradicts(Account.of(student).name(), student.email()))
+                .forEach(account -> {
+                    reassigned.put(student.id(), student.email());
+                    remarks.say(("the id %s belongs to %s <%s>, so %s is stored as %s; `assay class link` joins"
+                            + " them if they are one person")
+                            .formatted(student.id(), account.name(), account.email(), student.name(), student.email()));
+                });
+    }
+
+    private Student stored(Student student) {
+        return reassigned.containsKey(student.id()) ? withId(student, reassigned.get(student.id())) : student;
+    }
+
+    private static Student withId(Student student, String id) {
+        return new Student(id, student.name().equals(student.id()) ? id : student.name(), student.email());
+    }
+
+    private static Student plain(Student student) {
+        return withId(student, Identifier.parse(student.id()).value());
+    }
+
+    /** The same submissions as {@link #all}, under the keys of accounts and with their origins. */
+    public List<Delivery> deliveries() {
+        return deliveries.stream()
+                .map(one -> new Delivery(
+                        new Handin(stored(one.handin().student()), one.handin().path(), one.handin().submittedAt()),
+                        one.origin(),
+                        one.sequence()))
+                .toList();
+    }
+
+    /** What the download says about its accounts. */
+    public List<Fact> facts() {
+        List<Fact> all = new ArrayList<>();
+        students.values().forEach(student -> all.addAll(Fact.of(stored(student))));
+        List<Fact> stated = new ArrayList<>(facts);
+        // Students who were given the same file are a group, as on Gradescope.
+        deliveries.stream().collect(Collectors.groupingBy(one -> one.handin().path())).values().stream()
+                .filter(same -> same.stream().map(one -> one.handin().student().id()).distinct().count() > 1)
+                .flatMap(List::stream)
+                .forEach(one -> stated.add(
+                        new Fact(one.handin().student().id(), Fact.Kind.GROUP, "submitters of " + one.origin())));
+        stated.forEach(fact ->
+                all.add(new Fact(reassigned.getOrDefault(fact.account(), fact.account()), fact.kind(), fact.value())));
+        return all;
+    }
+
+    /** Whether the instructor wrote the source as a roster. */
+    public boolean isRoster() {
+        return isRoster;
+    }
+
+    /** What preceded the account in the names of all repositories; empty if there were none, or it varied. */
+    public Optional<String> repositoryPrefix() {
+        return repositoryPrefix;
     }
 
     /**
@@ -95,12 +189,15 @@ public final class Handins implements AutoCloseable {
      * time the latest comes last.
      */
     public List<Handin> all() {
-        return List.copyOf(all);
+        return deliveries.stream()
+                .map(Delivery::handin)
+                .map(one -> new Handin(plain(one.student()), one.path(), one.submittedAt()))
+                .toList();
     }
 
     /** All students that are known, those who have handed in nothing too. */
     public List<Student> students() {
-        return List.copyOf(students.values());
+        return students.values().stream().map(Handins::plain).toList();
     }
 
     /** What there is to say about the download: what was passed over, and what it does not tell. */
@@ -127,8 +224,12 @@ public final class Handins implements AutoCloseable {
             for (Path entry : download.rest()) {
                 String name = entry.getFileName().toString();
                 if (Files.isDirectory(entry) || FileNames.isArchive(name)) {
-                    download.take(entry, Upload.of(
-                            Student.of(Files.isDirectory(entry) ? name : FileNames.stem(name)), entry));
+                    String id = Files.isDirectory(entry) ? name : FileNames.stem(name);
+                    download.take(entry, Upload.of(Student.of(id), entry));
+                    if (id.contains(" - ")) {
+                        // Beside other files, the same name is read as one of Google Forms.
+                        download.note(new Fact(id, Fact.Kind.ALIAS, Identifier.file(options.labId(), id)));
+                    }
                 } else {
                     passOver(entry);
                 }
@@ -153,18 +254,47 @@ public final class Handins implements AutoCloseable {
                 : "nobody's submission");
     }
 
-    private void add(DownloadFolder download) throws IOException {
+    private void add(DownloadFolder download) throws IOException, UnusableDataException {
         record Attempt(String student, Optional<Instant> time) {}
+        List<Upload> uploads = options.worksheet().isEmpty()
+                ? download.uploads()
+                : new WorksheetJoin(options.worksheet().get(), options, download).uploads();
         download.students().forEach(student -> students.putIfAbsent(student.id(), student));
+        facts.addAll(download.facts());
+        repositoryPrefix = download.repositoryPrefixes().stream()
+                .filter(prefix -> !prefix.isEmpty() && download.repositoryPrefixes().size() == 1)
+                .findFirst();
         Map<Attempt, List<Upload>> attempts = new LinkedHashMap<>();
-        for (Upload upload : download.uploads()) {
+        for (Upload upload : uploads) {
             students.putIfAbsent(upload.student().id(), upload.student());
             attempts.computeIfAbsent(
                     new Attempt(upload.student().id(), upload.submittedAt()), unused -> new ArrayList<>()).add(upload);
         }
+        List<Delivery> found = new ArrayList<>();
         for (List<Upload> together : attempts.values()) {
-            all.addAll(choice.of(together));
+            for (Handin handin : choice.of(together)) {
+                Upload upload = together.stream()
+                        .filter(one -> Path.of(handin.path()).startsWith(one.path()))
+                        .findFirst()
+                        .orElseGet(() -> Collections.max(together, Comparator.comparingLong(Upload::number)));
+                found.add(new Delivery(handin, upload.path().getFileName().toString(), upload.number()));
+            }
         }
+        addAll(found, one -> Identifier.parse(one.handin().student().id()).kind() == Identifier.Kind.GITHUB
+                ? git.ofClone(one)
+                : List.of(one));
+    }
+
+    private void addAll(List<Delivery> found, Function<Delivery, List<Delivery>> attempts) {
+        Parallel.map(found, Runtime.getRuntime().availableProcessors(), one -> {
+                    try {
+                        return attempts.apply(one);
+                    } catch (RuntimeException | Error failure) {
+                        remarks.say(one.origin(), "its commits cannot be listed, so it has no time: " + failure);
+                        return List.of(one);
+                    }
+                })
+                .forEach(deliveries::addAll);
     }
 
     /**
@@ -180,7 +310,8 @@ public final class Handins implements AutoCloseable {
         }
         Path inner = folders.getFirst();
         List<Path> inside = DownloadFolder.entries(inner);
-        if (inside.stream().anyMatch(one -> FileNames.isSource(one.getFileName().toString()))) {
+        boolean hasLabFolder = !options.labId().isEmpty() && isProject(inner.resolve(options.labId()));
+        if (hasLabFolder || inside.stream().anyMatch(one -> FileNames.isSource(one.getFileName().toString()))) {
             return Optional.empty();
         }
         long submissions = inside.stream()

@@ -3,8 +3,6 @@ package dev.assay.grader.course.handins;
 import dev.assay.grader.course.Student;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Moodle writes {@code Anna Berg_4711_assignsubmission_file/raft.zip}: name, and a number that the student has in this
@@ -12,20 +10,22 @@ import java.util.regex.Pattern;
  * page is called {@code onlinetext}. It is the last submission of each student, with all its files, and no time.
  */
 final class Moodle implements Platform {
-    private static final Pattern ENTRY = Pattern.compile("(.+?)_(\\d+)_assignsubmission_(?:file_?|([a-z]+)_?)(.*)");
+    private final String labId;
+
+    Moodle(String labId) {
+        this.labId = labId;
+    }
 
     @Override
     public void read(DownloadFolder folder) {
         for (Path entry : folder.rest()) {
-            Matcher matcher = ENTRY.matcher(entry.getFileName().toString());
-            if (matcher.matches()) {
-                boolean isTyped = matcher.group(3) != null;
-                boolean isFolder = matcher.group(4).isEmpty();
-                String name = isTyped ? Upload.BY_PLATFORM
-                        : isFolder ? entry.getFileName().toString() : matcher.group(4);
-                folder.take(entry, new Upload(
-                        new Student(matcher.group(2), matcher.group(1), ""), entry, name, Optional.empty(), 0));
-            }
+            MoodleName.parse(entry.getFileName().toString()).ifPresent(parsed -> {
+                String name = parsed.isTyped() ? Upload.BY_PLATFORM
+                        : parsed.fileName().isEmpty() ? entry.getFileName().toString() : parsed.fileName();
+                String key = parsed.key(labId);
+                Student student = new Student(key, parsed.name().isEmpty() ? key : parsed.name(), "");
+                folder.take(entry, new Upload(student, entry, name, Optional.empty(), 0));
+            });
         }
     }
 }

@@ -9,13 +9,11 @@ import java.util.TreeMap;
 
 /** What an instructor should know about a download: what was passed over, and what it does not say. */
 final class Remarks {
-    private static final int SHOWN = 5;
-
     private final Set<String> sentences = new LinkedHashSet<>();
-    private final Map<String, List<String>> things = new TreeMap<>();
+    private final Map<String, Set<String>> things = new TreeMap<>();
 
     /** Something that is said once, however often it is found. */
-    void say(String sentence) {
+    synchronized void say(String sentence) {
         sentences.add(sentence);
     }
 
@@ -24,17 +22,14 @@ final class Remarks {
      *
      * @param what the end of the sentence, behind their names
      */
-    void say(String thing, String what) {
-        things.computeIfAbsent(what, unused -> new ArrayList<>()).add(thing);
+    synchronized void say(String thing, String what) {
+        things.computeIfAbsent(what, unused -> new LinkedHashSet<>()).add(thing);
     }
 
     /** All sentences. */
-    List<String> all() {
+    synchronized List<String> all() {
         List<String> all = new ArrayList<>(sentences);
-        things.forEach((what, names) -> {
-            String more = names.size() > SHOWN ? " and %d more".formatted(names.size() - SHOWN) : "";
-            all.add(String.join(", ", names.subList(0, Math.min(SHOWN, names.size()))) + more + ": " + what);
-        });
+        things.forEach((what, names) -> all.add(String.join(", ", names) + ": " + what));
         return all;
     }
 }

@@ -1,10 +1,14 @@
 package dev.assay.grader.course.handins;
 
 import dev.assay.grader.course.DelimitedTable;
+import dev.assay.grader.course.Delivery;
+import dev.assay.grader.course.Fact;
 import dev.assay.grader.course.Handin;
 import dev.assay.grader.course.Student;
 import dev.assay.grader.course.TimeText;
 import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.gradebook.MoodleWorksheet;
+import dev.assay.grader.course.people.Account;
 import dev.assay.grader.lab.NearName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,9 +18,11 @@ import java.text.Normalizer;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -44,8 +50,10 @@ final class Roster {
         "submitted_at", "time", "submitted", "submission time", "submission timestamp", "submission date",
         "date submitted", "last modified (submission)"
     };
+    static final String[] GROUP = {"group", "group name", "team", "team name", "groups", "gruppe", "gruppen"};
     private static final String[] COMMIT = {"commit", "revision", "commit id", "commit hash", "sha"};
-    private static final List<String> COLUMNS = List.of("student", "path", "name", "email", "submitted_at", "commit");
+    private static final List<String> COLUMNS =
+            List.of("student", "path", "name", "email", "submitted_at", "commit", "group");
     /** So many rows may stand above the header. */
     private static final int MOST_TITLE_ROWS = 20;
 
@@ -54,7 +62,10 @@ final class Roster {
     private final SubmissionChoice choice;
     private final Remarks remarks;
     private final Map<String, Student> students = new LinkedHashMap<>();
-    private final List<Handin> handins = new ArrayList<>();
+    private final List<Delivery> deliveries = new ArrayList<>();
+    private final List<Fact> facts = new ArrayList<>();
+    private final ClassArchive archives;
+    private final Map<Path, Path> unpacked = new HashMap<>();
 
     /**
      * Reads a roster.
@@ -63,7 +74,9 @@ final class Roster {
      * @param choice decides where a path leads to a folder with several files
      * @throws UnusableDataException if it is none, or a row makes no sense
      */
-    Roster(Path file, Optional<ZoneId> zone, SubmissionChoice choice, Remarks remarks) throws IOException, UnusableDataException {
+    Roster(Path file, Optional<ZoneId> zone, SubmissionChoice choice, ClassArchive archives, Remarks remarks)
+            throws IOException, UnusableDataException {
+        this.archives = archives;
         this.file = file;
         this.zone = zone;
         this.choice = choice;
@@ -75,16 +88,25 @@ final class Roster {
         return students;
     }
 
-    List<Handin> handins() {
-        return handins;
+    List<Delivery> deliveries() {
+        return deliveries;
     }
 
-    private DelimitedTable headed(DelimitedTable table) throws UnusableDataException {
+    List<Fact> facts() {
+        return facts;
+    }
+
+    private DelimitedTable headed(DelimitedTable table) throws IOException, UnusableDataException {
         for (int row = 0; row < Math.min(MOST_TITLE_ROWS, table.rows().size()); row++) {
             DelimitedTable rest = table.from(row);
             if (rest.column(STUDENT) >= 0 && rest.column(PATH) >= 0) {
                 return rest;
             }
+        }
+        if (MoodleWorksheet.isOne(file)) {
+            throw new UnusableDataException(
+                    "%s is a Moodle grading worksheet; name the .zip with --submissions and this file with --worksheet"
+                            .formatted(file));
         }
         List<String> header = Stream.of(table.rows().getFirst().values()).map(String::strip).toList();
         String near = Stream.of("student", "path")
@@ -110,7 +132,11 @@ final class Roster {
         int email = known(table, known, EMAIL);
         int time = known(table, known, TIME);
         int commit = known(table, known, COMMIT);
+        int group = known(table, known, GROUP);
         tellUnknown(table.rows().getFirst(), known);
+        if (table.rows().size() == 1) {
+            throw new UnusableDataException("%s has only a header; add a row for each student".formatted(file));
+        }
         for (CSVRecord row : table.rows().subList(1, table.rows().size())) {
             String student = DelimitedTable.cell(row, id);
             if (student.isEmpty()) {
@@ -118,13 +144,19 @@ final class Roster {
             }
             String called = !DelimitedTable.cell(row, name).isEmpty() ? DelimitedTable.cell(row, name)
                     : (DelimitedTable.cell(row, first) + " " + DelimitedTable.cell(row, last)).strip();
-            Student whole = students.merge(
-                    student,
-                    new Student(student, called.isEmpty() ? student : called, DelimitedTable.cell(row, email)),
-                    Roster::together);
+            Student stated = new Student(student, called.isEmpty() ? student : called, DelimitedTable.cell(row, email));
+            if (students.containsKey(student) && Account.of(students.get(student)).contradicts(called, stated.email())) {
+                throw new UnusableDataException("%s: row %d gives the id %s to %s, and an earlier row gives it to %s; fix one"
+                        .formatted(file, row.getRecordNumber(), student, called, students.get(student).name()));
+            }
+            Student whole = students.merge(student, stated, Roster::together);
+            if (!DelimitedTable.cell(row, group).isEmpty()) {
+                facts.add(new Fact(student, Fact.Kind.TEAM, DelimitedTable.cell(row, group)));
+            }
             if (!DelimitedTable.cell(row, path).isEmpty()) {
-                handins.add(new Handin(
-                        whole, place(row, path, DelimitedTable.cell(row, commit)), time(row, DelimitedTable.cell(row, time))));
+                Handin handin = new Handin(
+                        whole, place(row, path, DelimitedTable.cell(row, commit)), time(row, DelimitedTable.cell(row, time)));
+                deliveries.add(new Delivery(handin, DelimitedTable.cell(row, path), 0));
             }
         }
     }
@@ -167,7 +199,7 @@ final class Roster {
         }
         Path resolved;
         try {
-            resolved = existing(path);
+            resolved = unpacked(existing(path));
         } catch (InvalidPathException e) {
             throw new UnusableDataException("%s: row %d has the path \"%s\", which no file here can have".formatted(
                     file, row.getRecordNumber(), path));
@@ -175,10 +207,44 @@ final class Roster {
         if (!commit.isEmpty()) {
             return "git:" + resolved + "@" + commit;
         }
+        List<Upload> loose = looseFiles(resolved);
+        if (!loose.isEmpty()) {
+            return choice.of(loose).getLast().path();
+        }
         Upload upload = Upload.of(Student.of(path), resolved);
         return SubmissionChoice.opened(upload).equals(List.of(upload))
                 ? resolved.toString()
                 : choice.of(List.of(upload)).getLast().path();
+    }
+
+    /** A path may lead into a download that is still packed: {@code download.zip/ada/project.zip}. */
+    private Path unpacked(Path path) throws IOException, UnusableDataException {
+        for (Path above = path.getParent(); above != null && !Files.isDirectory(above); above = above.getParent()) {
+            if (Files.isRegularFile(above) && above.toString().toLowerCase(Locale.ROOT).endsWith(".zip")) {
+                if (!unpacked.containsKey(above)) {
+                    unpacked.put(above, archives.unpack(above));
+                }
+                return unpacked.get(above).resolve(above.relativize(path));
+            }
+        }
+        return path;
+    }
+
+    /**
+     * In a Moodle download without folders, the name that the folder would have stands for all of a student's files.
+     */
+    private static List<Upload> looseFiles(Path path) throws IOException {
+        if (Files.exists(path) || MoodleName.parse(String.valueOf(path.getFileName())).isEmpty()
+                || !Files.isDirectory(path.getParent())) {
+            return List.of();
+        }
+        String prefix = path.getFileName() + "_";
+        return DownloadFolder.entries(path.getParent()).stream()
+                .filter(file -> file.getFileName().toString().startsWith(prefix))
+                .map(file -> new Upload(
+                        Student.of(prefix), file, file.getFileName().toString().substring(prefix.length()),
+                        Optional.empty(), 0))
+                .toList();
     }
 
     /** Spreadsheets and disks spell an umlaut in one or in two characters, each in their own way. */

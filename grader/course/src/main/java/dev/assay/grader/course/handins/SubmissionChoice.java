@@ -1,6 +1,7 @@
 package dev.assay.grader.course.handins;
 
 import dev.assay.grader.course.Handin;
+import dev.assay.grader.course.people.Identifier;
 import dev.assay.grader.intake.Intake;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,9 +60,27 @@ final class SubmissionChoice {
         }
         if (chosen.size() > 1 && chosen.getFirst().number() == chosen.getLast().number()) {
             remarks.say("%s has %d projects, and nothing says which came last; %s counts as the last".formatted(
-                    chosen.getLast().student().id(), chosen.size(), chosen.getLast().name()));
+                    Identifier.parse(chosen.getLast().student().id()).value(), chosen.size(), chosen.getLast().name()));
         }
-        return chosen.stream().map(one -> handin(one, one.path())).toList();
+        List<Handin> handins = new ArrayList<>();
+        for (Upload one : chosen) {
+            handins.add(handin(one, readable(one.path())));
+        }
+        return handins;
+    }
+
+    /** A file name that is not valid UTF-8, as some unzip programs write it, cannot be passed on as text. */
+    private Path readable(Path path) throws IOException {
+        if (path.toString().indexOf('\uFFFD') < 0) {
+            return path;
+        }
+        Path copy = folder.folder().resolve(path.getFileName().toString().replace('\uFFFD', '_'));
+        try (Stream<Path> files = Files.walk(path)) {
+            for (Path file : files.toList()) {
+                folder.write(() -> Files.copy(file, copy.resolve(path.relativize(file)), LinkOption.NOFOLLOW_LINKS));
+            }
+        }
+        return copy;
     }
 
     private static Handin handin(Upload upload, Path path) {
@@ -73,7 +92,11 @@ final class SubmissionChoice {
     }
 
     private static boolean hasSources(Upload upload) {
-        return new Intake().holdsSources(upload.path().toString());
+        try {
+            return new Intake().holdsSources(upload.path().toString());
+        } catch (RuntimeException | Error failure) {
+            return true; // Grading meets the same failure, and reports it for this submission alone.
+        }
     }
 
     /** A folder in which archives lie and no sources is how platforms pack what was handed in. */

@@ -148,17 +148,17 @@ class ClassFeedbackTest {
                 Raft: 0 / 100
                 0 of 2 tests passed.
 
-                Begin with P1: Title of P1
+                Start with P1: Title of P1
                     M2: No vote.
                     Hint: Hint of P1
-                1 more test has failed; what fails later is often only a consequence.
+                1 more test has failed, often only as a consequence.
 
                 In your project's folder, this lets P1 fail again:
                     ./assay check
 
                 report.html has the whole report; open it in a browser.
                 """, text(files, "students/ann/feedback.txt"));
-        assertTrue(text(files, "students/a_.._nn/feedback.txt").contains("Only hidden tests have failed"));
+        assertTrue(text(files, "students/a_.._nn/feedback.txt").contains("A1 is a hidden test"));
         files.forEach((path, file) -> {
             String all = new String(file.bytes(), StandardCharsets.UTF_8);
             assertFalse(all.contains(SECRET) || all.contains("Hint of A1") || all.contains("traces/"), path);
@@ -173,7 +173,7 @@ class ClassFeedbackTest {
         store.correct(new Correction(
                 LAB, "ann", submission, Optional.of("A1"), Optional.of(40_00), "Shown in the <oral> exam.", Instant.EPOCH));
         SortedMap<String, Bundle.Item> files = feedback(Optional.empty()).files().items();
-        String sentence = "Your mark is 40 points. A1 corrected from 0 to 40 points: Shown in the ";
+        String sentence = "Your final grade is 40 points. A1 corrected from 0 to 40 points: Shown in the ";
         assertTrue(text(files, "students/ann/feedback.txt").contains(sentence + "<oral> exam."));
         assertTrue(text(files, "students/ann/report.html").contains(sentence + "&lt;oral&gt; exam."));
     }

@@ -60,7 +60,8 @@ class CanvasColumnTest {
         assertEquals("Raft (77)", filled.column());
         assertEquals(
                 List.of(
-                        "1 mark, out of 20 points", "1 student without a mark, so what is there stays",
+                        "1 mark, out of 20 points", 
+                        "no mark, so what is there stays (Nothing was handed in that counts.): max",
                         "not in the export: eva", "not assigned to them in Canvas, so nothing was filled in: zoe"),
                 filled.notes());
     }

@@ -150,8 +150,7 @@ class GradebookTest {
             String text = format.of(marks, TERMS) + format.notes(marks, TERMS);
             assertTrue(text.contains("3 days late, 2 of them free."), text);
             assertTrue(text.contains("Cannot be graded: A.java:1: no"), text);
-            // LTI knows no score without points.
-            assertEquals(format != MarkTable.LTI, text.contains("11 days late, too late to count."), text);
+            assertTrue(text.contains("11 days late, too late to count."), text);
         }
     }
 

@@ -1,0 +1,81 @@
+package dev.assay.grader.course;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
+import dev.assay.grader.lab.CourseKey;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.Overrides;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The instructor's choices that decide the scores in a lab. The store records them, so that a forgotten flag cannot
+ * give the same sources two different scores.
+ *
+ * @param overrides a description of the overrides; empty if there are none
+ * @param courseKey the fingerprint of the course key; empty if there is none
+ */
+public record GradingSettings(String overrides, String courseKey) {
+    private static final String OVERRIDES = "overrides";
+    private static final String COURSE_KEY = "course key";
+
+    /** The settings of a lab as it is about to be graded. */
+    public static GradingSettings of(Lab lab) {
+        return new GradingSettings(
+                lab.overrides().map(Overrides::words).orElse(""),
+                lab.courseKey().map(CourseKey::fingerprint).orElse(""));
+    }
+
+    /**
+     * How these settings differ from those under which a lab was graded.
+     *
+     * @return one phrase for each difference; empty if there is none, or if the lab has no submissions
+     */
+    public List<String> differences(ClassStore store, String labId) {
+        Ledger ledger = store.ledger();
+        Optional<Submission> graded = ledger.submissions(labId).values().stream()
+                .flatMap(List::stream)
+                .filter(Submission::wasRead)
+                .findFirst();
+        if (graded.isEmpty()) {
+            return List.of();
+        }
+        List<String> differences = new ArrayList<>();
+        // Earlier releases recorded no settings. Their scores state the overrides, but not the key.
+        String oldOverrides = store.history()
+                .setting(labId, OVERRIDES)
+                .orElseGet(() -> statedOverrides(ledger.scoreJson(graded.get())));
+        if (!oldOverrides.equals(overrides)) {
+            differences.add("it was graded %s, and this run is %s".formatted(describe(oldOverrides), describe(overrides)));
+        }
+        String oldKey = store.history().setting(labId, COURSE_KEY).orElse(courseKey);
+        if (!oldKey.equals(courseKey)) {
+            differences.add(
+                    oldKey.isEmpty()
+                            ? "it was graded without a course key, and this run has one"
+                            : "it was graded with a course key, and this run has "
+                                    + (courseKey.isEmpty() ? "none" : "another one"));
+        }
+        return differences;
+    }
+
+    /** Records that a lab is graded under these settings from now on. */
+    public void record(ClassStore store, String labId) {
+        store.history().record(labId, OVERRIDES, overrides);
+        store.history().record(labId, COURSE_KEY, courseKey);
+    }
+
+    private static String statedOverrides(byte[] scoreJson) {
+        JsonElement stated = JsonParser.parseString(new String(scoreJson, StandardCharsets.UTF_8))
+                .getAsJsonObject()
+                .getAsJsonObject("lab")
+                .get("overrides");
+        return stated == null || stated.isJsonNull() ? "" : stated.getAsString();
+    }
+
+    private static String describe(String overrides) {
+        return overrides.isEmpty() ? "without overrides" : "with overrides (%s)".formatted(overrides);
+    }
+}

@@ -1,0 +1,168 @@
+package dev.assay.grader.course.handins;
+
+import dev.assay.grader.course.DelimitedTable;
+import dev.assay.grader.course.Fact;
+import dev.assay.grader.course.Student;
+import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.gradebook.MoodleWorksheet;
+import dev.assay.grader.course.people.Identifier;
+import dev.assay.grader.course.people.Names;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.commons.csv.CSVRecord;
+
+/**
+ * Reads a list of students as a platform exports it: a Canvas gradebook or group list, Moodle's participants, grades or
+ * worksheet, the roster of Gradescope, Blackboard, GitHub Classroom or Classroom 50, or a table of the instructor's
+ * own.
+ */
+public final class ClassListFile {
+    private static final int MAX_TITLE_ROWS = 20;
+    private static final List<String> IDS = List.of(
+            "student", "id", "student id", "sid", "sis user id", "id number", "id-nummer", "matrikelnummer", "user id",
+            "identifier", "login", "username", "anmeldename", "sis login id", "login id");
+    private static final String[] EMAIL = {"email", "email address", "mail", "e-mail-adresse"};
+    private static final String[] NAME = {"name", "full name", "student name", "display name", "vollständiger name"};
+    private static final String[] FIRST_NAME = {"first name", "given name", "vorname"};
+    private static final String[] LAST_NAME = {"last name", "surname", "family name", "nachname"};
+
+    private final DelimitedTable table;
+    private final List<Integer> ids = new ArrayList<>();
+    private final int canvas;
+    private final int github;
+    private final int email;
+    private final int name;
+    private final int firstName;
+    private final int lastName;
+    private final int group;
+
+    private ClassListFile(DelimitedTable table, boolean isWorksheet) {
+        this.table = table;
+        boolean isGradebook = table.column("id") >= 0
+                && table.column("student", "lastname") >= 0
+                && table.column("section", "sis login id", "sis user id") >= 0;
+        canvas = isGradebook ? table.column("id") : table.column("canvas", "canvas id", "canvas user id");
+        github = table.column("github id") >= 0
+                ? table.column("github username", "username", "github id")
+                : table.column("github", "github username", "github account");
+        email = table.column(EMAIL);
+        name = isGradebook ? table.column("student") : table.column(NAME);
+        firstName = table.column(FIRST_NAME);
+        lastName = table.column(LAST_NAME);
+        group = table.column(Roster.GROUP);
+        // A worksheet's identifier is valid in one assignment only.
+        IDS.stream()
+                .map(table::column)
+                .filter(column -> !isWorksheet && column >= 0 && !List.of(canvas, github, name).contains(column))
+                .forEach(ids::add);
+    }
+
+    /**
+     * The facts in a class list.
+     *
+     * @throws UnusableDataException if it identifies no student, or gives two students the same id
+     */
+    public static List<Fact> students(Path file) throws IOException, UnusableDataException {
+        ClassListFile list = open(file);
+        return list.facts((key, row) -> new Fact(key, Fact.Kind.LISTED, ""));
+    }
+
+    /**
+     * The facts in a list of the groups for one lab.
+     *
+     * @throws UnusableDataException as {@link #students} does, or if it has no column for the group
+     */
+    public static List<Fact> groups(Path file) throws IOException, UnusableDataException {
+        ClassListFile list = open(file);
+        if (list.group < 0) {
+            throw new UnusableDataException("%s has no column \"group\"; add one with each student's group".formatted(file));
+        }
+        return list.facts((key, row) -> new Fact(key, Fact.Kind.TEAM, DelimitedTable.cell(row, list.group)));
+    }
+
+    private static ClassListFile open(Path file) throws IOException, UnusableDataException {
+        if (!Files.isRegularFile(file)) {
+            throw new UnusableDataException("there is no file %s".formatted(file));
+        }
+        DelimitedTable table = DelimitedTable.read(file);
+        boolean isWorksheet = MoodleWorksheet.isOne(file);
+        for (int row = 0; row < Math.min(MAX_TITLE_ROWS, table.rows().size()); row++) {
+            ClassListFile list = new ClassListFile(table.from(row), isWorksheet);
+            if (!list.ids.isEmpty() || list.email >= 0 || list.canvas >= 0 || list.github >= 0) {
+                return list;
+            }
+        }
+        throw new UnusableDataException(
+                "%s has no column that identifies students; name one student, email, github or canvas".formatted(file));
+    }
+
+    private List<Fact> facts(BiFunction<String, CSVRecord, Fact> membership) throws UnusableDataException {
+        List<Fact> facts = new ArrayList<>();
+        Map<String, Student> seen = new HashMap<>();
+        for (CSVRecord row : table.rows().subList(1, table.rows().size())) {
+            List<String> identifiers = identifiers(row);
+            String fullName = fullName(row);
+            // Canvas has rows for the points possible, and for the account with which teachers try a course.
+            if (identifiers.isEmpty() || (canvas >= 0 && fullName.equals("Test Student"))) {
+                continue;
+            }
+            String key = identifiers.getFirst();
+            Student student = new Student(key, fullName.isEmpty() ? key : fullName, DelimitedTable.cell(row, email));
+            Student earlier = seen.put(key, student);
+            if (earlier != null && !earlier.equals(student)) {
+                throw new UnusableDataException("%s: row %d has the id %s, which an earlier row gives to %s; fix one"
+                        .formatted(table.place(), row.getRecordNumber(), key, earlier.name()));
+            }
+            facts.addAll(Fact.of(student));
+            identifiers.stream()
+                    .skip(1)
+                    .filter(alias -> !alias.equals(student.email()))
+                    .forEach(alias -> facts.add(new Fact(key, Fact.Kind.ALIAS, alias)));
+            facts.add(membership.apply(key, row));
+        }
+        if (facts.isEmpty()) {
+            throw new UnusableDataException("%s has only a header; add a row for each student".formatted(table.place()));
+        }
+        return facts;
+    }
+
+    /** The best id first. */
+    private List<String> identifiers(CSVRecord row) {
+        return Stream.of(
+                        ids.stream().map(column -> DelimitedTable.cell(row, column)),
+                        Stream.of(DelimitedTable.cell(row, email)).filter(Identifier::isAddress),
+                        nonEmpty(row, github).map(Identifier::github),
+                        nonEmpty(row, canvas).map(Identifier::canvas))
+                .flatMap(Function.identity())
+                .filter(text -> !Names.letters(text).isEmpty() && !text.equalsIgnoreCase("n/a"))
+                .distinct()
+                .sorted(Comparator.comparing(text -> Identifier.parse(text).kind()))
+                .toList();
+    }
+
+    private static Stream<String> nonEmpty(CSVRecord row, int column) {
+        return Stream.of(DelimitedTable.cell(row, column)).filter(text -> !text.isEmpty());
+    }
+
+    private String fullName(CSVRecord row) {
+        return Stream.of(
+                        nonEmpty(row, name),
+                        Stream.of((DelimitedTable.cell(row, firstName) + " " + DelimitedTable.cell(row, lastName)).strip()),
+                        // GitHub Classroom's identifier is often a name.
+                        identifiers(row).stream().filter(text -> Identifier.parse(text).kind() == Identifier.Kind.NAME))
+                .flatMap(Function.identity())
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .map(text -> text.replaceFirst("^([^,]+), *([^,]+)$", "$2 $1"))
+                .orElse("");
+    }
+}

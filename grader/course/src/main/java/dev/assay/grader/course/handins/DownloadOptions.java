@@ -1,0 +1,43 @@
+package dev.assay.grader.course.handins;
+
+import dev.assay.grader.course.gradebook.MoodleWorksheet;
+import dev.assay.grader.course.people.ClassList;
+import dev.assay.grader.intake.Intake;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What is known about a download besides its files.
+ *
+ * @param zone the time zone of times without an offset; empty if unknown
+ * @param intake reads the lab's sources from a submission
+ * @param worksheet Moodle's offline grading worksheet for the same assignment
+ * @param repositoryPrefix what precedes the account in the names of git repositories, if the instructor has said so
+ * @param earlierPrefix the prefix that an earlier run for this lab has found
+ * @param maxCommits how many commits of a repository count as attempts, the latest first; 0 to grade a clone as it is
+ * @param known the people that the store already has
+ */
+public record DownloadOptions(
+        String labId,
+        Optional<ZoneId> zone,
+        Intake intake,
+        Optional<MoodleWorksheet> worksheet,
+        Optional<String> repositoryPrefix,
+        Optional<String> earlierPrefix,
+        int maxCommits,
+        ClassList known) {
+
+    /** Options for reading a download without a course. */
+    public static DownloadOptions of(Optional<ZoneId> zone) {
+        return new DownloadOptions(
+                "",
+                zone,
+                new Intake(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                0,
+                new ClassList(List.of(), List.of()));
+    }
+}

@@ -1,0 +1,84 @@
+package dev.assay.grader.course;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.course.gradebook.Policy;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("A git repository")
+class GitAttemptsTest {
+    private static final String CLONE = "kv-submissions/kv-ada";
+
+    @TempDir
+    private Path folder;
+
+    private FakeCourse course;
+
+    @BeforeEach
+    void open() throws Exception {
+        course = new FakeCourse(folder);
+    }
+
+    @AfterEach
+    void close() {
+        course.close();
+    }
+
+    @Test
+    @DisplayName("is not late because of a commit that leaves the sources alone")
+    void commitAfterDeadline() throws Exception {
+        course.project(CLONE, 100);
+        course.commit(CLONE, "2026-10-08T12:00:00+02:00");
+        course.write(CLONE + "/README.md", "notes");
+        course.commit(CLONE, "2026-10-12T12:00:00+02:00");
+        course.policy = FakeCourse.policy(Policy.Attempts.LAST, FakeCourse.DUE);
+        course.grade("kv-submissions");
+
+        assertEquals("{ada=100}", course.grades());
+        assertEquals(1, course.store.attempts(FakeCourse.LAB).size());
+    }
+
+    @Test
+    @DisplayName("has an attempt for each commit that changes the sources, and the policy chooses")
+    void earlierCommits() throws Exception {
+        for (String[] commit : new String[][] {{"90", "08"}, {"100", "12"}, {"99", "25"}}) {
+            course.project(CLONE, Integer.parseInt(commit[0]));
+            course.commit(CLONE, "2026-10-%sT12:00:00+02:00".formatted(commit[1]));
+        }
+        course.grade("kv-submissions");
+
+        assertEquals("{ada=90}", course.grades());
+        course.policy = FakeCourse.policy(Policy.Attempts.LAST, FakeCourse.DUE);
+        assertEquals("{ada=70}", course.grades());
+    }
+
+    @Test
+    @DisplayName("may hold a folder for each lab, and a commit to another lab changes nothing")
+    void oneRepositoryATerm() throws Exception {
+        course.project("ada/kv", 100);
+        course.commit("ada", "2026-10-08T12:00:00+02:00");
+        course.write("ada/chat/src/main/java/chat/Solution.java", "package chat; class Solution {} // worth 5");
+        course.commit("ada", "2026-10-20T12:00:00+02:00");
+        course.write("roster.csv", "student,path,commit\nfolder,ada/kv,HEAD\ntop,ada,HEAD\n");
+        course.grade("roster.csv");
+
+        assertEquals("{folder=100, top=100}", course.grades());
+    }
+
+    @Test
+    @DisplayName("with uncommitted changes is reported")
+    void uncommitted() throws Exception {
+        course.project(CLONE, 62);
+        course.commit(CLONE, "2026-10-08T12:00:00+02:00");
+        course.project(CLONE, 100);
+        course.grade("kv-submissions");
+
+        assertTrue(course.remarks.toString().contains("kv-ada: has uncommitted changes"), course.remarks.toString());
+    }
+}

@@ -1,0 +1,156 @@
+package dev.assay.grader.course;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.intake.Intake;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@DisplayName("An instructor's mistake")
+class UndoTest {
+    private static final String ROSTER = "student,name,email,path,submitted_at\n";
+
+    @TempDir
+    private Path folder;
+
+    private FakeCourse open(String place) throws Exception {
+        FakeCourse course = FakeCourse.in(folder, place);
+        course.project("full", 100);
+        course.project("partial", 62);
+        return course;
+    }
+
+    private static Run.Outcome grade(FakeCourse course, String name, String rows) throws Exception {
+        course.write(name, ROSTER + rows);
+        return course.grade(name);
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.assay.grader.course.ClassStoreTest#places")
+    @DisplayName("in a roster's time or path is corrected by grading the corrected roster")
+    void correctedRoster(String place) throws Exception {
+        try (FakeCourse course = open(place)) {
+            String wrong = "ty,,,full,2026-09-12T10:00:00+02:00\nann,,,full,\nbo,,,partial,\n";
+            grade(course, "roster.csv", wrong);
+            Run.Outcome second =
+                    grade(course, "roster.csv", "ty,,,full,2026-10-12T10:00:00+02:00\nann,,,partial,\nbo,,,full,\n");
+            assertEquals("{ann=62, bo=100, ty=70}", course.grades());
+            assertEquals(3, second.replaced().size());
+
+            course.store.withdrawRun(second.number(), "The first one was right.");
+            assertEquals("{ann=100, bo=62, ty=100}", course.grades());
+
+            Run.Outcome third = grade(course, "roster.csv", "ann,,,full,\nbo,,,partial,\n");
+            assertEquals(List.of("ty"), third.absent().stream().map(Run.Row::account).toList());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.assay.grader.course.ClassStoreTest#places")
+    @DisplayName("of a whole run is withdrawn with its students and names, even if the command was repeated")
+    void withdrawnRun(String place) throws Exception {
+        try (FakeCourse course = open(place)) {
+            grade(course, "right.csv", "ann,Ann Lee,,partial,\n");
+            grade(course, "wrong.csv", "ann,Somebody Else,,full,\nbo,,,full,\n");
+            long run = course.grade("wrong.csv").number();
+            long action = course.store.withdrawRun(run, "Another course's roster.");
+            assertEquals("{ann=62}", course.grades());
+            assertEquals("Ann Lee", course.person("ann").student().name());
+
+            course.act(Action.Kind.UNDO, "", Long.toString(action));
+            assertEquals("{ann=100, bo=100}", course.grades());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.assay.grader.course.ClassStoreTest#places")
+    @DisplayName("about one submission stays fixed when the same roster is graded again")
+    void withdrawAndRetime(String place) throws Exception {
+        try (FakeCourse course = open(place)) {
+            grade(course, "roster.csv", "ann,,,full,2026-10-08T10:00:00Z\nbo,,,full,2026-10-12T10:00:00Z\ncy,,,full,\n");
+            for (Action action : List.of(
+                    Action.of(Action.Kind.WITHDRAW, "ann", "", "It was Bo's."),
+                    Action.of(Action.Kind.RETIME, "bo", "2026-10-10T10:00:00Z", "Sent by e-mail."))) {
+                Submission meant = course.store.ledger().counted(FakeCourse.LAB, action.account()).getLast();
+                course.store.history().add(action.about(FakeCourse.LAB, meant.digest(), meant.storedAt()));
+            }
+            course.act(Action.Kind.DROP, "cy", "");
+            course.grade("roster.csv");
+
+            assertEquals("{ann=-, bo=90}", course.grades());
+            assertEquals("The submission was withdrawn: It was Bo's.", course.term().marks().getFirst().remark());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.assay.grader.course.ClassStoreTest#places")
+    @DisplayName("in a merge is undone, and each student keeps their own correction")
+    void merge(String place) throws Exception {
+        try (FakeCourse course = open(place)) {
+            grade(course, "roster.csv", "ann,,,full,\nalee,,,partial,\n");
+            String partial = course.store.ledger().counted(FakeCourse.LAB, "alee").getLast().digest();
+            long merge = course.act(Action.Kind.MERGE, "alee", "ann");
+            course.store.correct(new Correction(
+                    FakeCourse.LAB, "ann", partial, Optional.empty(), Optional.of(70_00), "Oral exam.", Instant.EPOCH));
+            assertEquals("{ann=100}", course.grades());
+
+            course.act(Action.Kind.UNDO, "", Long.toString(merge));
+            assertEquals("{alee=70, ann=100}", course.grades());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.assay.grader.course.ClassStoreTest#places")
+    @DisplayName("is no reason to keep an erased student's data, while teammates keep their grade")
+    void erase(String place) throws Exception {
+        try (FakeCourse course = open(place)) {
+            course.write("own/src/main/java/kv/Solution.java", "package kv; class Solution {} // worth 41");
+            long wrong = grade(course, "wrong.csv", "zq-old,Zelda Quist,zelda@example.org,own,\n").number();
+            course.store.withdrawRun(wrong, "Wrong file.");
+            course.write("roster.csv", "student,name,email,path,group\nzq7,Zelda"
+                    + " Quist,zelda@example.org,full,Red\nbo,,,,Red\n");
+            course.grade("roster.csv");
+            String own = new Intake().read(folder.resolve("own").toString()).digest();
+            course.store.note(FakeCourse.LAB, new Similarity(List.of(new Similarity.Pair("zq7", "bo", 90)), List.of(), List.of()));
+            course.act(Action.Kind.DROP, "zq7", "");
+
+            course.store.erase(course.person("zq7"), "On request.");
+
+            assertEquals("{bo=100}", course.grades());
+            assertEquals(Optional.empty(), course.store.submission(own));
+            String stored = place.equals("file") ? bytesOfStore() : rowsOfStore(course);
+            assertTrue(stored.contains("On request."));
+            Stream.of("zq7", "zq-old", "Quist", "zelda@", own).forEach(text -> assertFalse(stored.contains(text), text));
+        }
+    }
+
+    private String bytesOfStore() throws IOException {
+        return Files.readString(folder.resolve("class.db"), StandardCharsets.ISO_8859_1)
+                + Files.readString(folder.resolve("class.db-wal"), StandardCharsets.ISO_8859_1);
+    }
+
+    private static String rowsOfStore(FakeCourse course) throws SQLException {
+        try (Connection connection = course.store.source().getConnection();
+                Statement statement = connection.createStatement();
+                ResultSet all = statement.executeQuery("select schema_to_xml(current_schema(), true, false, '')")) {
+            all.next();
+            return all.getString(1);
+        }
+    }
+}
