@@ -156,7 +156,7 @@ class UnpackLimitsTest {
 
     @Test
     void the_holes_of_a_sparse_file_count_as_unpacked() throws Exception {
-        byte[] tar = tarWithHeader("30 GNU.sparse.size=6000000000\n31 GNU.sparse.map=6000000000,0\n");
+        byte[] tar = tarWithHeader("30 GNU.sparse.size=2000000000\n31 GNU.sparse.map=2000000000,0\n");
         assertEquals("the archive has more than 512 MB unpacked; pack the sources of the project alone", rejection(tar));
     }
 
