@@ -20,6 +20,8 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
+          # .ci/style needs the history.
+          fetch-depth: 0
       - uses: actions/setup-java@v6
         with:
           distribution: temurin

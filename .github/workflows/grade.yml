@@ -10,13 +10,17 @@ on:
   workflow_dispatch:
     inputs:
       lab:
-        description: The lab's id; the students' repositories are called LAB-anything
+        description: The lab's id
         type: string
         required: true
       organization:
         description: Whose repositories they are
         type: string
         required: true
+      prefix:
+        description: The students' repositories are named PREFIX-USER; for Classroom 50 give CLASSROOM-ASSIGNMENT. Empty for the lab's id
+        type: string
+        required: false
       deadline:
         description: The last moment that counts, like 2026-10-01T23:59:59Z; empty for now
         type: string
@@ -47,8 +51,9 @@ jobs:
         env:
           GH_TOKEN: ${{ secrets.SUBMISSIONS_TOKEN }}
           ORGANIZATION: ${{ inputs.organization }}
+          PREFIX: ${{ inputs.prefix || inputs.lab }}
           DEADLINE: ${{ inputs.deadline }}
-        run: .github/fetch-submissions "$ORGANIZATION" "$LAB" "$RUNNER_TEMP/submissions" "$DEADLINE"
+        run: .github/fetch-submissions "$ORGANIZATION" "$PREFIX" "$RUNNER_TEMP/submissions" "$DEADLINE"
       - name: Put the course key into a file
         env:
           COURSE_KEY: ${{ secrets.COURSE_KEY }}

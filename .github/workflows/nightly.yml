@@ -14,7 +14,9 @@ concurrency:
   group: nightly
 
 jobs:
+  # An instructor's private copy needs its minutes for grading, so there these jobs run only on request.
   other-seeds:
+    if: github.event_name == 'workflow_dispatch' || vars.NIGHTLY == 'true' || github.event.repository.visibility == 'public'
     runs-on: ubuntu-latest
     timeout-minutes: 300
     steps:
@@ -31,3 +33,19 @@ jobs:
       - run: ./assay verify --mutants --only reference
       - run: ./assay verify --matrix
       - run: git diff --exit-code solutions
+
+  stress:
+    if: github.event_name == 'workflow_dispatch' || vars.NIGHTLY == 'true' || github.event.repository.visibility == 'public'
+    runs-on: ubuntu-latest
+    timeout-minutes: 300
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: ./assay verify --stress --runs 5
+      - run: ./assay verify --stress --only reference --runs 1000

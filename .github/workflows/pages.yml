@@ -13,7 +13,9 @@ concurrency:
   group: pages
 
 jobs:
+  # Pages is usually off in an instructor's private copy, where this would fail at each push.
   build:
+    if: github.event_name == 'workflow_dispatch' || vars.PAGES == 'true' || github.event.repository.visibility == 'public'
     runs-on: ubuntu-latest
     timeout-minutes: 15
     steps:
