@@ -33,6 +33,9 @@ import org.apache.commons.csv.CSVRecord;
 public final class JPlag {
     private static final int MOST_PAIRS = 100;
     private static final int MOST_CHARS = 1_000;
+    /** Without it JPlag asks api.github.com for its latest version, with no timeout. It exists from 6.3.0 on. */
+    private static final String SKIP_VERSION_CHECK = "--skip-version-check";
+
     private static final String RESULTS = "results";
     /** What the skeleton is compared as has fewer tokens than a match. */
     private static final Pattern SMALL_BASE = Pattern.compile("(?i)base ?code.*below the minimum");
@@ -83,6 +86,22 @@ public final class JPlag {
         }
     }
 
+    /** Whether a class of JPlag's command line declares the option; older versions would reject it. */
+    static boolean canSkipVersionCheck(Path jar) {
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            for (ZipEntry entry : zip.stream().filter(one -> one.getName().startsWith("de/jplag/cli/")).toList()) {
+                byte[] bytes = zip.getInputStream(entry).readAllBytes();
+                if (new String(bytes, StandardCharsets.ISO_8859_1).contains(SKIP_VERSION_CHECK)) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (IOException e) {
+            throw new UserFacingException(
+                    "JPlag (%s) cannot be read as a jar: %s; download it again".formatted(jar, e.getMessage()), e);
+        }
+    }
+
     private static String name(int index) {
         return "%04d".formatted(index + 1);
     }
@@ -93,6 +112,9 @@ public final class JPlag {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-jar", jar.toAbsolutePath().toString(), "-l", "java", "-M", "RUN", "--csv-export", "--overwrite",
                 "-n", Integer.toString(MOST_PAIRS), "-r", work.resolve(RESULTS).toString()));
+        if (canSkipVersionCheck(jar)) {
+            command.add(SKIP_VERSION_CHECK);
+        }
         command.addAll(base);
         command.add(work.resolve("submissions").toString());
         Path log = work.resolve("log");
@@ -157,7 +179,7 @@ public final class JPlag {
         return students.get(Integer.parseInt(name) - 1);
     }
 
-    /** JPlag's clusters: in an overview until version 6.0, in a file of their own since. */
+    /** JPlag's clusters: in an overview until version 6.1, in a file of their own since. */
     private static List<List<String>> groups(Path result, List<String> students) throws IOException, UnusableDataException {
         try (ZipFile zip = new ZipFile(result.toFile())) {
             ZipEntry own = zip.getEntry("cluster.json");

@@ -25,8 +25,9 @@ public final class TimeText {
     /** Stands where the time of day was, so that what follows it is not taken for a part of the date. */
     private static final String GAP = "|";
 
-    private static final Pattern TIME_OF_DAY =
-            Pattern.compile("(\\d{1,2}):(\\d{2})(?::(\\d{2})(?:[.,](\\d{1,9}))?)?(?:\\s*([AaPp])\\.?[Mm]\\b\\.?)?");
+    private static final Pattern TIME_OF_DAY = Pattern.compile("(\\d{1,2}):(\\d{2})(?::(\\d{2})(?:[.,](\\d{1,9}))?)?"
+            + "(?i: o['\\u2019]clock| Uhr)?(?:\\s*([AaPp])\\.? ?[Mm]\\b\\.?)?");
+    private static final Pattern HALF_OF_DAY = Pattern.compile("(?<!\\p{L})(AM|PM|pm|[AaPp]\\. ?[Mm])(?!\\p{L})");
     private static final Pattern REGION = Pattern.compile("\\[?\\b([A-Z]\\w+/[A-Z][\\w/+-]*)]?$");
     private static final Pattern OFFSET =
             Pattern.compile("(?<=[|\\s])(?:UTC|GMT)?([+\\-\\u2212])(\\d{1,2}):?(\\d{2})?$", Pattern.CASE_INSENSITIVE);
@@ -39,9 +40,12 @@ public final class TimeText {
 
     private static final List<String> MONTHS =
             List.of("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec");
+    private static final List<String> GERMAN_MONTHS =
+            List.of("jän", "feb", "mär", "apr", "mai", "jun", "jul", "aug", "sep", "okt", "nov", "dez");
     /** Hours from UTC. Others, CST and IST and BST among them, mean different things in different countries. */
     private static final Map<String, Integer> ZONES = Map.ofEntries(
             Map.entry("Z", 0), Map.entry("UTC", 0), Map.entry("GMT", 0), Map.entry("WET", 0), Map.entry("WEST", 1),
+            Map.entry("MEZ", 1), Map.entry("MESZ", 2),
             Map.entry("CET", 1), Map.entry("CEST", 2), Map.entry("EET", 2), Map.entry("EEST", 3),
             Map.entry("EST", -5), Map.entry("EDT", -4), Map.entry("CDT", -5), Map.entry("MST", -7),
             Map.entry("MDT", -6), Map.entry("PST", -8), Map.entry("PDT", -7), Map.entry("AKST", -9),
@@ -91,6 +95,9 @@ public final class TimeText {
         try {
             LocalTime time = time(timeOfDay);
             String rest = (clean.substring(0, timeOfDay.start()) + GAP + clean.substring(timeOfDay.end())).strip();
+            if (HALF_OF_DAY.matcher(rest).find()) {
+                throw new Unclear("its AM or PM does not follow the time of day; " + EXAMPLE, false);
+            }
             Zoned dated = zoned(rest);
             LocalDate date = date(dated.date());
             Optional<ZoneId> where = dated.zone().or(() -> zone);
@@ -176,7 +183,7 @@ public final class TimeText {
         return LocalDate.of(Integer.parseInt(year), Integer.parseInt(month), Integer.parseInt(day));
     }
 
-    /** {@code Fri Oct 9 2026}, {@code Friday 9 October 2026}, {@code 09-Oct-2026}. */
+    /** {@code Fri Oct 9 2026}, {@code Friday 9 October 2026}, {@code 09-Oct-2026}, {@code 9. Oktober 2026}. */
     private static LocalDate dateInWords(String text) {
         int year = 0;
         int month = 0;
@@ -184,10 +191,12 @@ public final class TimeText {
         for (String word : text.split("[ -]+")) {
             if (word.matches("\\d{4}")) {
                 year = Integer.parseInt(word);
-            } else if (word.matches("\\d{1,2}(st|nd|rd|th)?")) {
+            } else if (word.matches("\\d{1,2}(st|nd|rd|th|\\.)?")) {
                 day = Integer.parseInt(word.replaceAll("\\D", ""));
             } else if (word.matches("\\p{L}{3,9}\\.?") && month == 0) {
-                month = MONTHS.indexOf(word.substring(0, 3).toLowerCase(Locale.ROOT)) + 1;
+                String start = word.substring(0, 3).toLowerCase(Locale.ROOT);
+                boolean isTuesday = word.matches("(?i)mardi|marte.*"); // French, Spanish and Italian, not March
+                month = isTuesday ? 0 : Math.max(MONTHS.indexOf(start), GERMAN_MONTHS.indexOf(start)) + 1;
             }
         }
         if (year == 0 || month == 0 || day == 0) {

@@ -10,6 +10,7 @@ import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -88,5 +89,16 @@ class JPlagTest {
     void trouble() {
         String message = assertThrows(UserFacingException.class, () -> compared(List.of("ann", "bob", "carl"))).getMessage();
         assertTrue(message.contains("has failed: exit code 1. No space left on device"), message);
+    }
+
+    @Test
+    @DisplayName("are compared without a version check if JPlag has the option")
+    void versionCheck() throws Exception {
+        assertFalse(JPlag.canSkipVersionCheck(jar));
+        try (JarOutputStream entries = new JarOutputStream(Files.newOutputStream(jar))) {
+            entries.putNextEntry(new JarEntry("de/jplag/cli/options/CliOptions.class"));
+            entries.write("--skip-version-check".getBytes(StandardCharsets.UTF_8));
+        }
+        assertTrue(JPlag.canSkipVersionCheck(jar));
     }
 }

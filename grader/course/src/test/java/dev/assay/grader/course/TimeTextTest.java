@@ -27,6 +27,9 @@ class TimeTextTest {
                 "Fri, 9 Oct 2026 23:59:00 +0200",
                 "Friday, October 9, 2026 11:59:00 PM CEST",
                 "9 October 2026, 11:59 p.m. GMT+2",
+                "Friday, October 9, 2026 5:59:00 o'clock PM EDT",
+                "Freitag, 9. Oktober 2026, 23:59 +02:00",
+                "9. Okt. 2026 um 23:59 Uhr MESZ",
                 "9.10.2026 23:59 +02",
                 "2026-10-09T23:59:00+02:00[Europe/Berlin]",
                 "2026-10-09 23:59 Europe/Berlin",
@@ -49,6 +52,8 @@ class TimeTextTest {
         "2026-02-30 23:59Z, there is no such time",
         "10-9-2026 23:59, nobody can tell",
         "Oct 9 at 11:59pm, its date cannot be read",
+        "PM 9 October 2026 11:59 +0200, its AM or PM does not follow the time of day",
+        "mardi 3 février 2026 23:59 +0100, its date cannot be read",
         "soon, it has no time of day",
     })
     @DisplayName("is refused where it could be another one")
