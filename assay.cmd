@@ -63,7 +63,9 @@ if not defined ASSAY_JDK (
     >&2 echo assay: needs a JDK of release 25, exactly, with its compiler. Found:
     call :each_jdk describe
     if not defined ASSAY_FOUND >&2 echo   none
-    >&2 echo Install one ^(Temurin 25, say^), or set ASSAY_JAVA_HOME to the folder of one that lies elsewhere.
+    >&2 echo To install it, run: winget install EclipseAdoptium.Temurin.25.JDK
+    >&2 echo You can download it from https://adoptium.net/temurin/releases/?version=25
+    >&2 echo If it is already installed elsewhere, set ASSAY_JAVA_HOME to its folder.
     exit /b 4
 )
 
@@ -105,7 +107,9 @@ for %%D in (
     "%ProgramFiles%\Zulu"
     "%ProgramFiles%\Amazon Corretto"
     "%ProgramFiles%\BellSoft"
+    "%ProgramFiles%\RedHat"
     "%ProgramFiles%\SapMachine"
+    "%ProgramFiles%\SapMachine\JDK"
     "%ProgramFiles%\Semeru"
     "%SystemDrive%\Java"
     "%USERPROFILE%\.jdks"

@@ -117,6 +117,25 @@ class LauncherTest {
     }
 
     @Test
+    void printsTheInstallCommandOfThisSystemIfThereIsNoJdk() throws Exception {
+        // The machine that runs this test has a JDK 25, so this copy of the launcher accepts none.
+        Path launcher = checkout.resolve("assay");
+        Files.writeString(launcher, Files.readString(launcher).replace("each_jdk take", "false"));
+        Path bin = Files.createDirectory(folder.resolve("stubs"));
+        for (Map.Entry<String, String> system : Map.of(
+                        "Darwin", "brew install --cask temurin@25", "Linux", "sudo apt install openjdk-25-jdk")
+                .entrySet()) {
+            for (String stub : List.of("uname", "apt")) {
+                Files.writeString(bin.resolve(stub), "#!/bin/sh\necho " + system.getKey() + "\n");
+                Files.setPosixFilePermissions(bin.resolve(stub), PosixFilePermissions.fromString("rwx------"));
+            }
+            Run run = start(launcher, Map.of("PATH", bin + ":" + System.getenv("PATH")));
+            assertEquals(4, run.exitCode());
+            assertTrue(run.output().contains("To install it, run: " + system.getValue() + "\n"), run.output());
+        }
+    }
+
+    @Test
     void saysWhatAnUnfitChoiceIs() throws Exception {
         Run old = start(checkout.resolve("assay"), Map.of("ASSAY_JAVA_HOME", jdk17.toString()));
         assertEquals(4, old.exitCode());

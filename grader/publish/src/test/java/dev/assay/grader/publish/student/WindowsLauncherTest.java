@@ -161,7 +161,9 @@ class WindowsLauncherTest {
                 assay: needs a JDK of release 25, exactly, with its compiler. Found:
                   "ROOT\\jdk-17" is Java 17
                   "ROOT\\jre-25" is Java 25 without a compiler
-                Install one (Temurin 25, say), or set ASSAY_JAVA_HOME to the folder of one that lies elsewhere.
+                To install it, run: winget install EclipseAdoptium.Temurin.25.JDK
+                You can download it from https://adoptium.net/temurin/releases/?version=25
+                If it is already installed elsewhere, set ASSAY_JAVA_HOME to its folder.
                 """.replace("ROOT", windows(folder)).lines().toList(),
                 linesOf("none fits"));
         assertEquals("  none", linesOf("none at all").get(1));
