@@ -44,6 +44,10 @@ public interface Counters {
      * its argument only; calling a port inside it is an {@link IllegalStateException}. If it throws, what it has done
      * until then stays done.
      *
+     * <p>A script may run more than once, and only the last run takes effect. So it must change nothing but its
+     * argument, and pass results out through its return value. Redis cannot run Java: real systems send a Lua script,
+     * or read under {@code WATCH}, write in {@code MULTI}, and start again after a conflict.
+     *
      * @return what the script returns
      */
     <R> R atomically(Function<Script, R> script);

@@ -1,10 +1,5 @@
 package dev.assay.simulator.service;
 
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
-import com.google.gson.TypeAdapter;
-import com.google.gson.stream.JsonReader;
-import com.google.gson.stream.JsonWriter;
 import dev.assay.kit.port.Check;
 import dev.assay.kit.port.Deadlock;
 import dev.assay.kit.port.Isolation;
@@ -16,35 +11,23 @@ import dev.assay.kit.port.Table;
 import dev.assay.kit.port.Tx;
 import dev.assay.kit.port.Unavailable;
 import dev.assay.kit.port.Write;
-import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /**
- * The port in SQL, one connection a session: a table {@code (id text collate "C", ver bigint, val jsonb)} for each. An
+ * The port in SQL, one connection a session: a table {@code (id text collate "C", ver bigint, val text)} for each. An
  * absent row cannot be locked in PostgreSQL; an advisory lock stands for it, which inserts take too.
  */
 final class PostgresStore implements Store {
-    private static final Gson GSON = new GsonBuilder()
-            .registerTypeAdapter(LocalDate.class, new TypeAdapter<LocalDate>() {
-                @Override
-                public void write(JsonWriter out, LocalDate date) throws IOException {
-                    out.value(date.toString());
-                }
-
-                @Override
-                public LocalDate read(JsonReader in) throws IOException {
-                    return LocalDate.parse(in.nextString());
-                }
-            })
-            .create();
+    private static final int MAX_NAME_BYTES = 63;
 
     private final Connection connection;
 
@@ -55,10 +38,17 @@ final class PostgresStore implements Store {
     /** Makes a table's table. */
     static void create(Connection connection, Table<?> table) throws SQLException {
         try (var statement = connection.createStatement()) {
-            statement.execute("drop table if exists " + table.name());
-            statement.execute("create table " + table.name()
-                    + " (id text collate \"C\" primary key, ver bigint not null, val jsonb not null)");
+            statement.execute("drop table if exists " + quoted(table));
+            statement.execute("create table " + quoted(table)
+                    + " (id text collate \"C\" primary key, ver bigint not null, val text not null)");
         }
+    }
+
+    /** PostgreSQL would cut a long name short without a warning, so a hash replaces it. */
+    private static String quoted(Table<?> table) {
+        byte[] bytes = table.name().getBytes(StandardCharsets.UTF_8);
+        boolean fits = bytes.length <= MAX_NAME_BYTES && table.name().indexOf('\0') < 0;
+        return '"' + (fits ? table.name().replace("\"", "\"\"") : UUID.nameUUIDFromBytes(bytes).toString()) + '"';
     }
 
     /** Something to be done in SQL. */
@@ -107,7 +97,7 @@ final class PostgresStore implements Store {
             List<Row<V>> rows = new ArrayList<>();
             while (result.next()) {
                 rows.add(new Row<>(
-                        result.getString(1), GSON.fromJson(result.getString(3), table.type()), result.getLong(2)));
+                        result.getString(1), table.type().cast(PlainJson.read(result.getString(3))), result.getLong(2)));
             }
             return rows;
         }
@@ -124,7 +114,7 @@ final class PostgresStore implements Store {
     // transaction
 
     private <V extends Record> Row<V> sqlGet(Table<V> table, String id) throws SQLException {
-        List<Row<V>> rows = query(table, "select id, ver, val from " + table.name() + " where id = ?", id);
+        List<Row<V>> rows = query(table, "select id, ver, val from " + quoted(table) + " where id = ?", id);
         return rows.isEmpty() ? null : rows.getFirst();
     }
 
@@ -132,7 +122,7 @@ final class PostgresStore implements Store {
             throws SQLException {
         return query(
                 table,
-                "select id, ver, val from " + table.name() + " where id >= ? and id < ? order by id limit ?",
+                "select id, ver, val from " + quoted(table) + " where id >= ? and id < ? order by id limit ?",
                 from,
                 to,
                 limit);
@@ -141,27 +131,27 @@ final class PostgresStore implements Store {
     private boolean sqlInsert(Table<?> table, String id, Record value) throws SQLException {
         reserve(table, id);
         return update(
-                        "insert into " + table.name() + " values (?, 1, ?::jsonb) on conflict do nothing",
+                        "insert into " + quoted(table) + " values (?, 1, ?) on conflict do nothing",
                         id,
-                        GSON.toJson(value))
+                        PlainJson.write(value))
                 == 1;
     }
 
     private boolean sqlReplace(Table<?> table, String id, long version, Record value) throws SQLException {
         return update(
-                        "update " + table.name() + " set ver = ver + 1, val = ?::jsonb where id = ? and ver = ?",
-                        GSON.toJson(value),
+                        "update " + quoted(table) + " set ver = ver + 1, val = ? where id = ? and ver = ?",
+                        PlainJson.write(value),
                         id,
                         version)
                 == 1;
     }
 
     private boolean sqlDelete(Table<?> table, String id) throws SQLException {
-        return update("delete from " + table.name() + " where id = ?", id) == 1;
+        return update("delete from " + quoted(table) + " where id = ?", id) == 1;
     }
 
     private <V extends Record> Row<V> sqlLock(Table<V> table, String id) throws SQLException {
-        String sql = "select id, ver, val from " + table.name() + " where id = ? for update";
+        String sql = "select id, ver, val from " + quoted(table) + " where id = ? for update";
         List<Row<V>> rows = query(table, sql, id);
         if (rows.isEmpty()) {
             reserve(table, id);
@@ -171,12 +161,12 @@ final class PostgresStore implements Store {
     }
 
     private Void sqlPut(Table<?> table, String id, Record value) throws SQLException {
-        String json = GSON.toJson(value);
-        if (update("update " + table.name() + " set ver = ver + 1, val = ?::jsonb where id = ?", json, id) == 0) {
+        String json = PlainJson.write(value);
+        if (update("update " + quoted(table) + " set ver = ver + 1, val = ? where id = ?", json, id) == 0) {
             reserve(table, id);
             update(
-                    "insert into " + table.name()
-                            + " as t values (?, 1, ?::jsonb) on conflict (id) do update set ver = t.ver + 1, val ="
+                    "insert into " + quoted(table)
+                            + " as t values (?, 1, ?) on conflict (id) do update set ver = t.ver + 1, val ="
                             + " excluded.val",
                     id,
                     json);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.assay.kit.port.OutcomeUnknown;
 import dev.assay.kit.port.Store;
+import dev.assay.kit.port.Table;
 import dev.assay.kit.port.Tx;
 import java.io.IOException;
 import java.sql.Connection;
@@ -37,8 +38,12 @@ final class PostgresStoreTest extends StoreContract {
 
     PostgresStoreTest() throws SQLException {
         try (Connection connection = server.connect()) {
-            PostgresStore.create(connection, ACCOUNTS);
-            PostgresStore.create(connection, NUMBERS);
+            for (Table<?> table : List.of(ACCOUNTS, NUMBERS, AWKWARD, BYTES)) {
+                PostgresStore.create(connection, table);
+            }
+            for (Table<?> table : ODDLY_NAMED) {
+                PostgresStore.create(connection, table);
+            }
         }
     }
 

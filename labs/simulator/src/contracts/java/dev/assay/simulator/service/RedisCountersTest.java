@@ -2,20 +2,25 @@ package dev.assay.simulator.service;
 
 import dev.assay.kit.port.Counters;
 import java.io.IOException;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Transaction;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.params.SetParams;
 
 /**
- * A real redis-server keeps the contract. A script is run command by
- * command, by the only client there is; that nothing comes between the commands of a script is EVAL's promise, and not
- * examined.
+ * A real redis-server keeps the contract. A script runs on private copies of the keys that it touches, taken under
+ * WATCH. The copies replace the keys in one MULTI, and the script runs again if another client has changed one of them.
  */
 final class RedisCountersTest extends CountersContract {
     private static final long LARGEST_SCORE = 1L << 53;
@@ -40,6 +45,15 @@ final class RedisCountersTest extends CountersContract {
             @Override
             public <R> R with(Function<Counters, R> request) {
                 return request.apply(new RedisCounters(client));
+            }
+
+            @Override
+            public void together(int clients, Consumer<Counters> request) {
+                RealSessions.together(0, Collections.nCopies(clients, _ -> {
+                    try (Jedis own = server.connect()) {
+                        request.accept(new RedisCounters(own));
+                    }
+                }));
             }
 
             @Override
@@ -106,44 +120,86 @@ final class RedisCountersTest extends CountersContract {
 
         @Override
         public boolean compareAndSet(String key, OptionalLong expected, long value, long ttlMs) {
-            boolean holds = get(key).equals(expected);
-            if (holds) {
-                set(key, value, ttlMs);
-            }
-            return holds;
+            ttl(ttlMs);
+            return atomically(script -> {
+                boolean holds = script.get(key).equals(expected);
+                if (holds) {
+                    script.set(key, value);
+                    script.expire(key, ttlMs);
+                }
+                return holds;
+            });
         }
 
         @Override
         public <R> R atomically(Function<Script, R> script) {
-            List<String> time = client.time();
-            long now = Long.parseLong(time.get(0)) * 1_000 + Long.parseLong(time.get(1)) / 1_000;
-            return script.apply(new RedisScript(this, now));
+            while (true) {
+                List<String> time = client.time();
+                long now = Long.parseLong(time.get(0)) * 1_000 + Long.parseLong(time.get(1)) / 1_000;
+                RedisScript run = new RedisScript(this, now, new LinkedHashMap<>());
+                R result;
+                try {
+                    result = script.apply(run);
+                } catch (RuntimeException e) {
+                    if (run.commit()) {
+                        throw e;
+                    }
+                    continue;
+                }
+                if (run.commit()) {
+                    return result;
+                }
+            }
         }
     }
 
-    private record RedisScript(RedisCounters store, long nowMs) implements Counters.Script {
+    /** @param copies the name of the private copy of each key that the script has touched */
+    private record RedisScript(RedisCounters store, long nowMs, Map<String, String> copies) implements Counters.Script {
+        private String copyOf(String key) {
+            return copies.computeIfAbsent(RedisCounters.key(key), _ -> {
+                String copy = "script:" + UUID.randomUUID();
+                client().watch(key);
+                client().copy(key, copy, true);
+                return copy;
+            });
+        }
+
+        /** Replaces the keys by their copies; false if another client has changed one of them. */
+        boolean commit() {
+            boolean isCommitted;
+            try (Transaction multi = client().multi()) {
+                copies.forEach((key, copy) -> {
+                    multi.del(key);
+                    multi.copy(copy, key, true);
+                });
+                isCommitted = multi.exec() != null;
+            }
+            copies.values().forEach(client()::del);
+            return isCommitted;
+        }
+
         private Jedis client() {
             return store.client();
         }
 
         @Override
         public OptionalLong get(String key) {
-            return store.get(key);
+            return store.get(copyOf(key));
         }
 
         @Override
         public void set(String key, long value) {
-            client().set(RedisCounters.key(key), Long.toString(value));
+            client().set(copyOf(key), Long.toString(value));
         }
 
         @Override
         public long increment(String key, long by) {
-            return store.increment(key, by);
+            return store.increment(copyOf(key), by);
         }
 
         @Override
         public void expire(String key, long ttlMs) {
-            store.expire(key, ttlMs);
+            store.expire(copyOf(key), ttlMs);
         }
 
         @Override
@@ -151,23 +207,23 @@ final class RedisCountersTest extends CountersContract {
             if (Math.abs(score) > LARGEST_SCORE) {
                 throw new IllegalArgumentException("the score " + score + " is beyond 2^53");
             }
-            RedisCounters.said(() -> client().zadd(RedisCounters.key(key), score, member));
+            RedisCounters.said(() -> client().zadd(copyOf(key), score, member));
         }
 
         @Override
         public void zremoveUpTo(String key, long maxScore) {
             RedisCounters.said(
-                    () -> client().zremrangeByScore(RedisCounters.key(key), "-inf", Long.toString(maxScore)));
+                    () -> client().zremrangeByScore(copyOf(key), "-inf", Long.toString(maxScore)));
         }
 
         @Override
         public int zcard(String key) {
-            return (int) (long) RedisCounters.said(() -> client().zcard(RedisCounters.key(key)));
+            return (int) (long) RedisCounters.said(() -> client().zcard(copyOf(key)));
         }
 
         @Override
         public OptionalLong zscore(String key, int rank) {
-            var found = RedisCounters.said(() -> client().zrangeWithScores(RedisCounters.key(key), rank, rank));
+            var found = RedisCounters.said(() -> client().zrangeWithScores(copyOf(key), rank, rank));
             return found.isEmpty() ? OptionalLong.empty() : OptionalLong.of((long) found.getFirst().getScore());
         }
     }

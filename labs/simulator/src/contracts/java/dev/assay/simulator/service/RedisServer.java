@@ -65,6 +65,11 @@ final class RedisServer {
         }
     }
 
+    /** A further connection, which the caller closes. */
+    Jedis connect() {
+        return new Jedis("127.0.0.1", port);
+    }
+
     /** A connection to it. */
     Jedis client() {
         return client;

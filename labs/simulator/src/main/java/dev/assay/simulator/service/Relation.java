@@ -10,6 +10,12 @@ final class Relation {
     /** What a row holds. */
     record Version(Record value, long number) {}
 
+    /** Whose writes count as a conflict. */
+    enum Writers {
+        ANY,
+        SERIALIZABLE
+    }
+
     /**
      * The order of UTF-8 bytes, which is that of code points; a text's own order puts surrogates before the last of the
      * others.
@@ -31,6 +37,7 @@ final class Relation {
     private final Class<?> type;
     private final NavigableMap<String, Version> rows = new TreeMap<>(BY_BYTES);
     private final NavigableMap<String, Long> written = new TreeMap<>(BY_BYTES);
+    private final NavigableMap<String, Long> writtenSerializably = new TreeMap<>(BY_BYTES);
 
     Relation(Class<?> type) {
         this.type = type;
@@ -64,14 +71,23 @@ final class Relation {
         written.put(id, commit);
     }
 
+    /** Notes that the commit that has written an id was a serializable transaction. */
+    void markSerializable(String id) {
+        writtenSerializably.put(id, written.get(id));
+    }
+
     /** Whether an id was written after a commit. */
-    boolean isWrittenAfter(long commit, String id) {
-        return written.getOrDefault(id, 0L) > commit;
+    boolean isWrittenAfter(long commit, String id, Writers by) {
+        return log(by).getOrDefault(id, 0L) > commit;
     }
 
     /** Whether anything from an id to another was written after a commit. */
-    boolean isWrittenAfter(long commit, String from, String to, boolean toInclusive) {
+    boolean isWrittenAfter(long commit, String from, String to, boolean toInclusive, Writers by) {
         return BY_BYTES.compare(from, to) <= 0
-                && written.subMap(from, true, to, toInclusive).values().stream().anyMatch(when -> when > commit);
+                && log(by).subMap(from, true, to, toInclusive).values().stream().anyMatch(when -> when > commit);
+    }
+
+    private NavigableMap<String, Long> log(Writers by) {
+        return by == Writers.ANY ? written : writtenSerializably;
     }
 }

@@ -7,6 +7,7 @@ import dev.assay.kit.port.SerializationFailure;
 import dev.assay.kit.port.Table;
 import dev.assay.kit.port.TxAborted;
 import dev.assay.kit.port.Write;
+import dev.assay.simulator.service.Relation.Writers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -21,9 +22,10 @@ import java.util.function.Supplier;
 
 /**
  * A transaction as the database sees it. READ COMMITTED is PostgreSQL's: a statement sees what is committed and what
- * its transaction has written; a write waits for the row's lock and looks again. SERIALIZABLE checks what was read,
- * rows and ranges, against what others have committed since the first statement: at every statement and again at the
- * commit. So more transactions fail than PostgreSQL lets fail, and none that fails there is let through.
+ * its transaction has written; a write waits for the row's lock and looks again. SERIALIZABLE checks rows and ranges
+ * against what others have committed since the first statement. A statement fails if anyone has changed what it touches,
+ * because there are no old versions to read. The commit fails if a serializable transaction has changed what was read;
+ * like PostgreSQL, it does not notice weaker ones.
  */
 final class Transaction {
     /** Where a transaction is in its life. */
@@ -149,7 +151,7 @@ final class Transaction {
                     ? new Range(relation, from, rows.getLast().id(), true)
                     : new Range(relation, from, to, false);
             ranges.add(range);
-            require(range);
+            require(range, Writers.ANY);
         }
         return rows;
     }
@@ -237,11 +239,14 @@ final class Transaction {
 
     Void commit() {
         if (isolation == Isolation.SERIALIZABLE && !writes.isEmpty()) {
-            read.forEach(key -> require(store.relation(key.table()), key));
-            ranges.forEach(this::require);
+            read.forEach(key -> require(store.relation(key.table()), key, Writers.SERIALIZABLE));
+            ranges.forEach(range -> require(range, Writers.SERIALIZABLE));
         }
         state = State.COMMITTED;
         store.write(writes);
+        if (isolation == Isolation.SERIALIZABLE) {
+            writes.keySet().forEach(key -> store.relation(key.table()).markSerializable(key.id()));
+        }
         store.ended(this);
         return null;
     }
@@ -262,7 +267,7 @@ final class Transaction {
     private void acquire(Relation relation, RowLocks.Key key) {
         store.locks().acquire(this, key);
         if (isolation == Isolation.SERIALIZABLE && !writes.containsKey(key)) {
-            require(relation, key);
+            require(relation, key, Writers.ANY);
         }
     }
 
@@ -272,7 +277,7 @@ final class Transaction {
         }
         if (isolation == Isolation.SERIALIZABLE) {
             read.add(key);
-            require(relation, key);
+            require(relation, key, Writers.ANY);
         }
         return relation.get(key.id());
     }
@@ -281,14 +286,14 @@ final class Transaction {
         return store.row(table, id, version);
     }
 
-    private void require(Relation relation, RowLocks.Key key) {
-        if (relation.isWrittenAfter(snapshot, key.id())) {
+    private void require(Relation relation, RowLocks.Key key, Writers by) {
+        if (relation.isWrittenAfter(snapshot, key.id(), by)) {
             throw new SerializationFailure(key.toString());
         }
     }
 
-    private void require(Range range) {
-        if (range.relation().isWrittenAfter(snapshot, range.from(), range.to(), range.toInclusive())) {
+    private void require(Range range, Writers by) {
+        if (range.relation().isWrittenAfter(snapshot, range.from(), range.to(), range.toInclusive(), by)) {
             throw new SerializationFailure("rows from " + range.from() + " to " + range.to());
         }
     }

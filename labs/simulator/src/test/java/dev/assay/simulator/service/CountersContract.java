@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +23,9 @@ abstract class CountersContract {
     interface Bench {
         /** Does something with the store, as one request would. */
         <R> R with(Function<Counters, R> request);
+
+        /** Runs the same request in several clients at once, and returns when all have ended. */
+        void together(int clients, Consumer<Counters> request);
 
         /** Lets at least this much time pass on the store's clock. */
         void pass(long millis);
@@ -159,6 +163,16 @@ abstract class CountersContract {
         assertEquals(OptionalLong.of(2), get("k"));
         long later = script(Counters.Script::nowMs);
         assertTrue(later >= times[0] + 120, "the store's clock goes on");
+    }
+
+    @Test
+    void scriptsOfSeveralClientsLoseNoUpdate() {
+        bench.together(4, store -> {
+            for (int i = 0; i < 50; i++) {
+                store.atomically(script -> done(() -> script.set("k", script.get("k").orElse(0) + 1)));
+            }
+        });
+        assertEquals(OptionalLong.of(200), get("k"));
     }
 
     @Test

@@ -2,6 +2,8 @@ package dev.assay.simulator.service;
 
 import dev.assay.kit.port.Counters;
 import dev.assay.simulator.Schedule;
+import java.util.Collections;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The simulated store keeps the contract. */
@@ -28,6 +30,11 @@ final class SimulatedCountersTest extends CountersContract {
                     throw thrown[0];
                 }
                 return asked.result();
+            }
+
+            @Override
+            public void together(int clients, Consumer<Counters> request) {
+                Sessions.together(world, Collections.nCopies(clients, _ -> request.accept(store)));
             }
 
             @Override

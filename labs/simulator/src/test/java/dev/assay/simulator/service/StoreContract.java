@@ -1,5 +1,6 @@
 package dev.assay.simulator.service;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -21,10 +22,14 @@ import dev.assay.kit.port.Write;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -51,6 +56,23 @@ abstract class StoreContract {
         BUSINESS
     }
 
+    sealed interface Shape {}
+
+    record Circle(double radius) implements Shape {}
+
+    /** A row with the plain data that a naive mapping to JSON loses. */
+    record Awkward(Optional<Long> maybe, Shape shape, Map<Number, Object> byRecord, LocalDate never, String text) {}
+
+    record Bytes(byte[] bytes) {}
+
+    /** Names that are not identifiers in SQL, that differ only in case, or only beyond PostgreSQL's 63 bytes. */
+    static final List<Table<Number>> ODDLY_NAMED = Stream.of(
+                    "room-nights", "user", "User", "a \"b\"; ?", "\u00e4".repeat(59) + "1", "\u00e4".repeat(59) + "2")
+            .map(name -> new Table<>(name, Number.class))
+            .toList();
+
+    static final Table<Awkward> AWKWARD = new Table<>("awkward", Awkward.class);
+    static final Table<Bytes> BYTES = new Table<>("bytes", Bytes.class);
     static final Table<Account> ACCOUNTS = new Table<>("accounts", Account.class);
     static final Table<Number> NUMBERS = new Table<>("numbers", Number.class);
 
@@ -110,6 +132,28 @@ abstract class StoreContract {
             assertEquals(new Row<>("a", account, 1), store.get(ACCOUNTS, "a"));
             assertFalse(store.insert(ACCOUNTS, "a", account));
         });
+    }
+
+    @Test
+    void allPlainDataComesBackAsItWas() {
+        Map<Number, Object> ordered = new LinkedHashMap<>();
+        ordered.put(n(30), List.of(1, 2L, (short) 3, (byte) 4, 5f, 'c', true));
+        ordered.put(n(1), Set.of(Kind.PRIVATE));
+        ordered.put(n(2), Optional.empty());
+        Awkward row = new Awkward(Optional.of(7L), new Circle(Double.NaN), ordered, null, "a\0b \ud83d");
+        alone(store -> {
+            store.insert(AWKWARD, "k", row);
+            Awkward read = store.get(AWKWARD, "k").value();
+            assertEquals(row, read);
+            assertEquals(List.copyOf(ordered.keySet()), List.copyOf(read.byRecord().keySet()));
+            store.insert(BYTES, "k", new Bytes(new byte[] {0, -1}));
+            assertArrayEquals(new byte[] {0, -1}, store.get(BYTES, "k").value().bytes());
+        });
+    }
+
+    @Test
+    void everyNameIsATableOfItsOwn() {
+        alone(store -> ODDLY_NAMED.forEach(table -> assertTrue(store.insert(table, "k", n(1)), table.name())));
     }
 
     @Test
@@ -475,6 +519,35 @@ abstract class StoreContract {
         run(a -> note(aborts(() -> takeOneIfTwo(a, "k"))), b -> note(aborts(() -> takeOneIfTwo(b, "l"))));
         assertEquals(List.of("committed", "serialization failure"), journal.stream().sorted().toList());
         assertEquals(1, now("k") + now("l"));
+    }
+
+    @Test
+    void serializableDoesNotNoticeAWeakerWriterOfWhatItOnlyRead() {
+        assertEquals("committed", readOneAndWriteAnother("l"));
+        assertEquals(0, now("k") + now("l"), "a write skew");
+    }
+
+    @Test
+    void serializableLosesNoUpdateOfAWeakerWriter() {
+        assertEquals("serialization failure", readOneAndWriteAnother("k"));
+    }
+
+    /** A serializable transaction reads k, a weaker one checks l and writes k, and then the first writes a row. */
+    private String readOneAndWriteAnother(String written) {
+        alone(store -> List.of("k", "l").forEach(id -> store.insert(NUMBERS, id, n(1))));
+        run(a -> note(aborts(() -> {
+            try (Tx tx = a.store().begin(Isolation.SERIALIZABLE)) {
+                tx.get(NUMBERS, "k");
+                tx.scan(NUMBERS, "k", "l", 10);
+                a.step(2);
+                tx.put(NUMBERS, written, n(0));
+                tx.commit();
+            }
+        })), b -> {
+            b.step(1);
+            assertTrue(b.store().transact(List.of(new Check(NUMBERS, "l", 1)), List.of(new Write(NUMBERS, "k", n(0)))));
+        });
+        return journal.getFirst();
     }
 
     /** Both read both rows, each writes another: only the sum of both is wrong. */
