@@ -239,7 +239,7 @@ final class GradeCommand implements Callable<Integer> {
                 Optional<ReportContent> later =
                         afterDueDate ? Optional.of(full(whole, lab, sources, all)) : Optional.empty();
                 ReportContent content =
-                        new ReportContent(card, sources, traces, audience, sourceRoot(), classroom50, later);
+                        new ReportContent(card, sources, traces, audience, sourceRoot(lab), classroom50, later);
                 List<Path> written = write(folder, content);
                 terminal.out().print(TerminalCard.render(card, terminal.style().of(path, out.toString())));
                 terminal.out().flush();
@@ -283,8 +283,8 @@ final class GradeCommand implements Callable<Integer> {
     }
 
     /** From the checkout that a platform works in, for there its paths begin; elsewhere from where we were started. */
-    private String sourceRoot() {
-        String below = new Intake().sourceRoot(path);
+    private String sourceRoot(Lab lab) {
+        String below = new Intake().forPackage(lab.manifest().studentPackage()).sourceRoot(path);
         Path folder = Path.of(path.startsWith("git:") ? "" : path);
         if (!Files.isDirectory(folder)) {
             return below;
@@ -300,7 +300,7 @@ final class GradeCommand implements Callable<Integer> {
         if (!formats.contains(ReportFormat.GITHUB) || !"true".equals(environment.get("GITHUB_ACTIONS"))) {
             return;
         }
-        terminal.out().print(new String(ReportFormat.GITHUB.bytes(content), StandardCharsets.UTF_8));
+        terminal.printWorkflowCommands(new String(ReportFormat.GITHUB.bytes(content), StandardCharsets.UTF_8));
         terminal.out().flush();
         String summary = environment.getOrDefault("GITHUB_STEP_SUMMARY", "");
         if (!summary.isBlank()) {

@@ -8,6 +8,7 @@ import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -26,14 +27,22 @@ record Terminal(PrintStream out, PrintStream err, boolean colour, int columns, b
     /** All that scorecards, recordings and progress are drawn with; a console shows all of it, or gets plain ASCII. */
     static final String MARKS = "─█░✓✗◌○★☆…⋮⇒·";
 
-    /** This process's own streams. */
+    private static final List<String> CI_VARIABLES = List.of("CI", "GITHUB_ACTIONS", "TF_BUILD", "TEAMCITY_VERSION");
+
+    /**
+     * This process's own streams, which also replace {@link System#out} and {@link System#err}. Standard error is always
+     * a {@link LogStream}. Standard output is one only in a build, because elsewhere it carries data such as CSV files.
+     */
     static Terminal ofThisProcess() {
         Watched watched = Watched.now();
         Map<String, String> environment = System.getenv();
         boolean dumb = "dumb".equals(environment.get("TERM"));
+        boolean isBuild = CI_VARIABLES.stream().anyMatch(environment::containsKey);
+        System.setOut(stream(FileDescriptor.out, true, "stdout.encoding", isBuild));
+        System.setErr(stream(FileDescriptor.err, false, "stderr.encoding", true));
         return new Terminal(
-                stream(FileDescriptor.out, true, "stdout.encoding"),
-                stream(FileDescriptor.err, false, "stderr.encoding"),
+                System.out,
+                System.err,
                 watched.out() && !dumb && environment.getOrDefault("NO_COLOR", "").isEmpty(),
                 watched.columns(),
                 watched.err() && !dumb);
@@ -72,6 +81,15 @@ record Terminal(PrintStream out, PrintStream err, boolean colour, int columns, b
         err.flush();
     }
 
+    /** Prints workflow commands on standard output; this is the only way to get one into a build's log. */
+    void printWorkflowCommands(String lines) {
+        if (out instanceof LogStream log) {
+            log.printCommands(lines);
+        } else {
+            out.print(lines);
+        }
+    }
+
     /** How a scorecard is to look on standard output. */
     TerminalCard.Style style() {
         return new TerminalCard.Style(colour, columns, isPlain(out)).startedAs(program());
@@ -96,9 +114,10 @@ record Terminal(PrintStream out, PrintStream err, boolean colour, int columns, b
     }
 
     /** UTF-8, whatever a build machine's locale says; a Windows console however shows only its own code page. */
-    private static PrintStream stream(FileDescriptor descriptor, boolean buffered, String encodingProperty) {
+    private static PrintStream stream(FileDescriptor descriptor, boolean buffered, String encodingProperty, boolean isLog) {
         Charset charset =
                 isWindows() ? Charset.forName(System.getProperty(encodingProperty, "UTF-8")) : StandardCharsets.UTF_8;
-        return new PrintStream(new FileOutputStream(descriptor), !buffered, charset);
+        FileOutputStream file = new FileOutputStream(descriptor);
+        return isLog ? new LogStream(file, !buffered, charset) : new PrintStream(file, !buffered, charset);
     }
 }

@@ -25,13 +25,16 @@ public final class WorkflowCommands {
         if (text.indexOf("::") < 0 && text.indexOf("##") < 0) {
             return text;
         }
-        String old = OLD_COMMAND.matcher(text).replaceAll("##$1(");
-        return COMMAND.matcher(old).replaceAll("$1" + COLON);
+        return COMMAND.matcher(withoutOldCommands(text)).replaceAll("$1" + COLON);
+    }
+
+    private static String withoutOldCommands(String text) {
+        return OLD_COMMAND.matcher(text).replaceAll("##$1(");
     }
 
     /** What comes after the second {@code ::}. */
     static String data(String text) {
-        return text.replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A");
+        return withoutOldCommands(text).replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A");
     }
 
     /** The value of a property. */

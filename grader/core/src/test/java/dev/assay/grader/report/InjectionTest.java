@@ -158,7 +158,16 @@ class InjectionTest {
         String commands = Shape.text(GitHubAnnotations.bytes(SampleCards.content(SampleCards.ungradable(text))));
         String data = commands.substring(commands.indexOf("::", 2) + 2, commands.indexOf('\n'));
         assertEquals(
-                Sentences.lines(text), data.replace("%0A", "\n").replace("%0D", "\r").replace("%25", "%"));
+                Sentences.lines(text).replaceAll("##(\\w*)\\[", "##$1("),
+                data.replace("%0A", "\n").replace("%0D", "\r").replace("%25", "%"));
+    }
+
+    @Test
+    void annotationsCarryNoCommandOfTheOlderForm() {
+        for (Scorecard card : List.of(SampleCards.graded("##[error]x"), SampleCards.ungradable("##[error]x"))) {
+            String commands = Shape.text(GitHubAnnotations.bytes(SampleCards.content(card)));
+            assertTrue(commands.contains("##(error]x") && !commands.contains("##["), commands);
+        }
     }
 
     @Test
