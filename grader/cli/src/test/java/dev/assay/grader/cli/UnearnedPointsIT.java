@@ -128,7 +128,10 @@ class UnearnedPointsIT {
                         Grader.Graded.Verdict.class, grader.grade(lab, project.toString(), Grader.Watcher.NOBODY))
                 .card();
         TestScore test = card.tests().getFirst();
-        assertEquals(Scorecard.TestStatus.FAILED, test.status(), card.toString());
+        assertEquals(
+                submission.rule().equals("FUEL") ? Scorecard.TestStatus.SPENT : Scorecard.TestStatus.FAILED,
+                test.status(),
+                card.toString());
         assertEquals(Optional.of(submission.rule()), test.rule(), card.toString());
         return Audience.STUDENT.of(card, lab.manifest()).tests().getFirst();
     }

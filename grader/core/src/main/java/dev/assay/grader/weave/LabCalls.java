@@ -60,7 +60,7 @@ record LabCalls(MethodPlan plan) {
      * An array that is followed by two {@code int}s is taken for a range, of which only the method knows the length.
      * Charging for the whole array would make a loop over its parts quadratic, so such a method charges by itself.
      */
-    static boolean isChargedArgument(MethodTypeDesc type, int index) {
+    private static boolean isChargedArgument(MethodTypeDesc type, int index) {
         ClassDesc parameter = type.parameterType(index);
         boolean isRange = parameter.isArray()
                 && index + 2 < type.parameterCount()
