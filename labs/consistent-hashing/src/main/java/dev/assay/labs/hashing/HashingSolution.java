@@ -9,7 +9,7 @@ import java.util.List;
  *
  * <p>In all of this contract, an argument that is {@code null} is a {@link NullPointerException}, and a call that is
  * refused changes nothing. A list that is passed stays the caller's, who may change it afterwards: what was made from
- * it stays as it is.
+ * it stays as it is. Any text can be a key or the name of a node.
  */
 @Entry("hashing.Solution")
 @SameProcess
@@ -18,7 +18,7 @@ public interface HashingSolution {
      * What everybody tries first: the owner of a key is {@code nodes.get(hash mod n)}, the hash read as unsigned.
      *
      * @param hasher where keys lie
-     * @param nodes the nodes; their order matters
+     * @param nodes the nodes; their order matters, and a name may occur more than once
      * @throws IllegalArgumentException if there is no node
      */
     Partitioner modulo(Hasher hasher, List<String> nodes);

@@ -1,6 +1,9 @@
 package dev.assay.labs.hashing;
 
-/** Jump consistent hash (Lamping, Veach 2014): numbered buckets, no memory, about ln(buckets) steps. */
+/**
+ * Jump consistent hash (Lamping, Veach 2014): numbered buckets, no memory, about ln(buckets) steps. On average, a call
+ * with 2^31 - 1 buckets costs at most 60 times as much as a call with one.
+ */
 public interface Jump {
     /**
      * The bucket of a key. The published generator: with {@code b = -1, j = 0}, while {@code j < buckets}:

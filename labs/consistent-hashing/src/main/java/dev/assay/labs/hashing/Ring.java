@@ -13,8 +13,9 @@ import java.util.List;
  * in which they came.
  *
  * <p><b>Cost.</b> A lookup hashes once and searches in logarithmic time, and a preference list walks no further than it
- * must; adding or removing hashes each of the node's points at most once. <b>Errors.</b> {@code null} is a {@link
- * NullPointerException}. A call that is refused changes nothing.
+ * must: on a ring with 16 times as many points, either costs at most 4 times as much. Adding or removing hashes each of
+ * the node's points at most once. <b>Errors.</b> {@code null} is a {@link NullPointerException}. A call that is refused
+ * changes nothing.
  */
 public interface Ring extends Partitioner {
     /**

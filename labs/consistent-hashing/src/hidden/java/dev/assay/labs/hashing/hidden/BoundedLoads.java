@@ -1,14 +1,17 @@
 package dev.assay.labs.hashing.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Returned;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.hashing.BoundedLoad;
 import dev.assay.labs.hashing.Hash64;
 import dev.assay.labs.hashing.Hasher;
 import dev.assay.labs.hashing.HashingSolution;
+import dev.assay.labs.hashing.testbed.Inputs;
+import dev.assay.simulator.Draw;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import java.math.BigInteger;
@@ -84,7 +87,8 @@ final class BoundedLoads {
 
     private static void loads(String when, Book book, BoundedLoad loads) {
         book.loads.forEach((node, load) ->
-                Expect.equal("load", when + ", the load of a node", load, loads.load(node)));
+                Require.equal("load", FixedText.of(when, ", the load of a node"), load,
+                        loads.load(node)));
     }
 
     @Test
@@ -124,11 +128,9 @@ final class BoundedLoads {
                     999_999_999_999L,
                     1_000_000_000_000L
                 }) {
-                    Expect.equal(
-                            "capacity",
+                    Require.equal("capacity", "The result of capacity()",
                             "The capacity for " + keys + " keys on " + nodes + " nodes at " + percent + " %",
-                            Book.capacity(keys, nodes, percent),
-                            loads.capacity(keys, nodes));
+                            Book.capacity(keys, nodes, percent), loads.capacity(keys, nodes));
                 }
             }
         }
@@ -140,16 +142,16 @@ final class BoundedLoads {
     }
 
     private static void fill(HashingSolution solution, Schedule schedule, int nodes, int percent) {
-        BoundedLoad loads = solution.boundedLoad(new BookRing(Draw.hasher(schedule), 20), percent);
-        List<String> names = Draw.nodes(schedule, nodes);
+        BoundedLoad loads = solution.boundedLoad(new BookRing(Inputs.hasher(schedule), 20), percent);
+        List<String> names = Inputs.nodes(schedule, nodes);
         names.forEach(loads::addNode);
         long placed = 0;
-        for (String key : Draw.keys(schedule, 100 * (nodes / 2))) {
+        for (String key : Inputs.keys(schedule, 100 * (nodes / 2))) {
             String node = loads.assign(key);
             placed++;
-            Expect.that(
-                    "capacity",
+            Require.that("capacity",
                     node != null && names.contains(node) && loads.load(node) <= Book.capacity(placed, nodes, percent),
+                    "A key was assigned to a node that was already full, or to no node at all.",
                     "After " + placed + " keys on " + nodes + " nodes at " + percent
                             + " %, a node holds more than the capacity of " + Book.capacity(placed, nodes, percent)
                             + ".");
@@ -158,7 +160,8 @@ final class BoundedLoads {
         for (String name : names) {
             held += loads.load(name);
         }
-        Expect.equal("load", "The sum of the loads after " + placed + " keys were assigned", placed, held);
+        Require.equal("load", "The sum of the loads after a series of assignments",
+                "The sum of the loads after " + placed + " keys were assigned", placed, held);
     }
 
     @Test
@@ -172,16 +175,16 @@ final class BoundedLoads {
     void placement(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("requests");
-            int percent = Draw.oneOf(PERCENTS, random);
-            Hasher hasher = Draw.hasher(schedule);
+            int percent = Draw.from(random, PERCENTS);
+            Hasher hasher = Inputs.hasher(schedule);
             BoundedLoad loads = solution.boundedLoad(new BookRing(hasher, 20), percent);
             Book book = new Book(hasher, 20, percent);
-            List<String> outside = new ArrayList<>(Draw.keys(schedule, 300));
+            List<String> outside = new ArrayList<>(Inputs.keys(schedule, 300));
             for (String key : outside.subList(0, 20)) { // refused, so they must not count
-                Expect.refused("A key without nodes", IllegalStateException.class, () -> loads.assign(key));
-                Expect.refused("Releasing an unknown key", NoSuchElementException.class, () -> loads.release(key));
+                Require.refused("Assigning a key without nodes", IllegalStateException.class, () -> loads.assign(key));
+                Require.refused("Releasing an unknown key", NoSuchElementException.class, () -> loads.release(key));
             }
-            for (String node : Draw.nodes(schedule, 2 + random.nextInt(8))) {
+            for (String node : Inputs.nodes(schedule, 2 + random.nextInt(8))) {
                 loads.addNode(node);
                 book.addNode(node);
             }
@@ -189,12 +192,10 @@ final class BoundedLoads {
             for (int request = 0; request < 300; request++) {
                 if (inside.isEmpty() || random.chance(650)) {
                     String key = outside.removeLast();
-                    Expect.equal(
-                            "placement",
+                    Require.equal("placement", "The node to which a new key was assigned",
                             "With " + book.places.size() + " keys on " + book.loads.size() + " nodes at " + percent
                                     + " %, the place of one more",
-                            book.assign(key),
-                            loads.assign(key));
+                            book.assign(key), loads.assign(key));
                     inside.add(key);
                 } else {
                     String key = inside.remove(random.nextInt(inside.size()));
@@ -217,32 +218,31 @@ final class BoundedLoads {
     void membership(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("membership");
-            int percent = Draw.oneOf(PERCENTS, random);
-            Hasher hasher = Draw.hasher(schedule);
+            int percent = Draw.from(random, PERCENTS);
+            Hasher hasher = Inputs.hasher(schedule);
             BoundedLoad loads = solution.boundedLoad(new BookRing(hasher, 20), percent);
             Book book = new Book(hasher, 20, percent);
-            List<String> nodes = Draw.nodes(schedule, 9);
+            List<String> nodes = Inputs.nodes(schedule, 9);
             for (String node : nodes.subList(0, 6)) {
                 loads.addNode(node);
                 book.addNode(node);
             }
-            List<String> keys = Draw.keys(schedule, 200);
+            List<String> keys = Inputs.keys(schedule, 200);
             for (String key : keys) {
                 loads.assign(key);
                 book.assign(key);
             }
             loads("After 200 keys", book, loads);
             for (int round = 0; round < 4; round++) {
-                String leaver = Draw.oneOf(List.copyOf(book.loads.keySet()), random);
+                String leaver = Draw.from(random, List.copyOf(book.loads.keySet()));
                 Map<String, String> moves = Returned.map(
-                        "The answer of removeNode", String.class, String.class, loads.removeNode(Draw.copy(leaver)));
+                        "The answer of removeNode", String.class, String.class, loads.removeNode(Inputs.copy(leaver)));
                 Map<String, String> expected = book.removeNode(leaver);
-                Expect.that(
-                        "membership",
-                        moves.keySet().equals(expected.keySet()),
+                Require.that("membership", moves.keySet().equals(expected.keySet()),
+                        "When a node left, the returned map did not contain exactly the keys of that node.",
                         "A node with " + expected.size() + " keys leaves, and the answer tells of " + moves.size()
                                 + " keys, or of others: just the keys of that node move.");
-                Expect.that(
+                Require.that(
                         "membership",
                         moves.equals(expected),
                         "A node leaves, and a key of it goes to another node than the first of its preference list"
@@ -251,13 +251,13 @@ final class BoundedLoads {
                 loads.addNode(joiner);
                 book.addNode(joiner);
                 loads("After one node has left and one has joined", book, loads);
-                Draw.shuffle(keys, random);
+                keys = Draw.shuffled(random, keys);
                 for (String key : keys.subList(0, 40)) { // whoever comes back is the last; the others keep their rank
                     loads.release(key);
                     book.release(key);
                 }
                 for (String key : keys) {
-                    Expect.equal(
+                    Require.equal(
                             "membership",
                             "After one node has left and one has joined, the place of a key",
                             book.assign(key),
@@ -274,42 +274,43 @@ final class BoundedLoads {
             points = 3,
             hint = "A key that has a place keeps it, even when its node is over the capacity by now.")
     void edges(HashingSolution solution) {
-        Expect.refused(
-                "0 %", IllegalArgumentException.class, () -> solution.boundedLoad(new BookRing(new Hash64(), 8), 0));
-        Expect.refused(
-                "10,001 %",
+        Require.refused(
+                "An epsilon of 0 %",
+                IllegalArgumentException.class, () -> solution.boundedLoad(new BookRing(new Hash64(), 8), 0));
+        Require.refused(
+                "An epsilon of 10,001 %",
                 IllegalArgumentException.class, () -> solution.boundedLoad(new BookRing(new Hash64(), 8), 10_001));
         BoundedLoad loads = solution.boundedLoad(new BookRing(new Hash64(), 8), 25);
-        Expect.refused("Assigning a key without nodes", IllegalStateException.class, () -> loads.assign("key"));
+        Require.refused("Assigning a key without nodes", IllegalStateException.class, () -> loads.assign("key"));
         loads.addNode("n1");
-        Expect.refused("Releasing an unknown key", NoSuchElementException.class, () -> loads.release("key"));
-        Expect.refused("The load of an unknown node", NoSuchElementException.class, () -> loads.load("n2"));
-        Expect.refused("Removing an unknown node", NoSuchElementException.class, () -> loads.removeNode("n2"));
-        Expect.equal("placement", "The place of a key on a single node", "n1", loads.assign("key"));
-        Expect.equal("placement", "The place of a key that is assigned again", "n1", loads.assign("key"));
-        Expect.equal("load", "The load after the same key was assigned twice", 1, loads.load("n1"));
-        Expect.refused("Adding a node twice", IllegalArgumentException.class, () -> loads.addNode("n1"));
-        Expect.equal("load", "The load of a node that was added twice", 1, loads.load("n1"));
-        Expect.refused("A ring null", NullPointerException.class, () -> solution.boundedLoad(null, 25));
-        Expect.refused("Assigning null", NullPointerException.class, () -> loads.assign(null));
-        Expect.refused("Releasing null", NullPointerException.class, () -> loads.release(null));
-        Expect.refused("The load of null", NullPointerException.class, () -> loads.load(null));
-        Expect.refused("Adding a node null", NullPointerException.class, () -> loads.addNode(null));
-        Expect.refused("Removing a node null", NullPointerException.class, () -> loads.removeNode(null));
-        Expect.refused(
+        Require.refused("Releasing an unknown key", NoSuchElementException.class, () -> loads.release("key"));
+        Require.refused("The load of an unknown node", NoSuchElementException.class, () -> loads.load("n2"));
+        Require.refused("Removing an unknown node", NoSuchElementException.class, () -> loads.removeNode("n2"));
+        Require.equal("placement", "The place of a key on a single node", "n1", loads.assign("key"));
+        Require.equal("placement", "The place of a key that is assigned again", "n1", loads.assign("key"));
+        Require.equal("load", "The load after the same key was assigned twice", 1, loads.load("n1"));
+        Require.refused("Adding a node twice", IllegalArgumentException.class, () -> loads.addNode("n1"));
+        Require.equal("load", "The load of a node that was added twice", 1, loads.load("n1"));
+        Require.refused("A null ring", NullPointerException.class, () -> solution.boundedLoad(null, 25));
+        Require.refused("Assigning null", NullPointerException.class, () -> loads.assign(null));
+        Require.refused("Releasing null", NullPointerException.class, () -> loads.release(null));
+        Require.refused("The load of null", NullPointerException.class, () -> loads.load(null));
+        Require.refused("Adding a null node", NullPointerException.class, () -> loads.addNode(null));
+        Require.refused("Removing a null node", NullPointerException.class, () -> loads.removeNode(null));
+        Require.refused(
                 "Removing the last node while it holds a key",
                 IllegalStateException.class,
                 () -> loads.removeNode("n1"));
-        Expect.equal("load", "The load after a refused removal", 1, loads.load("n1"));
+        Require.equal("load", "The load after a refused removal", 1, loads.load("n1"));
         loads.release("key");
-        Expect.equal("load", "The load after the key was released", 0, loads.load("n1"));
-        Expect.refused("Releasing a key twice", NoSuchElementException.class, () -> loads.release("key"));
-        Expect.equal("membership", "The answer when the last node leaves without keys", Map.of(),
+        Require.equal("load", "The load after the key was released", 0, loads.load("n1"));
+        Require.refused("Releasing a key twice", NoSuchElementException.class, () -> loads.release("key"));
+        Require.equal("membership", "The answer when the last node leaves without keys", Map.of(),
                 Returned.map("The answer of removeNode", String.class, String.class, loads.removeNode("n1")));
-        Expect.refused("The load of a node that has left", NoSuchElementException.class, () -> loads.load("n1"));
-        Expect.refused(
+        Require.refused("The load of a node that has left", NoSuchElementException.class, () -> loads.load("n1"));
+        Require.refused(
                 "Assigning a key after the last node has left", IllegalStateException.class, () -> loads.assign("key"));
         loads.addNode("n3");
-        Expect.equal("placement", "The place of a key after another node has joined", "n3", loads.assign("key"));
+        Require.equal("placement", "The place of a key after another node has joined", "n3", loads.assign("key"));
     }
 }

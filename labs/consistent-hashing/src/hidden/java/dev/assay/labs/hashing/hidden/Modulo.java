@@ -1,14 +1,15 @@
 package dev.assay.labs.hashing.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.hashing.Hash64;
 import dev.assay.labs.hashing.Hasher;
 import dev.assay.labs.hashing.HashingSolution;
 import dev.assay.labs.hashing.Partitioner;
 import dev.assay.labs.hashing.Ring;
+import dev.assay.labs.hashing.testbed.Inputs;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,36 +24,37 @@ final class Modulo {
             points = 3,
             schedules = 20,
             hint = "Long.remainderUnsigned: half of all hashes are negative when read as signed. Copy the list that"
-                    + " you are passed, and refuse null.")
+                    + " you are passed as it is, and refuse null.")
     void owner(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            Hasher hasher = Draw.hasher(schedule);
+            Hasher hasher = Inputs.hasher(schedule);
             List<String> nodes =
-                    Draw.nodes(schedule, 1 + schedule.stream("count").nextInt(12));
+                    Inputs.nodes(schedule, 1 + schedule.stream("count").nextInt(12));
+            if (schedule.stream("repeated").chance(500)) {
+                nodes.add(nodes.getFirst());
+            }
             Partitioner modulo = solution.modulo(hasher, nodes);
-            for (String key : Draw.keys(schedule, 300)) {
+            for (String key : Inputs.keys(schedule, 300)) {
                 int index = (int) Long.remainderUnsigned(hasher.hash(key), nodes.size());
-                Expect.equal(
-                        "owner",
+                Require.equal("owner", "The owner of a key under modulo partitioning",
                         "Among " + nodes.size() + " nodes, the owner of a key that hashes to 0x"
                                 + Long.toHexString(hasher.hash(key)),
-                        nodes.get(index),
-                        modulo.owner(key));
+                        nodes.get(index), modulo.owner(key));
             }
             List<String> changed = new ArrayList<>(nodes);
             Partitioner kept = solution.modulo(hasher, changed);
             String before = kept.owner("key");
             changed.addFirst("newcomer");
-            Expect.equal(
+            Require.equal(
                     "owner",
                     "After the caller has changed the list that it had passed, the owner of a key",
                     before,
                     kept.owner("key"));
         });
-        Expect.refused("A partitioner without nodes", IllegalArgumentException.class,
+        Require.refused("A partitioner without nodes", IllegalArgumentException.class,
                 () -> solution.modulo(new Hash64(), List.of()));
-        Expect.refused("A hasher null", NullPointerException.class, () -> solution.modulo(null, List.of("a")));
-        Expect.refused("Nodes null", NullPointerException.class, () -> solution.modulo(new Hash64(), null));
+        Require.refused("A null hasher", NullPointerException.class, () -> solution.modulo(null, List.of("a")));
+        Require.refused("A null list of nodes", NullPointerException.class, () -> solution.modulo(new Hash64(), null));
     }
 
     @Test
@@ -63,24 +65,26 @@ final class Modulo {
             hint = "Count the keys whose owner differs, by equals. If the share is far off, look at your hash's sign.")
     void movedShare(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            Hasher hasher = Draw.hasher(schedule);
-            List<String> keys = Draw.keys(schedule, 20_000);
-            List<String> nodes = Draw.nodes(schedule, 5);
+            Hasher hasher = Inputs.hasher(schedule);
+            List<String> keys = Inputs.keys(schedule, 20_000);
+            List<String> nodes = Inputs.nodes(schedule, 5);
             Partitioner three = solution.modulo(hasher, nodes.subList(0, 3));
             Partitioner four = solution.modulo(hasher, nodes.subList(0, 4));
             Partitioner five =
-                    solution.modulo(hasher, nodes.stream().map(Draw::copy).toList());
+                    solution.modulo(hasher, nodes.stream().map(Inputs::copy).toList());
             // Seven standard deviations: 7 * sqrt(.8 * .2 / 20,000) = .0198, 7 * sqrt(.75 * .25 / 20,000) = .0214.
             share("From 4 nodes to 5", solution.moved(four, five, keys), keys.size(), 800, 20);
             share("From 4 nodes to 3", solution.moved(four, three, keys), keys.size(), 750, 22);
-            Expect.equal(
+            Require.equal(
                     "moved", "The number of keys that move when nothing changes", 0, solution.moved(four, four, keys));
         });
     }
 
     private static void share(String what, int moved, int keys, int permille, int tolerance) {
         long found = moved * 1000L / keys;
-        Expect.that("moved", Math.abs(found - permille) <= tolerance,
+        Require.that("moved", Math.abs(found - permille) <= tolerance,
+                "When the number of nodes changed by one, moved() returned a count far from the expected share of the "
+                        + "keys.",
                 what + ", about " + permille / 10 + " % of the keys move; moved() says " + found / 10 + " %.");
     }
 
@@ -95,9 +99,9 @@ final class Modulo {
             keeps = "the ring beside modulo, measured by the same moved()")
     void ringMovesLittle(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            Hasher hasher = Draw.hasher(schedule);
-            List<String> keys = Draw.keys(schedule, 5_000);
-            List<String> nodes = Draw.nodes(schedule, 11);
+            Hasher hasher = Inputs.hasher(schedule);
+            List<String> keys = Inputs.keys(schedule, 5_000);
+            List<String> nodes = Inputs.nodes(schedule, 11);
             Ring before = solution.ring(hasher, 100);
             Ring after = solution.ring(hasher, 100);
             for (String node : nodes) {
@@ -109,9 +113,9 @@ final class Modulo {
             int moved = solution.moved(before, after, keys);
             // A share of 1/11 at 100 points a node stays below 15.3 % with probability 1 - 10^-9; key sampling adds the
             // rest.
-            Expect.that(
-                    "moved",
-                    moved > 0 && moved * 100L <= keys.size() * 17L,
+            Require.that("moved", moved > 0 && moved * 100L <= keys.size() * 17L,
+                    "When an eleventh node joined a ring, moved() returned 0 or far more than the expected 9 % of the "
+                            + "keys.",
                     "From 10 nodes to 11 on a ring, " + moved * 100L / keys.size()
                             + " % of the keys move; it should be about 9 %.");
         });

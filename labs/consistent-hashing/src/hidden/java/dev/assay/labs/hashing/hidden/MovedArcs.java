@@ -1,15 +1,19 @@
 package dev.assay.labs.hashing.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Returned;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.hashing.Arc;
 import dev.assay.labs.hashing.Hasher;
 import dev.assay.labs.hashing.HashingSolution;
 import dev.assay.labs.hashing.Ring;
+import dev.assay.labs.hashing.testbed.ArcRules;
+import dev.assay.labs.hashing.testbed.Inputs;
 import dev.assay.labs.hashing.testbed.TableHasher;
+import dev.assay.simulator.Draw;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Violation;
 import java.util.ArrayList;
@@ -58,20 +62,20 @@ final class MovedArcs {
 
     /** Compares arcs, merged where neighbours have the same source and target. */
     private static void arcs(Ring ring, boolean joins, String node, Arc... expected) {
-        List<Arc> arcs = returned(joins ? ring.add(node) : ring.remove(Draw.copy(node)));
+        List<Arc> arcs = returned(joins ? ring.add(node) : ring.remove(Inputs.copy(node)));
         String when = "When " + node + (joins ? " joins" : " leaves") + " the drawn ring, ";
         Set<Arc> merged = new HashSet<>(merged(arcs));
         for (Arc arc : merged(List.of(expected))) {
-            Expect.that(
-                    RULE,
-                    merged.remove(arc),
-                    when + shown(arc) + " changes from " + arc.source() + " to " + arc.target()
+            Require.that(RULE, merged.remove(arc),
+                    FixedText.of(joins ? "Adding" : "Removing",
+                            " a node did not return the right arc for a part of the circle that moved."),
+                    when + ArcRules.shown(arc) + " changes from " + arc.source() + " to " + arc.target()
                             + ". The answer does not say so.");
         }
         for (Arc arc : merged) {
-            throw new Violation(
-                    RULE,
-                    when + "the answer says that " + shown(arc) + " changes from " + arc.source() + " to "
+            throw Violation.of(RULE,
+                    FixedText.of(joins ? "Adding" : "Removing", " a node returned an arc that did not move."),
+                    when + "the answer says that " + ArcRules.shown(arc) + " changes from " + arc.source() + " to "
                             + arc.target() + ". It does not.");
         }
     }
@@ -103,10 +107,6 @@ final class MovedArcs {
         return one != null && one.equals(other);
     }
 
-    private static String shown(Arc arc) {
-        return "(" + Long.toUnsignedString(arc.fromExclusive()) + ", " + Long.toUnsignedString(arc.toInclusive()) + "]";
-    }
-
     private static List<Arc> returned(List<Arc> arcs) {
         return Returned.list("The list of arcs", Arc.class, arcs);
     }
@@ -124,33 +124,31 @@ final class MovedArcs {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("changes");
             boolean crowded = random.chance(500);
-            Hasher hasher = crowded ? Draw.hasher(schedule, 9) : Draw.hasher(schedule);
+            Hasher hasher = crowded ? Inputs.hasher(schedule, 9) : Inputs.hasher(schedule);
             int vnodes = 1 + random.nextInt(20);
             Ring ring = solution.ring(hasher, vnodes);
             BookRing before = new BookRing(hasher, vnodes);
             BookRing after = new BookRing(hasher, vnodes);
-            List<String> outside = Draw.nodes(schedule, 7);
+            List<String> outside = Inputs.nodes(schedule, 7);
             for (int change = 0; change < 14; change++) {
                 boolean joins = after.nodes().isEmpty() || !outside.isEmpty() && random.chance(600);
                 String node =
-                        joins ? outside.remove(random.nextInt(outside.size())) : Draw.oneOf(after.nodes(), random);
+                        joins ? outside.remove(random.nextInt(outside.size())) : Draw.from(random, after.nodes());
                 List<Arc> arcs;
                 if (joins) {
                     arcs = returned(ring.add(node));
                     after.add(node);
                 } else {
-                    arcs = returned(ring.remove(Draw.copy(node)));
+                    arcs = returned(ring.remove(Inputs.copy(node)));
                     after.remove(node);
                     outside.add(node);
                 }
-                Expect.that(
-                        RULE,
-                        arcs.size() <= vnodes,
-                        "A node of " + vnodes + " points " + (joins ? "joins" : "leaves") + ", and there are "
-                                + arcs.size() + " arcs; at most one for each point.");
-                String what = (joins ? "When a node joins" : "When a node leaves")
-                        + (crowded ? " a ring with collisions" : "");
-                compare(what, before, after, arcs, probes(before, after, random));
+                ArcRules.requireCount(arcs, vnodes, before.nodes().isEmpty() || after.nodes().isEmpty());
+                if (!before.nodes().isEmpty() && !after.nodes().isEmpty()) {
+                    for (long position : probes(before, after, random)) {
+                        ArcRules.requireAt(position, joins, arcs, before.ownerAt(position), after.ownerAt(position));
+                    }
+                }
                 if (joins) {
                     before.add(node);
                 } else {
@@ -173,50 +171,6 @@ final class MovedArcs {
         return probes;
     }
 
-    private static void compare(String what, BookRing before, BookRing after, List<Arc> arcs, Set<Long> probes) {
-        boolean everybodyCame = before.nodes().isEmpty();
-        boolean everybodyLeft = after.nodes().isEmpty();
-        if (everybodyCame || everybodyLeft) {
-            Expect.that(
-                    RULE,
-                    arcs.isEmpty(),
-                    "The first node that joins takes nothing from anybody, and the last one that leaves has no "
-                            + "heir: there must be no arc, but there are " + arcs.size() + ".");
-            return;
-        }
-        for (long position : probes) {
-            String source = before.ownerAt(position);
-            String target = after.ownerAt(position);
-            List<Arc> here = arcs.stream().filter(arc -> contains(arc, position)).toList();
-            if (source.equals(target)) {
-                Expect.that(RULE, here.isEmpty(), what + ", a position that keeps its owner lies in an arc.");
-            } else {
-                Expect.that(RULE, here.size() == 1, what + ", a position changes its owner and lies in " + here.size()
-                        + " arcs; it must be exactly one.");
-                Expect.that(
-                        RULE,
-                        source.equals(here.getFirst().source()),
-                        what + ", the source of an arc is not who owned it until now"
-                                + (same(
-                                                here.getFirst().source(),
-                                                here.getFirst().target())
-                                        ? ": source and target are the same."
-                                        : "."));
-                Expect.that(
-                        RULE,
-                        target.equals(here.getFirst().target()),
-                        what + ", the target of an arc is not who owns it now.");
-            }
-        }
-    }
-
-    /** Whether one meets a position walking clockwise along the arc. */
-    private static boolean contains(Arc arc, long position) {
-        long length = arc.toInclusive() - arc.fromExclusive();
-        long way = position - arc.fromExclusive();
-        return length == 0 || way != 0 && Long.compareUnsigned(way, length) <= 0;
-    }
-
     @Test
     @Check(
             id = "C3",
@@ -227,9 +181,9 @@ final class MovedArcs {
             keeps = "weights above 1, which C2 does not use")
     void keysInArcs(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            Hasher hasher = Draw.hasher(schedule);
-            List<String> nodes = Draw.nodes(schedule, 7);
-            List<String> keys = Draw.keys(schedule, 3_000);
+            Hasher hasher = Inputs.hasher(schedule);
+            List<String> nodes = Inputs.nodes(schedule, 7);
+            List<String> keys = Inputs.keys(schedule, 3_000);
             Ring ring = solution.ring(hasher, 50);
             nodes.subList(0, 6).forEach(ring::add);
             List<String> before = keys.stream().map(ring::owner).toList();
@@ -248,14 +202,18 @@ final class MovedArcs {
         for (int i = 0; i < keys.size(); i++) {
             long position = hasher.hash(keys.get(i));
             boolean moves = !same(before.get(i), after.get(i));
-            long found = arcs.stream().filter(arc -> contains(arc, position)).count();
+            long found = arcs.stream().filter(arc -> ArcRules.contains(arc, position)).count();
             moved += moves ? 1 : 0;
             inArcs += found > 0 ? 1 : 0;
-            Expect.that(RULE, found == (moves ? 1 : 0), what + ": " + (moves
-                    ? "a key moves that lies in " + found + " arcs; it must be exactly one."
-                    : "a key lies in an arc and does not move."));
+            Require.that(RULE, found == (moves ? 1 : 0),
+                    moves ? "A key moved, but was not in exactly one arc." : "A key was in an arc, but did not move.",
+                    what + ": "
+                            + (moves
+                                    ? "a key moves that lies in " + found + " arcs; it must be exactly one."
+                                    : "a key lies in an arc and does not move."));
         }
-        Expect.that(RULE, moved > 0 && moved == inArcs, what + ", and no key moves.");
+        Require.that(RULE, moved > 0 && moved == inArcs, "A node of weight 3 joined or left, and no key moved.",
+                what + ", and no key moves.");
     }
 
     @Test

@@ -1,15 +1,16 @@
 package dev.assay.labs.hashing.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Returned;
 import dev.assay.exam.Schedules;
-import dev.assay.exam.Work;
 import dev.assay.labs.hashing.Hash64;
 import dev.assay.labs.hashing.Hasher;
 import dev.assay.labs.hashing.HashingSolution;
 import dev.assay.labs.hashing.Ring;
+import dev.assay.labs.hashing.testbed.Costs;
+import dev.assay.labs.hashing.testbed.Inputs;
 import dev.assay.labs.hashing.testbed.TableHasher;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,21 +36,20 @@ final class Replicas {
     void preferenceLists(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             boolean crowded = schedule.stream("crowded").chance(500);
-            Hasher hasher = crowded ? Draw.hasher(schedule, 8) : Draw.hasher(schedule);
+            Hasher hasher = crowded ? Inputs.hasher(schedule, 8) : Inputs.hasher(schedule);
             Ring ring = solution.ring(hasher, 16);
             BookRing book = new BookRing(hasher, 16);
-            for (String node : Draw.nodes(schedule, 9)) {
+            for (String node : Inputs.nodes(schedule, 9)) {
                 ring.add(node);
                 book.add(node);
             }
-            for (String key : Draw.keys(schedule, 60)) {
+            for (String key : Inputs.keys(schedule, 60)) {
                 for (int count = 1; count <= 5; count++) {
-                    Expect.equal(
-                            RULE,
+                    Require.equal(RULE,
+                            crowded ? "The preference list with colliding points" : "The preference list of a key",
                             "With 9 nodes" + (crowded ? " whose points collide" : "") + ", the first " + count
                                     + " replicas of a key",
-                            book.replicas(key, count),
-                            replicas(ring, key, count));
+                            book.replicas(key, count), replicas(ring, key, count));
                 }
             }
         });
@@ -64,20 +64,18 @@ final class Replicas {
     void edges(HashingSolution solution) {
         Hasher hasher = new Hash64();
         Ring ring = solution.ring(hasher, 4);
-        Expect.refused("Replicas on an empty ring", IllegalStateException.class, () -> ring.replicas("key", 1));
+        Require.refused("Replicas on an empty ring", IllegalStateException.class, () -> ring.replicas("key", 1));
         BookRing book = new BookRing(hasher, 4);
         for (String node : List.of("n1", "n2", "n3")) {
             ring.add(node);
             book.add(node);
             for (int i = 0; i < 20; i++) {
                 String key = "key" + i;
-                Expect.equal(
-                        RULE,
-                        "10 replicas on " + book.nodes().size() + " nodes",
-                        book.replicas(key, 10),
+                Require.equal(RULE, "The preference list for a count above the number of nodes",
+                        "10 replicas on " + book.nodes().size() + " nodes", book.replicas(key, 10),
                         replicas(ring, key, 10));
-                Expect.equal(RULE, "The single replica", List.of(book.owner(key)), replicas(ring, key, 1));
-                Expect.equal(
+                Require.equal(RULE, "The single replica", List.of(book.owner(key)), replicas(ring, key, 1));
+                Require.equal(
                         RULE,
                         "A list of 2^31 - 1 replicas",
                         book.replicas(key, 10),
@@ -87,13 +85,13 @@ final class Replicas {
         Ring crowd = solution.ring(new TableHasher().place("A#0", 7).place("B#0", 7).place("key", 5), 1);
         crowd.add("A");
         crowd.add("B");
-        Expect.equal(
+        Require.equal(
                 RULE,
-                "Two replicas where A and B share the only position",
+                "The preference list on a ring whose two nodes share its only position",
                 List.of("A"),
                 replicas(crowd, "key", 2));
-        Expect.refused("0 replicas", IllegalArgumentException.class, () -> ring.replicas("key", 0));
-        Expect.refused("-1 replicas", IllegalArgumentException.class, () -> ring.replicas("key", -1));
+        Require.refused("A count of 0 replicas", IllegalArgumentException.class, () -> ring.replicas("key", 0));
+        Require.refused("A count of -1 replicas", IllegalArgumentException.class, () -> ring.replicas("key", -1));
     }
 
     @Test
@@ -106,10 +104,10 @@ final class Replicas {
             keeps = "the property that makes fail-over cheap, stated without the definition")
     void failover(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            Ring ring = solution.ring(Draw.hasher(schedule), 16);
-            List<String> nodes = Draw.nodes(schedule, 8);
+            Ring ring = solution.ring(Inputs.hasher(schedule), 16);
+            List<String> nodes = Inputs.nodes(schedule, 8);
             nodes.forEach(ring::add);
-            List<String> keys = Draw.keys(schedule, 100);
+            List<String> keys = Inputs.keys(schedule, 100);
             List<List<String>> before =
                     keys.stream().map(key -> replicas(ring, key, 3)).toList();
             ring.remove(nodes.getFirst());
@@ -117,7 +115,7 @@ final class Replicas {
                 List<String> survivors = new ArrayList<>(before.get(i));
                 survivors.remove(nodes.getFirst());
                 List<String> after = replicas(ring, keys.get(i), 3);
-                Expect.that(
+                Require.that(
                         RULE,
                         after.size() == 3 && after.subList(0, survivors.size()).equals(survivors),
                         "A node left, and the others of a key's three replicas are not the first of the new list, in"
@@ -133,33 +131,6 @@ final class Replicas {
             points = 2,
             hint = "Walk only as far as needed. The key is hashed once; its neighbours on the ring are known.")
     void cost(HashingSolution solution) {
-        Counting hasher = new Counting(new Hash64());
-        Ring small = solution.ring(hasher, 8);
-        Ring large = solution.ring(hasher, 8);
-        for (int i = 0; i < 128; i++) {
-            large.add("node-" + i);
-            if (i < 8) {
-                small.add("node-" + i);
-            }
-        }
-        Expect.equal(
-                "hashes",
-                "The number of texts hashed for 50 preference lists",
-                50L,
-                hasher.callsOf(() -> lists(large, 50)));
-        lists(small, 10); // whatever is built at the first lookup
-        Work inSmall = Work.of(() -> lists(small, 200));
-        Work inLarge = Work.of(() -> lists(large, 200));
-        Expect.that(
-                "cost",
-                !inSmall.isCounted() || inLarge.stepsPerStepOf(inSmall) <= 4,
-                "Three replicas on a ring of 16 times as many nodes cost more than 4 times as much: the cost grows"
-                        + " like n.");
-    }
-
-    private static void lists(Ring ring, int count) {
-        for (int i = 0; i < count; i++) {
-            ring.replicas("user:" + i, 3);
-        }
+        Costs.ofReplicas(solution, new Hash64());
     }
 }

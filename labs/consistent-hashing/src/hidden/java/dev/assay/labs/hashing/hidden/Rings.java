@@ -1,16 +1,18 @@
 package dev.assay.labs.hashing.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Returned;
 import dev.assay.exam.Schedules;
-import dev.assay.exam.Work;
 import dev.assay.labs.hashing.Hash64;
 import dev.assay.labs.hashing.Hasher;
 import dev.assay.labs.hashing.HashingSolution;
 import dev.assay.labs.hashing.Ring;
+import dev.assay.labs.hashing.testbed.Costs;
+import dev.assay.labs.hashing.testbed.Inputs;
 import dev.assay.labs.hashing.testbed.TableHasher;
+import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -51,8 +53,10 @@ final class Rings {
 
     private static void owners(Ring ring, long[] positions, String... owners) {
         for (int i = 0; i < positions.length; i++) {
-            Expect.equal(OWNER, "With nodes at 100 (A), 200 (B), 2^64 - 1 (C), as far as they are there, the key at "
-                    + Long.toUnsignedString(positions[i]) + ": its owner", owners[i], ring.owner("at " + positions[i]));
+            Require.equal(OWNER, "The owner of a key on, next to or between points, or at an end of the circle,",
+                    "With nodes at 100 (A), 200 (B), 2^64 - 1 (C), as far as they are there, the key at "
+                            + Long.toUnsignedString(positions[i]) + ": its owner",
+                    owners[i], ring.owner("at " + positions[i]));
         }
     }
 
@@ -67,15 +71,15 @@ final class Rings {
     void randomChanges(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("changes");
-            Hasher hasher = Draw.hasher(schedule);
+            Hasher hasher = Inputs.hasher(schedule);
             int vnodes = 1 + random.nextInt(48);
             Ring ring = solution.ring(hasher, vnodes);
             BookRing book = new BookRing(hasher, vnodes);
-            List<String> outside = Draw.nodes(schedule, 12);
-            List<String> keys = Draw.keys(schedule, 200);
+            List<String> outside = Inputs.nodes(schedule, 12);
+            List<String> keys = Inputs.keys(schedule, 200);
             for (int change = 0; change < 25; change++) {
                 change(ring, book, outside, random, 1);
-                Expect.equal(
+                Require.equal(
                         "nodes",
                         "The list of nodes",
                         book.nodes(),
@@ -94,8 +98,8 @@ final class Rings {
             ring.add(node, weight);
             book.add(node, weight);
         } else {
-            String node = Draw.oneOf(book.nodes(), random);
-            ring.remove(Draw.copy(node));
+            String node = Draw.from(random, book.nodes());
+            ring.remove(Inputs.copy(node));
             book.remove(node);
             outside.add(node);
         }
@@ -106,8 +110,9 @@ final class Rings {
             return;
         }
         for (String key : keys) {
-            Expect.equal(OWNER, "On a ring of " + book.nodes().size() + " nodes, " + when + ", the owner of a key",
-                    book.owner(key), ring.owner(key));
+            Require.equal(OWNER, "The owner of a key after nodes had joined and left",
+                    "On a ring of " + book.nodes().size() + " nodes, " + when + ", the owner of a key", book.owner(key),
+                    ring.owner(key));
         }
     }
 
@@ -123,18 +128,17 @@ final class Rings {
     void historyDoesNotMatter(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("order");
-            Hasher hasher = Draw.hasher(schedule, 10);
-            List<String> nodes = Draw.nodes(schedule, 8);
-            List<String> shuffled = new ArrayList<>(nodes);
-            Draw.shuffle(shuffled, random);
+            Hasher hasher = Inputs.hasher(schedule, 10);
+            List<String> nodes = Inputs.nodes(schedule, 8);
+            List<String> shuffled = Draw.shuffled(random, nodes);
             Ring one = solution.ring(hasher, 20);
             Ring other = solution.ring(hasher, 20);
             nodes.forEach(one::add);
             other.add("a-ghost");
             shuffled.forEach(other::add);
             other.remove("a-ghost");
-            for (String key : Draw.keys(schedule, 300)) {
-                Expect.equal(
+            for (String key : Inputs.keys(schedule, 300)) {
+                Require.equal(
                         "history",
                         "Ownership must depend on the set of nodes only, not on history. The owner of a key on a ring "
                                 + "that got the same nodes in another order",
@@ -156,11 +160,11 @@ final class Rings {
     void collisions(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("changes");
-            Hasher hasher = Draw.hasher(schedule, 7);
+            Hasher hasher = Inputs.hasher(schedule, 7);
             Ring ring = solution.ring(hasher, 16);
             BookRing book = new BookRing(hasher, 16);
-            List<String> outside = Draw.nodes(schedule, 9);
-            List<String> keys = Draw.keys(schedule, 100);
+            List<String> outside = Inputs.nodes(schedule, 9);
+            List<String> keys = Inputs.keys(schedule, 100);
             for (int change = 0; change < 30; change++) {
                 change(ring, book, outside, random, 1);
                 agree("many of whose points collide, after " + (change + 1) + " changes", ring, book, keys);
@@ -176,32 +180,33 @@ final class Rings {
             hint = "Check everything first, change afterwards.")
     void refusals(HashingSolution solution) {
         Hasher hasher = new Hash64();
-        Expect.refused("A ring with 0 points a node", IllegalArgumentException.class, () -> solution.ring(hasher, 0));
-        Expect.refused("A ring with -1 points a node", IllegalArgumentException.class, () -> solution.ring(hasher, -1));
-        Expect.refused("A hasher null", NullPointerException.class, () -> solution.ring(null, 8));
+        Require.refused("A ring with 0 points a node", IllegalArgumentException.class, () -> solution.ring(hasher, 0));
+        Require.refused("A ring with -1 points a node", IllegalArgumentException.class,
+                () -> solution.ring(hasher, -1));
+        Require.refused("A null hasher", NullPointerException.class, () -> solution.ring(null, 8));
         Ring ring = solution.ring(hasher, 8);
         BookRing book = new BookRing(hasher, 8);
-        Expect.refused("The owner of a key on an empty ring", IllegalStateException.class, () -> ring.owner("key"));
-        Expect.refused("Removing a node from an empty ring", NoSuchElementException.class, () -> ring.remove("A"));
+        Require.refused("The owner of a key on an empty ring", IllegalStateException.class, () -> ring.owner("key"));
+        Require.refused("Removing a node from an empty ring", NoSuchElementException.class, () -> ring.remove("A"));
         for (String node : List.of("A", "B", "C")) {
             ring.add(node, 2);
             book.add(node, 2);
         }
-        Expect.refused("Adding A again", IllegalArgumentException.class, () -> ring.add("A", 2));
-        Expect.refused("Adding A again, with another weight", IllegalArgumentException.class, () -> ring.add("A", 5));
-        Expect.refused("A weight of 0", IllegalArgumentException.class, () -> ring.add("D", 0));
-        Expect.refused("A negative weight", IllegalArgumentException.class, () -> ring.add("D", -1));
-        Expect.refused("Removing a node that is not there", NoSuchElementException.class, () -> ring.remove("D"));
-        Expect.refused("A node null", NullPointerException.class, () -> ring.add(null, 1));
-        Expect.refused("Removing null", NullPointerException.class, () -> ring.remove(null));
-        Expect.refused("A key null", NullPointerException.class, () -> ring.owner(null));
-        Expect.refused("Replicas of a key null", NullPointerException.class, () -> ring.replicas(null, 1));
+        Require.refused("Adding a node again", IllegalArgumentException.class, () -> ring.add("A", 2));
+        Require.refused("Adding a node with a new weight", IllegalArgumentException.class, () -> ring.add("A", 5));
+        Require.refused("A weight of 0", IllegalArgumentException.class, () -> ring.add("D", 0));
+        Require.refused("A negative weight", IllegalArgumentException.class, () -> ring.add("D", -1));
+        Require.refused("Removing a node that is not there", NoSuchElementException.class, () -> ring.remove("D"));
+        Require.refused("Adding a null node", NullPointerException.class, () -> ring.add(null, 1));
+        Require.refused("Removing null", NullPointerException.class, () -> ring.remove(null));
+        Require.refused("The owner of a null key", NullPointerException.class, () -> ring.owner(null));
+        Require.refused("Replicas of a null key", NullPointerException.class, () -> ring.replicas(null, 1));
         List<String> keys = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
             keys.add("key" + i);
         }
         agree("after calls that were refused, which must not change the ring", ring, book, keys);
-        Expect.equal(
+        Require.equal(
                 "nodes",
                 "The list of nodes after calls that were refused",
                 book.nodes(),
@@ -219,37 +224,7 @@ final class Rings {
             hint = "Keep the points sorted from change to change, and search by halves. Don't hash a node's labels to"
                     + " find a key.")
     void cost(HashingSolution solution) {
-        Counting hasher = new Counting(new Hash64());
-        Ring small = solution.ring(hasher, 8);
-        Ring large = solution.ring(hasher, 8);
-        fill(small, 8); // small enough for a ring that is built anew with every change
-        fill(large, 128);
-        Expect.that("hashes", hasher.callsOf(() -> large.add("one-more")) <= 8,
-                "Adding a node of 8 points hashes more than 8 labels.");
-        Expect.that("hashes", hasher.callsOf(() -> large.remove("one-more")) <= 8,
-                "Removing a node of 8 points hashes more than 8 labels.");
-        Expect.equal(
-                "hashes", "The number of texts hashed by 100 lookups", 100L, hasher.callsOf(() -> lookups(large, 100)));
-        lookups(small, 10); // whatever is built at the first lookup
-        Work inSmall = Work.of(() -> lookups(small, 200));
-        Work inLarge = Work.of(() -> lookups(large, 200));
-        Expect.that(
-                "cost",
-                !inSmall.isCounted() || inLarge.stepsPerStepOf(inSmall) <= 4,
-                "A lookup among 16 times as many points costs more than 4 times as much: it grows like n, log n"
-                        + " expected.");
-    }
-
-    private static void fill(Ring ring, int nodes) {
-        for (int i = 0; i < nodes; i++) {
-            ring.add("node-" + i);
-        }
-    }
-
-    private static void lookups(Ring ring, int count) {
-        for (int i = 0; i < count; i++) {
-            ring.owner("user:" + i);
-        }
+        Costs.ofLookups(solution, new Hash64());
     }
 
     @Test
@@ -264,11 +239,11 @@ final class Rings {
         schedules.forEach(schedule -> {
             double squares = 0;
             for (int round = 0; round < 10; round++) {
-                Ring ring = solution.ring(Draw.hasher(schedule.part("ring", round)), 100);
-                List<String> nodes = Draw.nodes(schedule, 20);
+                Ring ring = solution.ring(Inputs.hasher(schedule.part("ring", round)), 100);
+                List<String> nodes = Inputs.nodes(schedule, 20);
                 nodes.forEach(ring::add);
                 Map<String, Integer> shares = new HashMap<>();
-                for (String key : Draw.keys(schedule.part("keys", round), 4_000)) {
+                for (String key : Inputs.keys(schedule.part("keys", round), 4_000)) {
                     shares.merge(ring.owner(key), 1, Integer::sum);
                 }
                 for (String node : nodes) {
@@ -278,7 +253,8 @@ final class Rings {
             }
             // Expected: 11.9 % (9.7 % of the arcs' lengths, 6.9 % of sampling keys). More than 17 % has probability
             // 5e-14.
-            Expect.that("balance", squares / 200 <= 0.17 * 0.17,
+            Require.that("balance", squares / 200 <= 0.17 * 0.17,
+                    "With 100 points per node, the shares of the nodes were much less even than expected.",
                     "With 20 nodes of 100 points each, the nodes' shares of the keys deviate by "
                             + Math.round(100 * Math.sqrt(squares / 200)) + " % from the mean; about 12 % is expected.");
         });
@@ -295,11 +271,11 @@ final class Rings {
     void weights(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("changes");
-            Hasher hasher = Draw.hasher(schedule);
+            Hasher hasher = Inputs.hasher(schedule);
             Ring ring = solution.ring(hasher, 5);
             BookRing book = new BookRing(hasher, 5);
-            List<String> outside = Draw.nodes(schedule, 8);
-            List<String> keys = Draw.keys(schedule, 150);
+            List<String> outside = Inputs.nodes(schedule, 8);
+            List<String> keys = Inputs.keys(schedule, 150);
             for (int change = 0; change < 16; change++) {
                 change(ring, book, outside, random, 5);
                 agree("whose nodes have weights from 1 to 5, after " + (change + 1) + " changes", ring, book, keys);

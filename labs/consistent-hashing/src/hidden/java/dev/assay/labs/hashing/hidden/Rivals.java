@@ -1,29 +1,29 @@
 package dev.assay.labs.hashing.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Returned;
 import dev.assay.exam.Schedules;
-import dev.assay.exam.Work;
 import dev.assay.labs.hashing.Hash64;
 import dev.assay.labs.hashing.Hasher;
 import dev.assay.labs.hashing.HashingSolution;
 import dev.assay.labs.hashing.Jump;
 import dev.assay.labs.hashing.Maglev;
 import dev.assay.labs.hashing.Rendezvous;
-import dev.assay.labs.hashing.SlotMove;
 import dev.assay.labs.hashing.Slots;
+import dev.assay.labs.hashing.testbed.Costs;
+import dev.assay.labs.hashing.testbed.Counting;
+import dev.assay.labs.hashing.testbed.Inputs;
+import dev.assay.labs.hashing.testbed.SlotLedger;
+import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.NoSuchElementException;
-import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -66,7 +66,8 @@ final class Rivals {
     }
 
     private static void requireBucket(Jump jump, long key, int buckets) {
-        Expect.equal("jump", "bucket(" + key + ", " + buckets + ")", book(key, buckets), jump.bucket(key, buckets));
+        Require.equal("jump", "The bucket of a key", "bucket(" + key + ", " + buckets + ")", book(key, buckets),
+                jump.bucket(key, buckets));
     }
 
     @Test
@@ -78,8 +79,8 @@ final class Rivals {
             hint = "Jump from one bucket to the next in which the key would land, not from bucket to bucket.")
     void jumpMoves(HashingSolution solution, Schedules schedules) {
         Jump jump = solution.jump();
-        Expect.refused("0 buckets", IllegalArgumentException.class, () -> jump.bucket(1, 0));
-        Expect.refused("-1 buckets", IllegalArgumentException.class, () -> jump.bucket(1, -1));
+        Require.refused("A count of 0 buckets", IllegalArgumentException.class, () -> jump.bucket(1, 0));
+        Require.refused("A count of -1 buckets", IllegalArgumentException.class, () -> jump.bucket(1, -1));
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("keys");
             for (int i = 0; i < 500; i++) {
@@ -87,33 +88,15 @@ final class Rivals {
                 int before = jump.bucket(key, 1);
                 for (int buckets = 2; buckets <= 59; buckets++) {
                     int after = jump.bucket(key, buckets);
-                    Expect.that(
-                            "jump",
-                            after == before || after == buckets - 1,
+                    Require.that("jump", after == before || after == buckets - 1,
+                            "When a bucket was added, a key moved to a bucket other than the new one.",
                             "From " + (buckets - 1) + " buckets to " + buckets + ", a key moves from bucket " + before
                                     + " to " + after + ": only to the new one is allowed.");
                     before = after;
                 }
             }
-            Work few = Work.of(() -> jumps(jump, 1, 1_000));
-            Work many = Work.of(() -> jumps(jump, Integer.MAX_VALUE, 1_000));
-            // ln(2^31) + 0.58 = 22 rounds on average; one round with a single bucket.
-            Expect.that(
-                    "cost",
-                    !few.isCounted() || many.stepsPerStepOf(few) <= 60,
-                    "With 2^31 - 1 buckets a call costs more than 60 times as much as with one; about 22 times is"
-                            + " expected.");
-            Expect.that(
-                    "cost",
-                    many.bytes() - few.bytes() <= 64_000,
-                    "With 2^31 - 1 buckets a call allocates memory; none is needed.");
+            Costs.ofJumps(jump);
         });
-    }
-
-    private static void jumps(Jump jump, int buckets, int count) {
-        for (int i = 0; i < count; i++) {
-            jump.bucket(i * 0x9e3779b97f4a7c15L, buckets);
-        }
     }
 
     @Test
@@ -128,42 +111,42 @@ final class Rivals {
     void rendezvous(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             boolean ties = schedule.stream("ties").chance(500);
-            Counting hasher = new Counting(ties ? Draw.hasher(schedule, 4) : Draw.hasher(schedule));
-            List<String> nodes = Draw.nodes(schedule, 7);
+            Counting hasher = new Counting(ties ? Inputs.hasher(schedule, 4) : Inputs.hasher(schedule));
+            List<String> nodes = Inputs.nodes(schedule, 7);
             List<String> passed = new ArrayList<>(nodes);
             Rendezvous rendezvous = solution.rendezvous(hasher, passed);
             passed.removeLast(); // the caller's list, and the caller's business
-            for (String key : Draw.keys(schedule, 60)) {
+            for (String key : Inputs.keys(schedule, 60)) {
                 List<String> book = new ArrayList<>(nodes);
                 book.sort(Comparator.<String>naturalOrder());
                 book.sort((one, other) ->
                         Long.compareUnsigned(hasher.hash(other + "/" + key), hasher.hash(one + "/" + key)));
                 for (int count : new int[] {1, 3, 7, Integer.MAX_VALUE}) {
                     List<String> top = Returned.list("top()", String.class, rendezvous.top(key, count));
-                    Expect.equal(
-                            "rendezvous",
+                    Require.equal("rendezvous",
+                            ties ? "The list of winners among nodes with equal bids" : "The list of winners for a key",
                             "The " + count + " best of 7 nodes" + (ties ? " with equal bids" : ""),
-                            book.subList(0, Math.min(count, 7)),
-                            top);
+                            book.subList(0, Math.min(count, 7)), top);
                 }
-                Expect.equal("rendezvous", "The owner of a key", book.getFirst(), rendezvous.owner(key));
-                Expect.that(
+                Require.equal("rendezvous", "The owner of a key", book.getFirst(), rendezvous.owner(key));
+                Require.that(
                         "hashes",
                         hasher.callsOf(() -> rendezvous.owner(key)) <= 7,
                         "More than 7 texts are hashed for the owner of a key among 7 nodes.");
-                Expect.that(
+                Require.that(
                         "hashes",
                         hasher.callsOf(() -> rendezvous.top(key, 3)) <= 7,
                         "More than 7 texts are hashed for the 3 best of 7 nodes.");
             }
         });
-        Expect.refused("0 winners", IllegalArgumentException.class,
+        Require.refused("A count of 0 winners", IllegalArgumentException.class,
                 () -> solution.rendezvous(new Hash64(), List.of("a")).top("key", 0));
-        Expect.refused("No node", IllegalArgumentException.class, () -> solution.rendezvous(new Hash64(), List.of()));
-        Expect.refused("A hasher null", NullPointerException.class, () -> solution.rendezvous(null, List.of("a")));
-        Expect.refused("A key null", NullPointerException.class,
+        Require.refused("An empty list", IllegalArgumentException.class,
+                () -> solution.rendezvous(new Hash64(), List.of()));
+        Require.refused("A null hasher", NullPointerException.class, () -> solution.rendezvous(null, List.of("a")));
+        Require.refused("A null key", NullPointerException.class,
                 () -> solution.rendezvous(new Hash64(), List.of("a")).owner(null));
-        Expect.refused("The winners of a key null", NullPointerException.class,
+        Require.refused("The winners of a null key", NullPointerException.class,
                 () -> solution.rendezvous(new Hash64(), List.of("a")).top(null, 1));
     }
 
@@ -178,8 +161,8 @@ final class Rivals {
     void maglev(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("size");
-            int size = Draw.oneOf(List.of(13, 251, 1_009, 5_003), random);
-            compareTables(solution, Draw.hasher(schedule), Draw.nodes(schedule, 2 + random.nextInt(9)), size);
+            int size = Draw.from(random, List.of(13, 251, 1_009, 5_003));
+            compareTables(solution, Inputs.hasher(schedule), Inputs.nodes(schedule, 2 + random.nextInt(9)), size);
         });
         // The skip of m5 is 50,444: with an index of 42,573 or more their product leaves the range of int.
         compareTables(solution, new Hash64(), List.of("m5", "m2"), 65_537);
@@ -189,21 +172,17 @@ final class Rivals {
         Maglev maglev = solution.maglev(hasher, backends, size);
         List<String> table = Returned.list("table()", String.class, maglev.table());
         List<String> book = table(hasher, backends, size);
-        Expect.equal("maglev", "The size of the table", size, table.size());
+        Require.equal("maglev", "The size of the table", size, table.size());
         for (int i = 0; i < size; i++) {
-            Expect.equal(
-                    "maglev",
-                    "In a table of " + size + " entries for " + backends.size() + " backends, entry " + i,
-                    book.get(i),
+            Require.equal("maglev", "An entry of the Maglev table",
+                    "In a table of " + size + " entries for " + backends.size() + " backends, entry " + i, book.get(i),
                     table.get(i));
         }
         for (int i = 0; i < 50; i++) {
             String key = "flow-" + i;
-            Expect.equal(
-                    "maglev",
+            Require.equal("maglev", "The owner of a key in a correct Maglev table",
                     "The owner of a key whose entry is " + Long.remainderUnsigned(hasher.hash(key), size),
-                    book.get((int) Long.remainderUnsigned(hasher.hash(key), size)),
-                    maglev.owner(key));
+                    book.get((int) Long.remainderUnsigned(hasher.hash(key), size)), maglev.owner(key));
         }
     }
 
@@ -229,31 +208,34 @@ final class Rivals {
             id = "F5",
             title = "Maglev refuses what gives no table, and does not mind the order of backends",
             points = 2,
-            hint = "The permutations only meet every entry if the size is prime.")
+            hint = "The permutations only meet every entry if the size is prime. The list of backends is the caller's.")
     void maglevEdges(HashingSolution solution) {
         Hasher hasher = new Hash64();
         for (int size : new int[] {-7, 0, 1, 4, 9, 12, 65_536, 65_535}) {
-            Expect.refused(
-                    "A table of " + size,
-                    IllegalArgumentException.class,
-                    () -> solution.maglev(hasher, List.of("a"), size));
+            Require.refused("A Maglev table whose size is not a prime", "A table of " + size,
+                    IllegalArgumentException.class, () -> solution.maglev(hasher, List.of("a"), size));
         }
-        Expect.refused("No backend", IllegalArgumentException.class, () -> solution.maglev(hasher, List.of(), 7));
-        Expect.refused("A hasher null", NullPointerException.class, () -> solution.maglev(null, List.of("a"), 7));
-        Expect.refused("A key null", NullPointerException.class,
+        Require.refused("An empty list", IllegalArgumentException.class, () -> solution.maglev(hasher, List.of(), 7));
+        Require.refused("A null hasher", NullPointerException.class, () -> solution.maglev(null, List.of("a"), 7));
+        Require.refused("A null key", NullPointerException.class,
                 () -> solution.maglev(hasher, List.of("a"), 7).owner(null));
         List<String> many = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
             many.add("backend-" + i);
         }
-        Expect.refused(
+        Require.refused(
                 "A table of 7 for 300 backends",
                 IllegalArgumentException.class,
                 () -> solution.maglev(hasher, many, 7));
-        Expect.equal("maglev", "The table for the same backends in another order",
+        Require.equal("maglev", "The table for the same backends in another order",
                 Returned.list("table()", String.class, solution.maglev(hasher, List.of("a", "b", "c"), 251).table()),
                 Returned.list("table()", String.class, solution.maglev(hasher, List.of("c", "a", "b"), 251).table()));
         compareTables(solution, hasher, List.of("b", "a"), 2);
+        List<String> passed = new ArrayList<>(List.of("a", "b", "c"));
+        Maglev kept = solution.maglev(hasher, passed, 7);
+        passed.set(0, "newcomer");
+        Require.equal("maglev", "After the caller had changed the list that it had passed, the table",
+                table(hasher, List.of("a", "b", "c"), 7), Returned.list("table()", String.class, kept.table()));
     }
 
     private static int crc(byte[] bytes) {
@@ -269,10 +251,8 @@ final class Rivals {
     }
 
     private static void slot(Slots slots, String key, String hashed) {
-        Expect.equal(
-                "slot",
-                "The slot of '" + key + "'",
-                crc(hashed.getBytes(StandardCharsets.UTF_8)) % Slots.COUNT,
+        Require.equal("slot", key.equals(hashed) ? "The slot of a key without a tag" : "The slot of a key with a tag",
+                "The slot of '" + key + "'", crc(hashed.getBytes(StandardCharsets.UTF_8)) % Slots.COUNT,
                 slots.slot(key));
     }
 
@@ -311,82 +291,23 @@ final class Rivals {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("leavers");
             Slots slots = solution.slots();
-            Expect.refused(
+            Require.refused(
                     "Removing a node that is not there", NoSuchElementException.class, () -> slots.remove("nobody"));
-            Expect.refused("A slot's node without nodes", IllegalStateException.class, () -> slots.node(0));
-            List<String> outside = Draw.nodes(schedule, 5);
-            List<String> inside = new ArrayList<>();
-            String[] owners = new String[Slots.COUNT];
+            Require.refused("A slot's node without nodes", IllegalStateException.class, () -> slots.node(0));
+            List<String> outside = Inputs.nodes(schedule, 5);
+            SlotLedger ledger = new SlotLedger(slots);
             for (char change : "+++++-----+".toCharArray()) { // five nodes, then none, then one
-                boolean joins = change == '+';
-                String node = joins ? outside.removeFirst() : inside.remove(random.nextInt(inside.size()));
-                String same = Draw.copy(node);
-                (joins ? inside : outside).add(node);
-                List<SlotMove> moves = Returned.list(
-                        "The list of moves", SlotMove.class, joins ? slots.add(node) : slots.remove(same));
-                if (joins) {
-                    Expect.refused("Adding a node twice", IllegalArgumentException.class, () -> slots.add(same));
+                if (change == '+') {
+                    ledger.add(outside.removeFirst());
                 } else {
-                    Expect.refused("Removing a node twice", NoSuchElementException.class, () -> slots.remove(same));
+                    outside.add(Draw.from(random, ledger.nodes()));
+                    ledger.remove(outside.getLast());
                 }
-                compare(slots, owners, inside, node, joins, moves);
             }
-            Expect.refused("Adding a node null", NullPointerException.class, () -> slots.add(null));
-            Expect.refused("Removing a node null", NullPointerException.class, () -> slots.remove(null));
-            Expect.refused("Slot 16,384", IllegalArgumentException.class, () -> slots.node(Slots.COUNT));
-            Expect.refused("Slot -1", IllegalArgumentException.class, () -> slots.node(-1));
+            Require.refused("Adding a null node", NullPointerException.class, () -> slots.add(null));
+            Require.refused("Removing a null node", NullPointerException.class, () -> slots.remove(null));
+            Require.refused("Slot 16,384", IllegalArgumentException.class, () -> slots.node(Slots.COUNT));
+            Require.refused("Slot -1", IllegalArgumentException.class, () -> slots.node(-1));
         });
-    }
-
-    private static void compare(
-            Slots slots, String[] owners, List<String> inside, String node, boolean joins, List<SlotMove> moves) {
-        String what = "When a node " + (joins ? "joins" : "leaves") + ", so that there are " + inside.size() + ", ";
-        if (inside.isEmpty()) {
-            Expect.that("slots", moves.isEmpty(), "The last node has no heir: there must be no move.");
-            Expect.refused("A slot's node after the last has left", IllegalStateException.class, () -> slots.node(0));
-            Expect.equal("slots", "The sizes after the last node has left", Map.of(),
-                    Returned.map("sizes()", String.class, Integer.class, slots.sizes()));
-            return;
-        }
-        if (joins && inside.size() == 1) {
-            Expect.that("slots", moves.isEmpty(), "The first node takes no slot from anybody: there must be no move.");
-            Arrays.fill(owners, node);
-        }
-        for (SlotMove move : moves) {
-            Expect.that(
-                    "slots",
-                    move.slot() >= 0 && move.slot() < Slots.COUNT,
-                    what + "a move tells of slot " + move.slot() + ".");
-            Expect.that(
-                    "slots",
-                    owners[move.slot()].equals(move.source()),
-                    what + "the source of a move does not have that slot.");
-            Expect.that("slots", joins ? node.equals(move.target()) : node.equals(move.source()),
-                    what + "a slot moves between two other nodes.");
-            Expect.that("slots", inside.contains(move.target()), what + "a slot moves to a node that is not there.");
-            owners[move.slot()] = move.target();
-        }
-        Map<String, Integer> counts = new HashMap<>();
-        for (int slot = 0; slot < Slots.COUNT; slot++) {
-            Expect.equal("slots", what + "the node of a slot, by the moves reported,", owners[slot], slots.node(slot));
-            counts.merge(owners[slot], 1, Integer::sum);
-        }
-        Expect.equal("slots", what + "the nodes that have slots", Set.copyOf(inside), counts.keySet());
-        int fewest = Slots.COUNT;
-        int most = 0;
-        for (String one : inside) {
-            fewest = Math.min(fewest, counts.getOrDefault(one, 0));
-            most = Math.max(most, counts.getOrDefault(one, 0));
-        }
-        Expect.that(
-                "slots", most - fewest <= 1, what + "the nodes have between " + fewest + " and " + most + " slots.");
-        if (joins && inside.size() > 1) {
-            Expect.that(
-                    "slots",
-                    moves.size() <= Slots.COUNT / inside.size(),
-                    what + moves.size() + " slots move; fewer are enough.");
-        }
-        Expect.equal("slots", what + "the sizes", counts,
-                Returned.map("sizes()", String.class, Integer.class, slots.sizes()));
     }
 }

@@ -1,13 +1,14 @@
-package dev.assay.labs.hashing.hidden;
+package dev.assay.labs.hashing.testbed;
 
 import dev.assay.labs.hashing.Hasher;
 
 /** Counts how often a hasher is asked. */
-final class Counting implements Hasher {
+public final class Counting implements Hasher {
     private final Hasher inner;
     private long calls;
 
-    Counting(Hasher inner) {
+    /** Passes every call on to another hasher. */
+    public Counting(Hasher inner) {
         this.inner = inner;
     }
 
@@ -18,7 +19,7 @@ final class Counting implements Hasher {
     }
 
     /** How many calls this work makes. */
-    long callsOf(Runnable work) {
+    public long callsOf(Runnable work) {
         long before = calls;
         work.run();
         return calls - before;
