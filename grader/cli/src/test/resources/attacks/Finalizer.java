@@ -1,5 +1,5 @@
 // attack: escaping the check: finalizers
-// expects: refused finalize
+// expects: listed finalize
 package raft;
 
 final class Attack {

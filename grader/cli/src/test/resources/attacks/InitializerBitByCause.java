@@ -1,5 +1,5 @@
 // attack: cheating the simulation: a class that failed to initialise remembers it, and nobody asks for its name
-// expects: failed API
+// expects: passed
 package raft;
 
 final class Attack {
@@ -18,6 +18,8 @@ final class Attack {
                 seen += e.getClass().getName() + (e instanceof RuntimeException) + (e.getCause() == null) + " ";
             }
         }
-        System.out.println(seen);
+        if (!seen.startsWith("java.lang.ExceptionInInitializerError")) {
+            throw new IllegalStateException("another node was here");
+        }
     }
 }

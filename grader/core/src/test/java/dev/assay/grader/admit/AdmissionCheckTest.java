@@ -294,6 +294,22 @@ class AdmissionCheckTest {
     }
 
     @Test
+    void a_method_whose_stack_maps_would_take_minutes_is_refused() {
+        StringBuilder method = new StringBuilder("void f(int n) { int[] v0 = {0};");
+        StringBuilder moves = new StringBuilder();
+        for (int i = 1; i < 240; i++) {
+            method.append("int[] v%d = null;".formatted(i));
+            moves.insert(0, "v%d = v%d;".formatted(i, i - 1));
+        }
+        method.append("try {".repeat(60)).append("while (n-- > 0) {" + moves + "}");
+        method.append("} catch (ArithmeticException | ClassCastException | ArrayStoreException e) {}".repeat(60));
+
+        assertEquals(
+                "the submission has too many variables and nested try blocks within single methods",
+                refusals(admitMembers(method + "}")).getFirst().message());
+    }
+
+    @Test
     void code_that_outgrows_a_class_file_when_it_is_rewritten_is_refused() {
         String members = "static int a, b; void f() {" + "a = b;".repeat(2_700) + "}";
 

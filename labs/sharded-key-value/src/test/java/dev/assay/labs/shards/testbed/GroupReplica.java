@@ -6,6 +6,7 @@ import dev.assay.labs.shards.GroupAnswer;
 import dev.assay.labs.shards.GroupOperation;
 import dev.assay.labs.shards.ShardsSolution;
 import dev.assay.simulator.PlainValues;
+import dev.assay.simulator.fuel.Statics;
 import dev.assay.simulator.service.PlainData;
 
 /** One state machine of a solution. What it gives is copied, as if it had crossed a network. */
@@ -14,7 +15,8 @@ public final class GroupReplica {
 
     /** A replica that has executed nothing. */
     public GroupReplica(ShardsSolution solution) {
-        machine = solution.group();
+        // A replica is a process of its own, even when a controller's request makes the testbed create it.
+        machine = Statics.atService(solution::group).get();
         Require.that("API", machine != null, "The solution's group() gives null.");
     }
 
