@@ -207,6 +207,10 @@ final class ClassGradeCommand implements Callable<Integer> {
                             + " --lab %s` with the new ones first")
                     .formatted(labId, String.join("; ", differences), labId));
         }
+        if (lab.courseKey().isEmpty() && GradingSettings.isKeyUnknown(grades, labId)) {
+            store.say(labId + " was graded by an earlier release, which did not record the course key. This run has"
+                    + " none; if the earlier one had a key, run `assay class regrade` with it");
+        }
         Optional<MoodleWorksheet> sheet;
         try {
             sheet = worksheet == null ? Optional.empty() : Optional.of(MoodleWorksheet.read(worksheet));

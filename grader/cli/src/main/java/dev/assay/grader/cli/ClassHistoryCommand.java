@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -69,12 +70,12 @@ final class ClassHistoryCommand implements Callable<Integer> {
             lines.add(new Line(run.startedAt(), describe(run) + state));
         }
         Ledger ledger = grades.ledger();
-        Set<Action> inForce = Set.copyOf(ledger.actions());
+        Set<Long> inForce = ledger.actions().stream().map(Action::number).collect(Collectors.toSet());
         for (Action action : grades.history().actions()) {
             lines.add(new Line(
                     Optional.of(action.time()),
                     "action %d: %s%s. Reason: %s".formatted(
-                            action.number(), describe(action), inForce.contains(action) ? "" : " [undone]", action.reason())));
+                            action.number(), describe(action), inForce.contains(action.number()) ? "" : " [undone]", action.reason())));
         }
         for (String lab : ledger.labs()) {
             ledger.corrections(lab).forEach(one -> lines.add(new Line(

@@ -61,6 +61,10 @@ public record Action(
         return new Action(number, time, kind, lab, account, newSubject, storedTime, value, reason);
     }
 
+    Action forAccount(String key) {
+        return new Action(number, time, kind, labId, key, subject, submittedAt, value, reason);
+    }
+
     /** The actions of a history that have not been undone, oldest first. An undo can itself be undone. */
     public static List<Action> inForce(List<Action> history) {
         Set<Long> undone = new HashSet<>();

@@ -61,6 +61,11 @@ public record GradingSettings(String overrides, String courseKey) {
         return differences;
     }
 
+    /** Whether an earlier release has graded a lab, and so the store cannot tell under which course key. */
+    public static boolean isKeyUnknown(ClassStore store, String labId) {
+        return store.ledger().labs().contains(labId) && store.history().setting(labId, COURSE_KEY).isEmpty();
+    }
+
     /** Records that a lab is graded under these settings from now on. */
     public void record(ClassStore store, String labId) {
         store.history().record(labId, OVERRIDES, overrides);

@@ -1,5 +1,6 @@
 package dev.assay.grader.course;
 
+import dev.assay.grader.course.people.Account;
 import dev.assay.grader.course.people.ClassList;
 import dev.assay.grader.course.people.Person;
 import java.util.ArrayList;
@@ -30,19 +31,51 @@ public final class Ledger {
     private final Set<String> dropped = new HashSet<>();
     private final SortedMap<String, LabLedger> labs = new TreeMap<>();
     private final Map<String, List<Attempt>> attempts = new ConcurrentHashMap<>();
+    private final Map<String, Boolean> isFinished = new HashMap<>();
+    private ClassList withWithdrawnRuns;
 
     Ledger(StoreDatabase database, History history) {
         this.database = database;
         Set<Long> withdrawnRuns = history.withdrawnRuns();
-        actions = Action.inForce(history.actions());
+        List<Action> inForce = Action.inForce(history.actions());
         facts = new Facts(database, withdrawnRuns);
-        classList = new ClassList(facts.accounts(), links(actions));
+        classList = new ClassList(facts.accounts(), links(inForce));
+        actions = inForce.stream().map(action -> action.forAccount(current(action.account(), inForce))).toList();
+        database.forEach("select id, lab, finished from run order by id", row -> {
+            if (!withdrawnRuns.contains(row.getLong(1))) {
+                isFinished.put(row.getString(2), row.getInt(3) == 1);
+            }
+        });
         actions.stream()
                 .filter(action -> action.kind() == Action.Kind.DROP)
                 .forEach(action -> classList.owner(action.account()).ifPresent(person -> dropped.add(person.id())));
         Set<String> ids = new TreeSet<>(facts.labs());
         ids.addAll(database.query("select distinct lab from handin", row -> row.getString(1)));
         ids.forEach(id -> labs.put(id, new LabLedger(database, id, facts, classList, actions, withdrawnRuns)));
+    }
+
+    /**
+     * An account that still exists, of the person who had this one. A decision about a student must outlive the
+     * withdrawal of the run that gave the student's id.
+     */
+    private synchronized String current(String account, List<Action> inForce) {
+        if (account.isEmpty() || classList.owner(account).isPresent()) {
+            return account;
+        }
+        if (withWithdrawnRuns == null) {
+            withWithdrawnRuns = new ClassList(new Facts(database, Set.of()).accounts(), links(inForce));
+        }
+        return withWithdrawnRuns.owner(account).stream()
+                .flatMap(person -> person.accounts().stream())
+                .map(Account::key)
+                .filter(key -> classList.owner(key).isPresent())
+                .findFirst()
+                .orElse(account);
+    }
+
+    /** Whether the latest run for a lab was interrupted, or is still going on. */
+    public boolean isUnfinished(String labId) {
+        return !isFinished.getOrDefault(labId, true);
     }
 
     /** The latest decision about each pair of accounts. */
@@ -194,7 +227,10 @@ public final class Ledger {
     public List<Correction> corrections(String labId) {
         return new CorrectionTable(database)
                 .of(labId).stream()
-                        .map(one -> one.of(classList.owner(one.studentId()).map(Person::id).orElse(one.studentId())))
+                        .map(one -> one.of(classList
+                                .owner(current(one.studentId(), actions))
+                                .map(Person::id)
+                                .orElse(one.studentId())))
                         .sorted(Comparator.comparing(Correction::studentId).thenComparing(Correction::time))
                         .toList();
     }

@@ -91,6 +91,7 @@ class MoodleWorksheetTest {
     @ParameterizedTest
     @CsvSource({
         "single.zip, worksheet-single-en.csv, Europe/Berlin",
+        "single.zip, worksheet-single-de.csv, Europe/Berlin",
         "single-flat.zip, worksheet-single-en.csv,"
     })
     @DisplayName("charges lateness but not an extension, and names the draft and the reopened submission")

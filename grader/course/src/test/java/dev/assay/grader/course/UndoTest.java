@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -137,6 +138,33 @@ class UndoTest {
             String stored = place.equals("file") ? bytesOfStore() : rowsOfStore(course);
             assertTrue(stored.contains("On request."));
             Stream.of("zq7", "zq-old", "Quist", "zelda@", own).forEach(text -> assertFalse(stored.contains(text), text));
+        }
+    }
+
+    @Test
+    @DisplayName("in a class list is withdrawn without losing the points that were given under its ids")
+    void withdrawnClassList() throws Exception {
+        try (FakeCourse course = open("file")) {
+            grade(course, "roster.csv", "ann,,ann@example.org,partial,\n");
+            course.importList("list.csv", "student,email\ns17,ann@example.org\n");
+            course.store.history().add(Action.of(Action.Kind.POINTS, course.person("s17").key(), "500", "Clear.")
+                    .about(FakeCourse.LAB, "report", Optional.empty()));
+            course.store.withdrawRun(course.store.history().runs().getLast().number(), "Last year's list.");
+
+            assertEquals("{ann=67}", course.grades());
+        }
+    }
+
+    @Test
+    @DisplayName("of interrupting a run is reported, also for students who already have a grade")
+    void interruptedRun() throws Exception {
+        try (FakeCourse course = open("file")) {
+            grade(course, "roster.csv", "ann,,,partial,\n");
+            course.store.history().start(FakeCourse.LAB, "roster.csv", Optional.empty(), List.of(), List.of());
+            assertTrue(course.warnings().contains("the last run has not finished"), course.warnings());
+
+            grade(course, "roster.csv", "ann,,,full,\n");
+            assertFalse(course.warnings().contains("not finished"), course.warnings());
         }
     }
 

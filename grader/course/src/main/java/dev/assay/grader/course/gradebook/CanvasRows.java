@@ -48,7 +48,10 @@ final class CanvasRows {
     private boolean matchIds() {
         Map<String, Student> ids = owners(student -> found.containsKey(student.id())
                 ? Stream.empty()
-                : values(student, Identifier.Kind.ID, Identifier.Kind.EMAIL, Identifier.Kind.GITHUB));
+                : has(student, Identifier.Kind.ID) || has(student, Identifier.Kind.EMAIL)
+                        ? values(student, Identifier.Kind.ID, Identifier.Kind.EMAIL)
+                        // Folders that are named after logins look like GitHub accounts if they are clones.
+                        : values(student, Identifier.Kind.GITHUB));
         // One's number in Canvas can be another's at the university: the column that knows most of them is ours.
         List<Integer> columns = Stream.of(0, 1, 2)
                 .sorted(Comparator.comparingLong(column -> -entries.stream()

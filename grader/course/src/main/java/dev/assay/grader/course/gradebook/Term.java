@@ -253,6 +253,9 @@ public final class Term {
         if (due.isEmpty() && policy.lossPerDay() > 0 && !ledger.attempts(labId).isEmpty()) {
             warnings.add("there is a late penalty, but this lab has no deadline");
         }
+        if (ledger.isUnfinished(labId)) {
+            warnings.add("the last run has not finished, so newer submissions may be missing; run it again");
+        }
         long versions = ledger.submissions(labId).values().stream()
                 .flatMap(List::stream)
                 .filter(Submission::wasRead)
