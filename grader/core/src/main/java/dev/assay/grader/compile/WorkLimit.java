@@ -18,7 +18,7 @@ import java.util.concurrent.TimeoutException;
  * @param allocatedBytes how much it may allocate, garbage included
  */
 public record WorkLimit(Duration processorTime, long allocatedBytes) {
-    /** Several times what the largest submission that is admitted needs. */
+    /** Far beyond ordinary submissions, which need less than a second. */
     public static final WorkLimit STANDARD = new WorkLimit(Duration.ofSeconds(30), 2L << 30);
 
     /** As in the compiler process. Only the part that is used takes memory. */
