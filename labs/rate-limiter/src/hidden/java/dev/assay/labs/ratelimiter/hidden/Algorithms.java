@@ -1,27 +1,26 @@
 package dev.assay.labs.ratelimiter.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Footprint;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Work;
-import dev.assay.labs.ratelimiter.Admission;
 import dev.assay.labs.ratelimiter.Allowed;
-import dev.assay.labs.ratelimiter.Dropped;
 import dev.assay.labs.ratelimiter.KeyedLimiter;
 import dev.assay.labs.ratelimiter.LeakingBucket;
 import dev.assay.labs.ratelimiter.Limiter;
 import dev.assay.labs.ratelimiter.RateLimiterSolution;
 import dev.assay.labs.ratelimiter.Rejected;
-import dev.assay.labs.ratelimiter.Scheduled;
+import dev.assay.labs.ratelimiter.testbed.Costs;
+import dev.assay.labs.ratelimiter.testbed.Definition;
+import dev.assay.labs.ratelimiter.testbed.Departures;
+import dev.assay.labs.ratelimiter.testbed.LimiterKind;
+import dev.assay.labs.ratelimiter.testbed.Traffic;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
-import dev.assay.simulator.Schedule;
-import dev.assay.simulator.Violation;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 
@@ -29,8 +28,6 @@ import org.junit.jupiter.api.Test;
 @Part(id = "A", title = "Algorithms")
 final class Algorithms {
     private static final long DAY_MS = 24L * 60 * 60 * 1_000;
-    /** A time as clocks show it, since 1970. */
-    private static final long TODAY_MS = 1_800_000_000_000L;
 
     private static final List<Long> PERIODS = List.of(3L, 7L, 700L, 1_000L, 60_000L, 31 * DAY_MS);
     private static final List<Long> WINDOWS = List.of(7L, 50L, 1_000L, 60_000L, 31 * DAY_MS);
@@ -38,30 +35,6 @@ final class Algorithms {
 
     private static <T> T oneOf(RandomStream random, List<T> list) {
         return list.get(random.nextInt(list.size()));
-    }
-
-    private static void compare(
-            Schedule schedule, int requests, int backPermille, Limiter limiter, Definition book) {
-        boolean costs = schedule.stream("costs").chance(500);
-        Traffic traffic = new Traffic(schedule, book.window(), costs ? book.limit() + 2 : 1, backPermille);
-        long begin = schedule.stream("begin").chance(500) ? 0 : TODAY_MS / book.window() * book.window();
-        for (int i = 0; i < requests; i++) {
-            book.compare(limiter, begin + traffic.nextTime(), traffic.nextPermits());
-        }
-    }
-
-    /** Neither the gap since the last call nor the number of calls before it matters, in time or in memory. */
-    private static void costsNothingMore(Object limiter, LongConsumer call) {
-        call.accept(0);
-        Work afterShortGap = Work.of(() -> call.accept(1));
-        Work afterLongGap = Work.of(() -> call.accept(1_000_001));
-        Expect.that("cost", !afterShortGap.isCounted() || afterLongGap.stepsPerStepOf(afterShortGap) <= 100,
-                "A call after 1,000,000 ms costs more than 100 times as much as one after 1 ms.");
-        for (long now = 2_000_000; now < 1_000_000_000; now += 1_000_000) {
-            call.accept(now);
-        }
-        Footprint.slots(limiter).ifPresent(slots -> Expect.that("memory", slots <= 500,
-                "After 1,000 calls, a long time from each other, more than a few numbers are kept."));
     }
 
     // ---------------------------------------------------------------------------------------------- token bucket
@@ -80,9 +53,9 @@ final class Algorithms {
             long capacity = 1 + random.nextInt(8);
             long tokens = 1 + random.nextInt(7);
             long period = oneOf(random, PERIODS);
-            compare(schedule, 120, 0,
-                    solution.tokenBucket(capacity, tokens, period),
-                    Definition.tokenBucket(capacity, tokens, period));
+            Definition.tokenBucket(capacity, tokens, period)
+                    .compareAtRandom(solution.tokenBucket(capacity, tokens, period), schedule, 120, 0);
+            LimiterKind.TOKEN_BUCKET.compareInWholeRange(solution, schedule);
         });
     }
 
@@ -99,7 +72,7 @@ final class Algorithms {
         for (int now = 0; now < 3_000; now++) {
             passed += thirds.tryAcquire(now) instanceof Allowed ? 1 : 0;
         }
-        Expect.equal(
+        Require.equal(
                 "decision",
                 "Of 3,000 requests, one a millisecond, at one token in 3 ms, the number that pass",
                 1_000,
@@ -125,70 +98,15 @@ final class Algorithms {
         idle.tryAcquire(0, 1);
         Work afterShortGap = Work.of(() -> idle.tryAcquire(1, 1));
         Work afterLongGap = Work.of(() -> idle.tryAcquire(36_500 * DAY_MS, 1));
-        Expect.that("cost", !afterShortGap.isCounted() || afterLongGap.stepsPerStepOf(afterShortGap) <= 5,
+        Require.that("cost", !afterShortGap.isCounted() || afterLongGap.stepsPerStepOf(afterShortGap) <= 5,
                 "A call after 100 years costs more than 5 times as much as one after 1 ms.");
-        Expect.equal("decision", "A call for all of a million tokens after 100 years", new Allowed(0),
+        Require.equal("decision", "A call for all of a million tokens after 100 years", new Allowed(0),
                 idle.tryAcquire(36_500 * DAY_MS + 1, 1_000_000));
         Limiter slow = solution.tokenBucket(1_000, 1, 1_000);
-        costsNothingMore(slow, now -> slow.tryAcquire(now, 1_000));
+        Costs.ofCalls(slow, now -> slow.tryAcquire(now, 1_000));
     }
 
     // -------------------------------------------------------------------------------------------- leaking bucket
-
-    /** The definition: all departures. */
-    private static final class Departures {
-        private final int capacity;
-        private final long every;
-        private final List<Long> departures = new ArrayList<>();
-        private long seen;
-
-        Departures(int capacity, long every) {
-            this.capacity = capacity;
-            this.every = every;
-        }
-
-        private int after(long time) {
-            return (int) departures.stream().filter(departure -> departure > time).count();
-        }
-
-        void compare(LeakingBucket bucket, long time) {
-            seen = Math.max(seen, time);
-            String what = "A leaking bucket of " + capacity + " that is drained every " + every + " ms, with "
-                    + after(seen) + " waiting,";
-            Admission admission = bucket.offer(time);
-            if (admission == null) {
-                throw new Violation("API", what + " answers null.");
-            }
-            switch (admission) {
-                case Scheduled scheduled -> {
-                    Expect.that("decision", after(seen) < capacity, what + " takes one more.");
-                    long departure = departures.isEmpty() ? seen : Math.max(seen, departures.getLast() + every);
-                    departures.add(departure);
-                    Expect.equal(
-                            "departure",
-                            what + " takes one at " + seen + "; its departure",
-                            departure,
-                            scheduled.departsAtMs());
-                    Expect.equal(
-                            "waiting",
-                            what + " takes one; the number that wait then",
-                            after(seen),
-                            scheduled.waiting());
-                }
-                case Dropped dropped -> {
-                    Expect.that("decision", after(seen) >= capacity, what + " drops one more.");
-                    long retry = dropped.retryAfterMs();
-                    Expect.that(
-                            "retry-after",
-                            retry >= 1
-                                    && after(seen + retry) < capacity
-                                    && (retry == 1 || after(seen + retry - 1) >= capacity),
-                            what + " drops one more and says to come again after " + retry
-                                    + " ms, which is too early or too late.");
-                }
-            }
-        }
-    }
 
     @Test
     @Check(
@@ -204,7 +122,7 @@ final class Algorithms {
             long every = random.chance(100) ? 31 * DAY_MS : 1 + random.nextInt(50);
             Departures book = new Departures(capacity, every);
             LeakingBucket bucket = solution.leakingBucket(capacity, every);
-            long now = random.nextInt(100) + (random.chance(500) ? 0 : TODAY_MS);
+            long now = random.nextInt(100) + (random.chance(500) ? 0 : Definition.TODAY_MS);
             for (int i = 0; i < 200; i++) {
                 book.compare(bucket, now);
                 now += random.nextInt(3) == 0
@@ -214,7 +132,7 @@ final class Algorithms {
             }
         });
         LeakingBucket bucket = solution.leakingBucket(3, 1);
-        costsNothingMore(bucket, bucket::offer);
+        Costs.ofCalls(bucket, bucket::offer);
     }
 
     @Test
@@ -248,10 +166,12 @@ final class Algorithms {
             RandomStream random = schedule.stream("window");
             long limit = 1 + random.nextInt(6);
             long window = oneOf(random, WINDOWS);
-            compare(schedule, 150, 0, solution.fixedWindow(limit, window), Definition.fixedWindow(limit, window));
+            Definition.fixedWindow(limit, window)
+                    .compareAtRandom(solution.fixedWindow(limit, window), schedule, 150, 0);
+            LimiterKind.FIXED_WINDOW.compareInWholeRange(solution, schedule);
         });
         Limiter shortest = solution.fixedWindow(3, 1);
-        costsNothingMore(shortest, shortest::tryAcquire);
+        Costs.ofCalls(shortest, shortest::tryAcquire);
     }
 
     @Test
@@ -266,7 +186,8 @@ final class Algorithms {
             RandomStream random = schedule.stream("window");
             long limit = 1 + random.nextInt(6);
             long window = oneOf(random, WINDOWS);
-            compare(schedule, 150, 0, solution.slidingLog(limit, window), Definition.slidingLog(limit, window));
+            Definition.slidingLog(limit, window).compareAtRandom(solution.slidingLog(limit, window), schedule, 150, 0);
+            LimiterKind.SLIDING_LOG.compareInWholeRange(solution, schedule);
         });
     }
 
@@ -277,25 +198,7 @@ final class Algorithms {
             points = 2,
             hint = "Throw away what has left the window. A log that only grows ends a server after a week.")
     void longLog(RateLimiterSolution solution) {
-        Limiter log = solution.slidingLog(50, 1_000);
-        calls(log, 0, 50);
-        OptionalLong full = Footprint.slots(log);
-        Work early = Work.of(() -> calls(log, 50, 10_000));
-        Work late = Work.of(() -> calls(log, 10_000, 40_000));
-        Expect.that("cost", !early.isCounted() || late.stepsPerStepOf(early) <= 6,
-                "The second 30,000 calls of a sliding log cost more than 6 times as much as the first 10,000.");
-        Footprint.slots(log)
-                .ifPresent(slots -> Expect.that(
-                        "memory",
-                        slots <= 2 * full.orElse(0) + 100,
-                        "A sliding log of at most 50 entries holds more than twice as much after 40,000 calls as when"
-                                + " it was full for the first time: what has left the window must go."));
-    }
-
-    private static void calls(Limiter limiter, int from, int to) {
-        for (int i = from; i < to; i++) {
-            limiter.tryAcquire(i * 7L);
-        }
+        Costs.ofSlidingLog(solution);
     }
 
     @Test
@@ -310,9 +213,12 @@ final class Algorithms {
             RandomStream random = schedule.stream("window");
             long limit = 1 + random.nextInt(6);
             long window = oneOf(random, WINDOWS);
-            compare(schedule, 200, 0, solution.slidingCounter(limit, window), Definition.slidingCounter(limit, window));
+            Definition.slidingCounter(limit, window)
+                    .compareAtRandom(solution.slidingCounter(limit, window), schedule, 200, 0);
+            LimiterKind.SLIDING_COUNTER.compareInWholeRange(solution, schedule);
             // More permits than milliseconds: what one window has admitted can fill all of the next.
-            compare(schedule.part("short"), 40, 0, solution.slidingCounter(20, 3), Definition.slidingCounter(20, 3));
+            Definition.slidingCounter(20, 3)
+                    .compareAtRandom(solution.slidingCounter(20, 3), schedule.part("short"), 40, 0);
         });
         // 471,175 * 2/3 and 162,023 make just the limit; in floating point they may make a little less.
         Definition book = Definition.slidingCounter(482_422, 21_000);
@@ -321,7 +227,7 @@ final class Algorithms {
         book.compare(large, 27_720, 162_023);
         book.compare(large, 27_720, 1);
         Limiter shortest = solution.slidingCounter(3, 1);
-        costsNothingMore(shortest, shortest::tryAcquire);
+        Costs.ofCalls(shortest, shortest::tryAcquire);
     }
 
     @Test
@@ -348,7 +254,7 @@ final class Algorithms {
             points = 3,
             schedules = 40,
             hint = "A theoretical arrival time that lies in the past counts as now. A rejected request does not move"
-                    + " it.")
+                    + " it. Keep it in a long: a double is not exact enough.")
     void gcra(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("bucket");
@@ -356,10 +262,15 @@ final class Algorithms {
             long tokens = 1 + random.nextInt(7);
             long period = oneOf(random, PERIODS);
             Limiter gcra = solution.gcra(burst, tokens, period);
-            compare(schedule, 120, 0, gcra, Definition.tokenBucket(burst, tokens, period));
-            Footprint.slots(gcra).ifPresent(slots -> Expect.that("memory", slots <= 20,
-                    "GCRA needs two numbers; this one keeps more after 120 calls."));
+            Definition.tokenBucket(burst, tokens, period).compareAtRandom(gcra, schedule, 120, 0);
+            LimiterKind.GCRA.compareInWholeRange(solution, schedule);
+            Costs.ofGcra(gcra);
         });
+        // The time multiplied by so many tokens fits a long, but not the 53 bits of a double.
+        Definition book = Definition.tokenBucket(1_000_000, 999_983, 3);
+        Limiter fast = solution.gcra(1_000_000, 999_983, 3);
+        book.compare(fast, Definition.TODAY_MS, 1_000_000);
+        book.compare(fast, Definition.TODAY_MS + 1, 1);
     }
 
     // ---------------------------------------------------------------------------------------------------- keys, clocks
@@ -384,9 +295,8 @@ final class Algorithms {
                         "a key that is used every second, has a limit of 2, and is forgotten 5 s after its last"
                                 + " admission");
             }
-            Expect.that(
-                    "memory",
-                    many.trackedKeys() <= 503,
+            Require.that("memory", many.trackedKeys() <= 503,
+                    "A keyed limiter kept keys long after their idle time had passed.",
                     "With 100 new keys a second that are idle after 5 s, more than 503 keys are kept: "
                             + many.trackedKeys() + ".");
             if (i == 600) {
@@ -394,18 +304,19 @@ final class Algorithms {
             }
         }
         OptionalLong late = Footprint.slots(many);
-        Expect.that("memory", early.isEmpty() || late.orElse(0) <= 2 * early.getAsLong(),
+        Require.that("memory", early.isEmpty() || late.orElse(0) <= 2 * early.getAsLong(),
                 "With always the same number of keys in use, more than twice as much is kept after 50 s as after"
                         + " 6 s.");
         hotKeyStaysAndIdleKeyGoes(solution);
         clockStepsBack(solution);
         newKeyWhenClockStepsBack(solution);
-        cost(solution);
+        Costs.ofKeys(solution);
     }
 
     private static void admitted(KeyedLimiter keyed, String key, long now, boolean expected, String what) {
         boolean passed = keyed.tryAcquire(key, now, 1) instanceof Allowed;
-        Expect.that("keys", passed == expected, "A request of " + what + " must " + (expected ? "pass." : "not pass."));
+        Require.that("keys", passed == expected,
+                FixedText.of("A request had to ", expected ? "pass" : "be rejected", " for ", what, "."));
     }
 
     private static void hotKeyStaysAndIdleKeyGoes(RateLimiterSolution solution) {
@@ -422,15 +333,15 @@ final class Algorithms {
                 true,
                 "a key of which nothing was admitted for 5,000 ms: a rejected call keeps no key alive");
         KeyedLimiter costly = solution.keyed(() -> Definition.fixedWindow(3, 1_000_000_000), 5_000);
-        Expect.that(
+        Require.that(
                 "keys",
                 costly.tryAcquire("a", 0, 3) instanceof Allowed,
-                "A request for all 3 permits of a new key must pass.");
-        Expect.that("keys", costly.tryAcquire("b", 0, 3) instanceof Allowed, "Keys must not share a limiter.");
-        Expect.that(
+                "A request for all permits of a new key was rejected.");
+        Require.that("keys", costly.tryAcquire("b", 0, 3) instanceof Allowed, "Two keys shared a limiter.");
+        Require.that(
                 "keys",
                 costly.tryAcquire("a", 0, 1) instanceof Rejected,
-                "A request for more than the limit must not pass.");
+                "A request passed although its key had used up all permits in one earlier call.");
     }
 
     private static void clockStepsBack(RateLimiterSolution solution) {
@@ -444,7 +355,7 @@ final class Algorithms {
         admitted(rejecting, "b", 1_000, true, "another key");
         admitted(rejecting, "b", 8_500, false,
                 "a key that came when the clock had stepped back from 4 s, that of a rejected call, and counts from"
-                        + " there; idle for 4,500 ms of 5,000,");
+                        + " there; idle for 4,500 ms of 5,000");
     }
 
     private static void newKeyWhenClockStepsBack(RateLimiterSolution solution) {
@@ -452,28 +363,7 @@ final class Algorithms {
         admitted(keyed, "a", 10_000, true, "a new key");
         admitted(keyed, "b", 9_000, true, "another new key");
         admitted(keyed, "b", 10_000, false, "a key that came when the clock had stepped back from 10 s to 9 s, and has"
-                + " had its one permit of the window that begins at 10 s,");
-    }
-
-    private static void cost(RateLimiterSolution solution) {
-        KeyedLimiter few = solution.keyed(() -> (now, permits) -> new Allowed(1), 100);
-        KeyedLimiter many = solution.keyed(() -> (now, permits) -> new Allowed(1), 10_000);
-        keys(few, 0, 1_500);
-        keys(many, 0, 1_500);
-        Expect.that("memory", few.trackedKeys() <= 11, "With a new key every 10 ms that is idle after 100 ms, more than"
-                + " 11 keys are kept: " + few.trackedKeys() + ".");
-        Expect.that("keys", few.trackedKeys() >= 10, "Of 10 keys something was admitted within their idle time of"
-                + " 100 ms; only " + few.trackedKeys() + " are kept.");
-        Work withFew = Work.of(() -> keys(few, 1_500, 2_500));
-        Work withMany = Work.of(() -> keys(many, 1_500, 2_500));
-        Expect.that("cost", !withFew.isCounted() || withMany.stepsPerStepOf(withFew) <= 4,
-                "With a thousand keys a call costs more than 4 times as much as with ten: it looks at all of them.");
-    }
-
-    private static void keys(KeyedLimiter keyed, int from, int to) {
-        for (int i = from; i < to; i++) {
-            keyed.tryAcquire("key" + i, i * 10L, 1);
-        }
+                + " had its one permit of the window that begins at 10 s");
     }
 
     @Test
@@ -489,16 +379,16 @@ final class Algorithms {
             long limit = 1L << random.nextInt(3);
             long window = 1L << (4 + random.nextInt(6));
             int back = 300;
-            compare(schedule.part("bucket"), 80, back,
-                    solution.tokenBucket(limit, 1, window), Definition.tokenBucket(limit, 1, window));
-            compare(schedule.part("gcra"), 80, back,
-                    solution.gcra(limit, 1, window), Definition.tokenBucket(limit, 1, window));
-            compare(schedule.part("window"), 80, back,
-                    solution.fixedWindow(limit, window), Definition.fixedWindow(limit, window));
-            compare(schedule.part("log"), 80, back,
-                    solution.slidingLog(limit, window), Definition.slidingLog(limit, window));
-            compare(schedule.part("counter"), 80, back,
-                    solution.slidingCounter(limit, window), Definition.slidingCounter(limit, window));
+            Definition.tokenBucket(limit, 1, window)
+                    .compareAtRandom(solution.tokenBucket(limit, 1, window), schedule.part("bucket"), 80, back);
+            Definition.tokenBucket(limit, 1, window)
+                    .compareAtRandom(solution.gcra(limit, 1, window), schedule.part("gcra"), 80, back);
+            Definition.fixedWindow(limit, window)
+                    .compareAtRandom(solution.fixedWindow(limit, window), schedule.part("window"), 80, back);
+            Definition.slidingLog(limit, window)
+                    .compareAtRandom(solution.slidingLog(limit, window), schedule.part("log"), 80, back);
+            Definition.slidingCounter(limit, window)
+                    .compareAtRandom(solution.slidingCounter(limit, window), schedule.part("counter"), 80, back);
             Traffic traffic = new Traffic(schedule.part("leaking"), window, 1, back);
             Departures departures = new Departures((int) limit, window);
             LeakingBucket bucket = solution.leakingBucket((int) limit, window);
@@ -518,22 +408,24 @@ final class Algorithms {
                 solution.slidingCounter(1, 10),
                 solution.gcra(1, 1, 10),
                 (now, permits) -> keyed.tryAcquire("key", now, permits))) {
-            Expect.equal("decision", "The first request, for all that there is", new Allowed(0),
+            Require.equal("decision", "The first request, for all that there is", new Allowed(0),
                     limiter.tryAcquire(5, 1));
             for (long permits : new long[] {0, -1, 1_000_001, Long.MIN_VALUE, Long.MAX_VALUE}) {
-                Expect.refused("A request for " + permits + " permits", IllegalArgumentException.class,
+                Require.refused("A request for a number of permits that is out of range",
+                        "A request for " + permits + " permits", IllegalArgumentException.class,
                         () -> limiter.tryAcquire(1_000, permits));
             }
             for (long time : BAD_TIMES) {
-                Expect.refused("A request at " + time, IllegalArgumentException.class,
-                        () -> limiter.tryAcquire(time, 1));
+                Require.refused("A request at a time that is out of range", "A request at " + time,
+                        IllegalArgumentException.class, () -> limiter.tryAcquire(time, 1));
             }
-            Expect.that("decision", limiter.tryAcquire(5, 1) instanceof Rejected,
+            Require.that("decision", limiter.tryAcquire(5, 1) instanceof Rejected,
                     "Calls that were refused have changed something: right after all was taken, a request passes.");
         }
         LeakingBucket bucket = solution.leakingBucket(1, 10);
         for (long time : BAD_TIMES) {
-            Expect.refused("A request to a leaking bucket at " + time, IllegalArgumentException.class,
+            Require.refused("A request to a leaking bucket at a time that is out of range",
+                    "A request to a leaking bucket at " + time, IllegalArgumentException.class,
                     () -> bucket.offer(time));
         }
         List<LongFunction<Object>> ofAmounts = List.of(
@@ -554,12 +446,14 @@ final class Algorithms {
                 span -> solution.gcra(1, 1, span),
                 span -> solution.keyed(() -> solution.fixedWindow(1, 10), span));
         for (long amount : new long[] {0, -1, 1_000_001}) {
-            ofAmounts.forEach(make -> Expect.refused("A limit, a capacity or a number of tokens of " + amount,
-                    IllegalArgumentException.class, () -> make.apply(amount)));
+            ofAmounts.forEach(make -> Require.refused("A limit, a capacity or a number of tokens that is out of range",
+                    "A limit, a capacity or a number of tokens of " + amount, IllegalArgumentException.class,
+                    () -> make.apply(amount)));
         }
         for (long span : new long[] {0, -1, 31 * DAY_MS + 1}) {
-            ofSpans.forEach(make -> Expect.refused("A window, a period or an idle time of " + span + " ms",
-                    IllegalArgumentException.class, () -> make.apply(span)));
+            ofSpans.forEach(make -> Require.refused("A window, a period or an idle time that is out of range",
+                    "A window, a period or an idle time of " + span + " ms", IllegalArgumentException.class,
+                    () -> make.apply(span)));
         }
     }
 }

@@ -1,103 +1,18 @@
 package dev.assay.labs.ratelimiter.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
-import dev.assay.exam.Footprint;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
-import dev.assay.labs.ratelimiter.EdgeMessage;
 import dev.assay.labs.ratelimiter.RateLimiterSolution;
-import dev.assay.labs.ratelimiter.testbed.EdgeRegions;
+import dev.assay.labs.ratelimiter.testbed.EdgeMonitor;
 import dev.assay.simulator.LinkOptions;
-import dev.assay.simulator.Monitor;
 import dev.assay.simulator.RandomStream;
-import dev.assay.simulator.Schedule;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /** Limiters at the edge: what each of them must know after a while, and must not believe. */
 @Part(id = "E", title = "Edge regions")
 final class Edge {
     private static final long MICROS_PER_MILLI = 1_000;
-
-    /** A game of requests to regions, judged one by one with what really happened. */
-    private static final class Game {
-        private record Admission(long time, int region, String key) {}
-
-        private final EdgeRegions regions;
-        private final int count;
-        private final long limit;
-        private final long windowMs;
-        private final long toldWithinMs;
-        private final List<Admission> admissions = new ArrayList<>();
-        private long freshFrom;
-
-        Game(
-                RateLimiterSolution solution,
-                int count,
-                long limit,
-                long windowMs,
-                long syncMs,
-                long mostDelayMs,
-                LinkOptions links,
-                Schedule schedule) {
-            this.regions = new EdgeRegions(solution, count, limit, windowMs, syncMs, links, schedule);
-            this.count = count;
-            this.limit = limit;
-            this.windowMs = windowMs;
-            this.toldWithinMs = syncMs + mostDelayMs + 1;
-        }
-
-        /** What happens before this is not held against a region that does not know of it. */
-        void freshFrom(long time) {
-            freshFrom = time;
-        }
-
-        boolean request(int region, String key) {
-            long now = regions.world().nowMillis();
-            long begin = now / windowMs * windowMs;
-            long all = 0;
-            long own = 0;
-            long known = 0;
-            for (int i = admissions.size() - 1; i >= 0 && admissions.get(i).time() >= begin; i--) {
-                Admission admission = admissions.get(i);
-                if (admission.key().equals(key)) {
-                    all++;
-                    own += admission.region() == region ? 1 : 0;
-                    boolean isTold = admission.time() < now - toldWithinMs && admission.time() >= freshFrom;
-                    known += admission.region() == region || isTold ? 1 : 0;
-                }
-            }
-            boolean admitted = regions.admits(region, key);
-            if (admitted) {
-                Expect.that(
-                        "limit",
-                        own < limit,
-                        "A region admits " + (own + 1) + " requests by itself in one window; the limit is " + limit
-                                + ".");
-                Expect.that("fresh", known < limit, "A region admits a request, although " + known + " of " + limit
-                        + " were admitted in this window so long ago that it must have been told.");
-                admissions.add(new Admission(now, region, key));
-            } else {
-                Expect.that(
-                        "justified",
-                        all >= limit,
-                        "A region rejects a request, although only " + all + " of " + limit
-                                + " were admitted in this window, in all regions together.");
-            }
-            return admitted;
-        }
-
-        void runFor(long millis) {
-            regions.world().runFor(millis);
-        }
-
-        long now() {
-            return regions.world().nowMillis();
-        }
-    }
 
     @Test
     @Check(
@@ -114,10 +29,10 @@ final class Edge {
             long limit = 5 + random.nextInt(36);
             LinkOptions links = LinkOptions.delay(MICROS_PER_MILLI, 150 * MICROS_PER_MILLI)
                     .withDuplicates(300, 300 * MICROS_PER_MILLI);
-            Game game = new Game(solution, count, limit, 2_000, 100, 150, links, schedule);
+            EdgeMonitor edge = new EdgeMonitor(solution, count, limit, 2_000, 100, 150, links, schedule);
             for (int i = 0; i < 300; i++) {
-                game.request(random.nextInt(count), "k");
-                game.runFor(random.nextInt(40));
+                edge.request(random.nextInt(count), "k");
+                edge.runFor(random.nextInt(40));
             }
         });
     }
@@ -137,19 +52,19 @@ final class Edge {
             int count = 2 + random.nextInt(4);
             long limit = 10 + random.nextInt(30);
             LinkOptions links = LinkOptions.delay(MICROS_PER_MILLI, 300 * MICROS_PER_MILLI);
-            Game game = new Game(solution, count, limit, 5_000, 200, 300, links, schedule);
+            EdgeMonitor edge = new EdgeMonitor(solution, count, limit, 5_000, 200, 300, links, schedule);
             for (int window = 0; window < 2; window++) {
                 for (int burst = 0; burst < 4; burst++) {
                     for (int i = 0; i < 60; i++) {
-                        game.request(random.nextInt(count), "k");
+                        edge.request(random.nextInt(count), "k");
                     }
-                    game.runFor(random.nextInt(900));
+                    edge.runFor(random.nextInt(900));
                 }
-                game.runFor(1_500);
+                edge.runFor(1_500);
                 for (int region = 0; region < count; region++) {
-                    game.request(region, "k");
+                    edge.request(region, "k");
                 }
-                game.runFor(5_000 - game.now() % 5_000 + random.nextInt(300));
+                edge.runFor(5_000 - edge.now() % 5_000 + random.nextInt(300));
             }
         });
     }
@@ -165,10 +80,10 @@ final class Edge {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("requests");
             LinkOptions links = LinkOptions.delay(MICROS_PER_MILLI, MICROS_PER_MILLI).withStragglers(500, 999, 999);
-            Game game = new Game(solution, 3, 12, 6_000, 100, 1_000, links, schedule);
+            EdgeMonitor edge = new EdgeMonitor(solution, 3, 12, 6_000, 100, 1_000, links, schedule);
             for (int i = 0; i < 900; i++) {
-                game.request(random.nextInt(3), "k" + random.nextInt(20));
-                game.runFor(random.nextInt(25));
+                edge.request(random.nextInt(3), "k" + random.nextInt(20));
+                edge.runFor(random.nextInt(25));
             }
         });
     }
@@ -185,18 +100,18 @@ final class Edge {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("requests");
             LinkOptions links = LinkOptions.delay(MICROS_PER_MILLI, 50 * MICROS_PER_MILLI);
-            Game game = new Game(solution, 3, 20, 4_000, 100, 50, links, schedule);
-            game.runFor(1_000);
-            game.freshFrom(16_000);
-            game.regions.world().network().split(0);
-            while (game.now() < 12_500) {
-                game.request(random.nextInt(3), "k");
-                game.runFor(random.nextInt(60));
+            EdgeMonitor edge = new EdgeMonitor(solution, 3, 20, 4_000, 100, 50, links, schedule);
+            edge.runFor(1_000);
+            edge.freshFrom(16_000);
+            edge.world().network().split(0);
+            while (edge.now() < 12_500) {
+                edge.request(random.nextInt(3), "k");
+                edge.runFor(random.nextInt(60));
             }
-            game.regions.world().network().heal();
-            while (game.now() < 24_000) {
-                game.request(random.nextInt(3), "k");
-                game.runFor(random.nextInt(60));
+            edge.world().network().heal();
+            while (edge.now() < 24_000) {
+                edge.request(random.nextInt(3), "k");
+                edge.runFor(random.nextInt(60));
             }
         });
     }
@@ -214,40 +129,17 @@ final class Edge {
             RandomStream random = schedule.stream("requests");
             LinkOptions links = LinkOptions.delay(MICROS_PER_MILLI, 50 * MICROS_PER_MILLI);
             long sync = 400;
-            Game game = new Game(solution, 4, 200, 1_000, sync, 50, links, schedule);
-            long[][] sent = new long[4][4];
-            game.regions.world().watch(new Monitor<EdgeMessage>() {
-                @Override
-                public void sent(int from, int to, EdgeMessage message) {
-                    sent[from][to]++;
-                }
-            });
-            OptionalLong early = OptionalLong.empty();
+            EdgeMonitor edge = new EdgeMonitor(solution, 4, 200, 1_000, sync, 50, links, schedule);
+            long early = 0;
             for (int i = 0; i < 3_000; i++) {
-                game.request(random.nextInt(4), "w" + game.now() / 1_000 + " k" + random.nextInt(10));
-                game.runFor(5);
+                edge.request(random.nextInt(4), "w" + edge.now() / 1_000 + " k" + random.nextInt(10));
+                edge.runFor(5);
                 if (i == 195) {
-                    early = Footprint.slots(game.regions.limiter(0));
+                    early = edge.slots();
                 }
             }
-            long most = 3 * (game.now() / sync) + 10;
-            for (int from = 0; from < game.count; from++) {
-                for (int to = 0; to < game.count; to++) {
-                    Expect.that(
-                            "messages",
-                            sent[from][to] <= most,
-                            "In " + game.now() / sync + " sync intervals a region sent " + sent[from][to]
-                                    + " messages to one peer; at most three an interval are allowed.");
-                }
-            }
-            OptionalLong late = Footprint.slots(game.regions.limiter(0));
-            if (early.isPresent() && late.isPresent()) {
-                Expect.that(
-                        "memory",
-                        late.getAsLong() <= 4 * early.getAsLong() + 100,
-                        "After 15 windows a region keeps more than four times as much as in the first: old windows are"
-                                + " not forgotten.");
-            }
+            edge.requireFewMessages();
+            edge.requireMemoryWithin(early);
         });
     }
 }

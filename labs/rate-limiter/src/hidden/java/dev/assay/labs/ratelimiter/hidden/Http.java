@@ -1,14 +1,15 @@
 package dev.assay.labs.ratelimiter.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.labs.ratelimiter.Algorithm;
 import dev.assay.labs.ratelimiter.RateLimiterSolution;
 import dev.assay.labs.ratelimiter.Rejected;
 import dev.assay.labs.ratelimiter.Response;
 import dev.assay.labs.ratelimiter.Rule;
 import dev.assay.labs.ratelimiter.Verdict;
+import dev.assay.simulator.FixedText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,9 +24,11 @@ final class Http {
     private static void says(
             RateLimiterSolution solution, String what, Optional<Rule> rule, Verdict verdict, Response expected) {
         Response response = solution.httpGate().respond(rule, verdict);
-        Expect.that("http", response != null, "The answer to " + what + " is null.");
-        Expect.equal("http", "The status for " + what, expected.status(), response.status());
-        Expect.equal("http", "The headers for " + what, expected.headers(), response.headers());
+        Require.that("http", response != null, FixedText.of("The response to ", what, " was null."));
+        String status = FixedText.of("The status for ", what);
+        String headers = FixedText.of("The set of headers for ", what);
+        Require.equal("http", status, status + ", " + verdict + ",", expected.status(), response.status());
+        Require.equal("http", headers, headers + ", " + verdict + ",", expected.headers(), response.headers());
     }
 
     @Test
@@ -59,7 +62,7 @@ final class Http {
             String seconds = Long.toString(wait / 1_000 + (wait % 1_000 > 0 ? 1 : 0));
             says(
                     solution,
-                    "a wait of " + wait + " ms",
+                    "a rejected request with a wait",
                     RULE,
                     new Verdict(false, 0, wait, false),
                     new Response(

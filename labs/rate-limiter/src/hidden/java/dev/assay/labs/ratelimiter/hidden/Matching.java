@@ -1,9 +1,8 @@
 package dev.assay.labs.ratelimiter.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
-import dev.assay.exam.Returned;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Submission;
 import dev.assay.labs.ratelimiter.Algorithm;
@@ -11,14 +10,9 @@ import dev.assay.labs.ratelimiter.Descriptor;
 import dev.assay.labs.ratelimiter.RateLimiterSolution;
 import dev.assay.labs.ratelimiter.Request;
 import dev.assay.labs.ratelimiter.Rule;
-import dev.assay.labs.ratelimiter.RuleCache;
 import dev.assay.labs.ratelimiter.RuleMatcher;
-import dev.assay.labs.ratelimiter.testbed.SimulatedRules;
+import dev.assay.labs.ratelimiter.testbed.RunningCache;
 import dev.assay.simulator.RandomStream;
-import dev.assay.simulator.Schedule;
-import dev.assay.simulator.service.Instance;
-import dev.assay.simulator.service.Latency;
-import dev.assay.simulator.service.World;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -51,7 +45,8 @@ final class Matching {
             }
             for (int i = 0; i < 40; i++) {
                 Request request = request(random);
-                Expect.equal("rule", "Among " + rules.size() + " rules, the one for " + inWords(request),
+                Require.equal("rule", "The rule that was matched for a request",
+                        "Among " + rules.size() + " rules, the one for " + inWords(request),
                         best(rules, request).map(Rule::limit), matcher.match(rules, request).map(Rule::limit));
             }
         });
@@ -208,19 +203,18 @@ final class Matching {
         String second = rule.descriptors().get(1).key();
         Request request = new Request(rule.domain(), Map.of(first, user, second, ip), 1);
         String key = matcher.counterKey(rules, rule, request);
-        Expect.that("key", key != null, "The counter's key is null.");
+        Require.that("key", key != null, "The counter's key is null.");
         String caller = rules.indexOf(rule) + " " + user.length() + " " + user + " " + ip;
         String before = callers.putIfAbsent(key, caller);
-        Expect.that(
-                "key",
-                before == null || before.equals(caller),
+        Require.that("key", before == null || before.equals(caller),
+                "Two requests that differ in their rule or in the value of a named attribute got the same counter key.",
                 "Two different callers, of rules for " + first + " and " + second
                         + ", share one counter: one of them has " + first + "='" + printable(user) + "' and " + second
                         + "='" + printable(ip) + "'.");
         Request more = new Request(rule.domain(), Map.of(first, user, second, ip, "agent", "curl"), 3);
-        Expect.equal("key", "The counter's key of the same caller with another cost and one more attribute", key,
+        Require.equal("key", "The counter's key of the same caller with another cost and one more attribute", key,
                 matcher.counterKey(rules, rule, more));
-        Expect.equal("key", "The counter's key of the same caller when all other rules are gone", key,
+        Require.equal("key", "The counter's key of the same caller when all other rules are gone", key,
                 matcher.counterKey(List.of(rule), rule, request));
     }
 
@@ -233,38 +227,12 @@ final class Matching {
     private static final Rule GOOD =
             new Rule("api", List.of(new Descriptor("user", null)), Algorithm.FIXED_WINDOW, 5, 1_000);
 
-    private static Rule numbered(long number) {
-        return new Rule("api", List.of(), Algorithm.FIXED_WINDOW, number, 1);
+    private static RuleMatcher matcher() {
+        return Submission.reference(RateLimiterSolution.class).rules();
     }
 
-    private static final class Cache {
-        private final World world;
-        private final SimulatedRules source;
-        private final RuleCache cache;
-        private final Instance instance;
-
-        Cache(RateLimiterSolution solution, Schedule schedule, List<Rule> first, long refreshMs) {
-            this.world =
-                    new World(World.Setup.quiet(schedule, solution.getClass().getPackageName())
-                            .withLatency(Latency.millis(1, 20)));
-            this.source = new SimulatedRules(world, first);
-            this.instance = world.instance("gate");
-            this.cache = solution.ruleCache(
-                    source, instance.time(), refreshMs, Submission.reference(RateLimiterSolution.class).rules());
-            instance.begin("run", () -> {
-                cache.run();
-                return null;
-            });
-        }
-
-        List<Rule> current() {
-            return Returned.list("current()", Rule.class, cache.current());
-        }
-
-        /** Asked outside of any fiber: calling a port here is a failure of its own. */
-        Optional<Long> limit() {
-            return cache.match(new Request("api", Map.of("user", "u"), 1)).map(Rule::limit);
-        }
+    private static Rule numbered(long number) {
+        return new Rule("api", List.of(), Algorithm.FIXED_WINDOW, number, 1);
     }
 
     @Test
@@ -288,26 +256,27 @@ final class Matching {
                         1_000));
         schedules.forEach(schedule -> {
             for (Rule bad : invalid) {
-                Cache cache = new Cache(solution, schedule, List.of(GOOD), 1_000);
-                Expect.equal("rules", "The rules before the first were loaded", List.of(), cache.current());
-                cache.world.runFor(500);
-                Expect.equal("rules", "The rules after the first load", List.of(GOOD), cache.current());
-                cache.source.change(List.of(numbered(8), bad, numbered(9)));
-                cache.world.runFor(3_000);
-                Expect.equal(
+                RunningCache cache = new RunningCache(solution, matcher(), schedule, List.of(GOOD), 1_000);
+                Require.equal("rules", "current() before the first were loaded", List.of(), cache.current());
+                cache.world().runFor(500);
+                Require.equal("rules", "current() after the first load", List.of(GOOD), cache.current());
+                cache.source().change(List.of(numbered(8), bad, numbered(9)));
+                cache.world().runFor(3_000);
+                Require.equal(
                         "rules",
-                        "The rules after a list with an invalid one was loaded",
+                        "current() after a list with an invalid one was loaded",
                         List.of(GOOD),
                         cache.current());
-                cache.source.change(List.of(numbered(7)));
-                cache.world.runFor(1_200);
-                Expect.equal("rules", "The rules after the list was mended", List.of(numbered(7)), cache.current());
-                cache.source.change(List.of());
-                cache.world.runFor(1_200);
-                Expect.equal("rules", "The rules after all were taken away", List.of(), cache.current());
-                cache.source.change(List.of(bad));
-                cache.world.runFor(1_200);
-                Expect.equal("rules", "The rules after none but an invalid one was loaded", List.of(), cache.current());
+                cache.source().change(List.of(numbered(7)));
+                cache.world().runFor(1_200);
+                Require.equal("rules", "current() after the list was fixed", List.of(numbered(7)), cache.current());
+                cache.source().change(List.of());
+                cache.world().runFor(1_200);
+                Require.equal("rules", "current() after all were taken away", List.of(), cache.current());
+                cache.source().change(List.of(bad));
+                cache.world().runFor(1_200);
+                Require.equal("rules", "current() after none but an invalid one was loaded", List.of(),
+                        cache.current());
             }
         });
     }
@@ -323,43 +292,35 @@ final class Matching {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("changes");
             long refresh = List.of(400L, 1_000L, 3_000L).get(random.nextInt(3));
-            Cache cache = new Cache(solution, schedule, List.of(numbered(1)), refresh);
-            cache.world.runFor(120);
-            Expect.equal("rules", "120 ms after the start, the limit in force", Optional.of(1L), cache.limit());
+            RunningCache cache = new RunningCache(solution, matcher(), schedule, List.of(numbered(1)), refresh);
+            cache.world().runFor(120);
+            Require.equal("rules", "120 ms after the start, the limit in force", Optional.of(1L), cache.limit());
             long number = 1;
             for (int change = 0; change < 40; change++) {
                 if (change == 20) {
-                    long from = cache.world.nowMillis();
-                    cache.source.isDown(from, from + 5 * refresh);
-                    cache.world.runFor(60); // a refresh that was under way has ended
+                    long from = cache.world().nowMillis();
+                    cache.source().isDown(from, from + 5 * refresh);
+                    cache.world().runFor(60); // a refresh that was under way has ended
                 }
-                cache.source.change(List.of(numbered(++number)));
+                cache.source().change(List.of(numbered(++number)));
                 if (change == 20) {
                     long before = number - 1;
-                    cache.world.runFor(5 * refresh - 160);
-                    Expect.equal(
+                    cache.world().runFor(5 * refresh - 160);
+                    Require.equal(
                             "rules",
                             "While the source is down, the limit in force",
                             Optional.of(before),
                             cache.limit());
-                    cache.world.runFor(100);
+                    cache.world().runFor(100);
                 }
                 // A refresh may be waiting for its time-out of 50 ms when the source comes back.
-                cache.world.runFor(refresh + 120 + random.nextInt(400));
-                Expect.equal(
-                        "rules",
+                cache.world().runFor(refresh + 120 + random.nextInt(400));
+                Require.equal("rules", "The rule in force one refresh interval after a change",
                         "With a refresh interval of " + refresh + " ms, " + (refresh + 120)
                                 + " ms after a change, the limit in force",
-                        Optional.of(number),
-                        cache.limit());
+                        Optional.of(number), cache.limit());
             }
-            long most = cache.world.nowMillis() / refresh + 2;
-            Expect.that(
-                    "calls",
-                    cache.world.calls().size() <= most,
-                    "In " + cache.world.nowMillis() + " ms, with a refresh interval of " + refresh
-                            + " ms, the rules were loaded "
-                            + cache.world.calls().size() + " times.");
+            cache.requireFewLoads();
         });
     }
 }

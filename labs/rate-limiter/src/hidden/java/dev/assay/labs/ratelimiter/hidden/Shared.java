@@ -1,21 +1,21 @@
 package dev.assay.labs.ratelimiter.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Submission;
 import dev.assay.labs.ratelimiter.Algorithm;
-import dev.assay.labs.ratelimiter.Allowed;
 import dev.assay.labs.ratelimiter.Descriptor;
-import dev.assay.labs.ratelimiter.Limiter;
 import dev.assay.labs.ratelimiter.RateLimiterSolution;
 import dev.assay.labs.ratelimiter.Rejected;
 import dev.assay.labs.ratelimiter.Request;
 import dev.assay.labs.ratelimiter.Rule;
 import dev.assay.labs.ratelimiter.RuleMatcher;
 import dev.assay.labs.ratelimiter.Verdict;
+import dev.assay.labs.ratelimiter.testbed.Asked;
 import dev.assay.labs.ratelimiter.testbed.Fleet;
+import dev.assay.labs.ratelimiter.testbed.SharedRules;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
@@ -30,15 +30,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/**
- * Machines that share limits. When a check took effect is known only to lie between its call and its return, so what is
- * counted against the limit happened surely inside a window, and a rejection has the benefit of everything that may
- * have come before it.
- */
+/** Machines that share limits. */
 @Part(id = "D", title = "Shared limits")
 final class Shared {
-    private static final long NANOS_PER_MILLI = 1_000_000;
-
     private static World.Setup setup(RateLimiterSolution solution, Schedule schedule) {
         return World.Setup.quiet(schedule, solution.getClass().getPackageName());
     }
@@ -58,124 +52,6 @@ final class Shared {
 
     private static Request of(String user, long cost) {
         return new Request("api", Map.of("user", user), cost);
-    }
-
-    /** A check of somebody's, and what it asked for. */
-    private record Asked(String caller, long cost, dev.assay.simulator.service.Request<Verdict> check) {
-        long began() {
-            return check.beganNanos() / NANOS_PER_MILLI;
-        }
-
-        long ended() {
-            return check.isAnswered()
-                    ? (check.endedNanos() + NANOS_PER_MILLI - 1) / NANOS_PER_MILLI
-                    : Long.MAX_VALUE / 2;
-        }
-
-        boolean passed() {
-            return check.isAnswered() && check.result().allowed() && !check.result().degraded();
-        }
-
-        boolean rejected() {
-            return check.isAnswered() && !check.result().allowed();
-        }
-
-        /** It has consumed permits, or may have. */
-        boolean mayCount() {
-            return !rejected();
-        }
-    }
-
-    private static void answered(Asked asked) {
-        if (!asked.check().isAnswered()) {
-            throw new Violation(
-                    "answer",
-                    "A check ends without an answer (" + asked.check().state() + "): its caller must get a verdict.");
-        }
-        if (asked.check().result() == null) {
-            throw new Violation("API", "A check answers null.");
-        }
-    }
-
-    /** Never more than the limit, and no rejection that is not justified. */
-    private static void judge(Rule rule, List<Asked> all) {
-        long length = rule.windowMs();
-        boolean isFixed = rule.algorithm() == Algorithm.FIXED_WINDOW;
-        for (Asked one : all) {
-            if (one.passed()) {
-                // All that surely passed in the window that begins with this one.
-                long from = isFixed ? one.began() / length * length : one.began();
-                long sum = 0;
-                for (Asked other : all) {
-                    if (other.caller().equals(one.caller())
-                            && other.passed()
-                            && other.began() >= from
-                            && other.ended() < from + length) {
-                        sum += other.cost();
-                    }
-                }
-                Expect.that(
-                        "limit",
-                        sum <= rule.limit(),
-                        "In one window of " + length + " ms, " + sum + " permits passed for one caller; the limit is "
-                                + rule.limit() + ".");
-            }
-            if (one.rejected()) {
-                long most = 0;
-                for (long at = one.began(); at <= one.ended(); at++) {
-                    long from = isFixed ? at / length * length : at - length + 1;
-                    long sum = 0;
-                    for (Asked other : all) {
-                        if (other != one
-                                && other.caller().equals(one.caller())
-                                && other.mayCount()
-                                && other.began() <= at
-                                && other.ended() >= from) {
-                            sum += other.cost();
-                        }
-                    }
-                    most = Math.max(most, sum);
-                }
-                Expect.that(
-                        "justified",
-                        most + one.cost() > rule.limit(),
-                        "A request for " + one.cost() + " was rejected although at most " + most + " of " + rule.limit()
-                                + " permits were taken.");
-            }
-        }
-    }
-
-    /**
-     * One request after another, and no time on the way: then what machines say together is what the algorithm says, to
-     * the millisecond.
-     */
-    private static void oneByOne(RateLimiterSolution solution, Schedule schedule, Algorithm algorithm) {
-        RandomStream random = schedule.stream("one by one");
-        long limit = 1 + random.nextInt(6);
-        long millis = List.of(50L, 1_000L, 60_000L).get(random.nextInt(3));
-        boolean isFixed = algorithm == Algorithm.FIXED_WINDOW;
-        Rule rule = isFixed ? window(limit, millis) : log(limit, millis);
-        Definition book = isFixed ? Definition.fixedWindow(limit, millis) : Definition.slidingLog(limit, millis);
-        World world = new World(setup(solution, schedule).withLatency(Latency.NONE));
-        Fleet fleet = new Fleet(solution, rules(), world, 2);
-        Limiter together = (now, permits) -> {
-            world.runFor(now - world.nowMillis());
-            Asked asked = new Asked("u", permits,
-                    fleet.check(random.nextInt(2), List.of(rule), rule, of("u", permits)));
-            world.runFor(0);
-            answered(asked);
-            Verdict verdict = asked.check().result();
-            if (verdict.allowed()) {
-                Expect.equal("verdict", "The wait of a request that passes", 0L, verdict.retryAfterMs());
-            } else {
-                Expect.equal("verdict", "What remains for a request that is rejected", 0L, verdict.remaining());
-            }
-            return verdict.allowed() ? new Allowed(verdict.remaining()) : new Rejected(verdict.retryAfterMs());
-        };
-        Traffic traffic = new Traffic(schedule, millis, limit + 2, 0);
-        for (int i = 0; i < 40; i++) {
-            book.compare(together, traffic.nextTime(), traffic.nextPermits());
-        }
     }
 
     @Test
@@ -204,16 +80,14 @@ final class Shared {
                             random.nextInt(8), () -> checks.add(fleet.check(machine, List.of(rule), rule, of("u", 1))));
                 }
                 world.runFor(60);
-                checks.forEach(check -> answered(new Asked("u", 1, check)));
+                checks.forEach(check -> SharedRules.requireAnswered(new Asked("u", 1, check)));
                 long passed = checks.stream()
                         .filter(check -> check.result().allowed())
                         .count();
-                Expect.equal(
-                        "limit",
+                Require.equal("limit", "The number of concurrent requests that passed in one window",
                         "Of 12 requests to " + machines + " machines in one window, with a limit of " + limit
                                 + ", the number that pass",
-                        Math.min(limit, 12),
-                        passed);
+                        Math.min(limit, 12), passed);
             }
         });
         Schedule any = Schedule.of(0);
@@ -225,13 +99,11 @@ final class Shared {
                 var one = fleet.checkTwice(0, List.of(rule), rule, of("u", 1));
                 var other = fleet.checkTwice(1, List.of(rule), rule, of("u", 1));
                 world.runFor(500);
-                Expect.that("answer", one.isAnswered() && other.isAnswered(), "A check ends without an answer.");
-                Expect.equal(
-                        "limit",
+                Require.that("answer", one.isAnswered() && other.isAnswered(), "A check ends without an answer.");
+                Require.equal("limit", "The number of requests that passed when two machines raced",
                         "Of two requests on each of two machines, in one of all possible orders, with a limit of "
                                 + wanted + ", the number that pass",
-                        wanted,
-                        one.result() + other.result());
+                        wanted, one.result() + other.result());
             });
         }
     }
@@ -275,38 +147,23 @@ final class Shared {
                 });
             }
             world.runFor(6_000);
-            ofRule.forEach(Shared::answered);
-            ofStrict.forEach(Shared::answered);
-            ofElsewhere.forEach(Shared::answered);
-            judge(rule, ofRule);
-            judge(strict, ofStrict);
-            judge(elsewhere, ofElsewhere);
-            ofRule.forEach(asked -> honest(rule, asked));
-            oneByOne(solution, schedule, Algorithm.FIXED_WINDOW);
+            ofRule.forEach(SharedRules::requireAnswered);
+            ofStrict.forEach(SharedRules::requireAnswered);
+            ofElsewhere.forEach(SharedRules::requireAnswered);
+            SharedRules.requireLimit(rule, ofRule);
+            SharedRules.requireLimit(strict, ofStrict);
+            SharedRules.requireLimit(elsewhere, ofElsewhere);
+            ofRule.forEach(asked -> SharedRules.requireHonest(rule, asked));
+            SharedRules.compareOneByOne(solution, rules(), schedule, Algorithm.FIXED_WINDOW);
             Asked tooMuch = new Asked("z", 100, fleet.check(0, List.of(rule), rule, of("z", 100)));
             world.runFor(1_000);
-            answered(tooMuch);
-            Expect.equal(
+            SharedRules.requireAnswered(tooMuch);
+            Require.equal(
                     "retry-after",
                     "The verdict on a request for more than the limit",
                     new Verdict(false, 0, Rejected.NEVER, false),
                     tooMuch.check().result());
         });
-    }
-
-    private static void honest(Rule rule, Asked asked) {
-        if (asked.rejected() && asked.cost() <= rule.limit()) {
-            long retry = asked.check().result().retryAfterMs();
-            boolean fits = false;
-            for (long at = asked.began(); at <= asked.ended(); at++) {
-                fits |= retry == (at / rule.windowMs() + 1) * rule.windowMs() - at;
-            }
-            Expect.that(
-                    "retry-after",
-                    fits,
-                    "A request was rejected " + asked.began() % rule.windowMs() + " ms into a window of "
-                            + rule.windowMs() + " ms and told to come again after " + retry + " ms.");
-        }
     }
 
     @Test
@@ -337,9 +194,9 @@ final class Shared {
                 }
             }
             world.runFor(4_000);
-            all.forEach(Shared::answered);
-            judge(rule, all);
-            oneByOne(solution, schedule, Algorithm.SLIDING_LOG);
+            all.forEach(SharedRules::requireAnswered);
+            SharedRules.requireLimit(rule, all);
+            SharedRules.compareOneByOne(solution, rules(), schedule, Algorithm.SLIDING_LOG);
         });
         restart(solution);
     }
@@ -356,10 +213,10 @@ final class Shared {
             }
             Asked asked = new Asked("u", 1, fleet.check(0, List.of(rule), rule, of("u", 1)));
             world.runFor(100);
-            answered(asked);
+            SharedRules.requireAnswered(asked);
             passed += asked.check().result().allowed() ? 1 : 0;
         }
-        Expect.equal("limit", "Of 12 requests in one window to a machine that restarts after three of them, with a"
+        Require.equal("limit", "Of 12 requests in one window to a machine that restarts after three of them, with a"
                 + " limit of 6, the number that pass", rule.limit(), passed);
     }
 
@@ -389,8 +246,8 @@ final class Shared {
                 }
             }
             world.runFor(9_000);
-            all.forEach(Shared::answered);
-            judge(rule, all);
+            all.forEach(SharedRules::requireAnswered);
+            SharedRules.requireLimit(rule, all);
         });
     }
 
@@ -430,20 +287,16 @@ final class Shared {
             for (Client.Conversation<Verdict> conversation : all) {
                 Verdict verdict = conversation
                         .answer()
-                        .orElseThrow(() -> new Violation(
+                        .orElseThrow(() -> Violation.of(
                                 "answer",
                                 "A client has no verdict after three tries, of which one at most met a dying"
                                         + " machine."));
-                Expect.that(
+                Require.that(
                         "justified",
                         verdict.allowed(),
                         "With 2.5 requests a second and a limit of 5, a request was rejected.");
             }
-            Expect.equal(
-                    "left",
-                    "Two windows after the last request, the number of keys in the store",
-                    0,
-                    fleet.store().size());
+            SharedRules.requireNothingLeft(fleet);
         });
     }
 
@@ -478,36 +331,9 @@ final class Shared {
                         at, () -> all.add(new Asked("u", 1, fleet.check(machine, List.of(rule), rule, of("u", 1)))));
             }
             world.runFor(9_000);
-            all.forEach(Shared::answered);
-            judge(rule, all);
-            for (Asked asked : all) {
-                Verdict verdict = asked.check().result();
-                long took = asked.check().endedNanos() - asked.check().beganNanos();
-                Expect.that(
-                        "slow",
-                        took <= 60 * NANOS_PER_MILLI,
-                        "A check took " + took / NANOS_PER_MILLI
-                                + " ms, while an answer of the store takes 50 ms at most.");
-                // An answer takes at most 8 ms; a check of 50 ms had none.
-                boolean hadNoAnswer = took >= 50 * NANOS_PER_MILLI;
-                Expect.that(
-                        "degraded",
-                        !hadNoAnswer || verdict.allowed(),
-                        "The store did not answer, and the request was rejected: fail open.");
-                Expect.that(
-                        "degraded",
-                        verdict.degraded() == hadNoAnswer,
-                        hadNoAnswer
-                                ? "The store did not answer, and the verdict does not say that it is degraded."
-                                : "The store answered, and the verdict says that it is degraded.");
-                if (hadNoAnswer) {
-                    Expect.equal(
-                            "degraded",
-                            "The verdict on a request of which the store said nothing",
-                            new Verdict(true, 0, 0, true),
-                            verdict);
-                }
-            }
+            all.forEach(SharedRules::requireAnswered);
+            SharedRules.requireLimit(rule, all);
+            all.forEach(SharedRules::requireFailsOpen);
         });
     }
 
@@ -529,10 +355,7 @@ final class Shared {
                 world.after(random.nextInt(5_000), () -> fleet.check(machine, List.of(rule), rule, of("u", 1)));
             }
             world.runFor(8_000);
-            Expect.that(
-                    "calls",
-                    world.calls().size() <= 60,
-                    "60 checks made " + world.calls().size() + " calls of the store.");
+            SharedRules.requireOneRoundTrip(world, 60);
         });
     }
 }

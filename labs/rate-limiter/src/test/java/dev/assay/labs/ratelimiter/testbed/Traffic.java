@@ -1,4 +1,4 @@
-package dev.assay.labs.ratelimiter.hidden;
+package dev.assay.labs.ratelimiter.testbed;
 
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
@@ -7,7 +7,7 @@ import dev.assay.simulator.Schedule;
  * Requests that look for trouble: several in a millisecond, just before and after the edges of windows, and after long
  * gaps.
  */
-final class Traffic {
+public final class Traffic {
     private final RandomStream random;
     private final long window;
     private final long mostPermits;
@@ -21,7 +21,7 @@ final class Traffic {
      * @param mostPermits the most that a request asks for
      * @param backPermille how many of a thousand steps of the clock lead back
      */
-    Traffic(Schedule schedule, long window, long mostPermits, int backPermille) {
+    public Traffic(Schedule schedule, long window, long mostPermits, int backPermille) {
         this.random = schedule.stream("traffic");
         this.window = window;
         this.mostPermits = mostPermits;
@@ -29,7 +29,8 @@ final class Traffic {
         this.now = random.nextLong(0, 5 * window);
     }
 
-    long nextTime() {
+    /** The time of the next request, in milliseconds from the start of a window. */
+    public long nextTime() {
         if (random.chance(backPermille)) {
             return Math.max(0, now - random.nextLong(1, 2 * window + 1));
         }
@@ -42,7 +43,8 @@ final class Traffic {
         return now;
     }
 
-    long nextPermits() {
+    /** How many permits the next request asks for. */
+    public long nextPermits() {
         return mostPermits == 1 || random.chance(500) ? 1 : random.nextLong(1, mostPermits + 1);
     }
 }
