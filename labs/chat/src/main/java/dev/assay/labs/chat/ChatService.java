@@ -118,6 +118,9 @@ public interface ChatService extends Service {
      * it, from each of its starts on. Makes at most 2 + 2 * members + open connections port calls a message, and those
      * by which it finds out that there is one. Whoever uses another way than the log can look for it here.
      *
+     * <p>It remembers how far it has come. What was stored while its server or the store was down is pushed within
+     * 6,000 ms after they are back, and a restart after a quiet second pushes fewer than 30 old messages again.
+     *
      * @param partition 0 to 3
      */
     void fanout(int partition);

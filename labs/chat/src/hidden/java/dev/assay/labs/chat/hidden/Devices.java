@@ -1,8 +1,8 @@
 package dev.assay.labs.chat.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Submission;
 import dev.assay.labs.chat.ChatConfig;
@@ -47,7 +47,7 @@ final class Devices {
     }
 
     private static void complete(Phone phone, String conversation, int size, String rule, String what) {
-        Expect.equal(rule, what, size, phone.history(conversation).size());
+        Require.equal(rule, what, size, phone.history(conversation).size());
     }
 
     private static Tick tick(Messenger messenger, String conversation, long seq) {
@@ -93,8 +93,9 @@ final class Devices {
             List<Message> transcript = messenger.audit().settle(g, "u0", true);
             for (Message message : transcript) {
                 Tick tick = tick(messenger, g, message.seq());
-                Expect.equal(
+                Require.equal(
                         "ack",
+                        "Long after both phones had shown every message, the tick of a message",
                         "Long after all was shown on both phones, the tick of message " + message.seq(),
                         Tick.DELIVERED,
                         tick);
@@ -105,7 +106,7 @@ final class Devices {
             other.online();
             messenger.world().runFor(3_000);
             Tick tick = tick(messenger, g, transcript.size());
-            Expect.equal(
+            Require.equal(
                     "read",
                     "Long after both users have read it, one of them while offline, the tick of the last message",
                     Tick.READ,
@@ -128,9 +129,9 @@ final class Devices {
         messenger.world().runFor(REST_MILLIS);
         complete(phone, g, 4, "reconnect", "A fresh connection opened while calls had no answer. The number of messages"
                 + " that the phone shows long after");
-        Expect.equal("reconnect", "A fresh connection opened while calls had no answer. Long after, the tick of a"
+        Require.equal("reconnect", "A fresh connection opened while calls had no answer. Long after, the tick of a"
                 + " message that was read before", Tick.READ, tick(messenger, g, 1));
-        Expect.equal("reconnect", "A fresh connection opened while calls had no answer. Long after, the tick of a"
+        Require.equal("reconnect", "A fresh connection opened while calls had no answer. Long after, the tick of a"
                 + " message that was shown since", Tick.DELIVERED, tick(messenger, g, 3));
     }
 
@@ -157,21 +158,21 @@ final class Devices {
             seed(messenger, g, size, size + 1);
             messenger.world().runFor(130);
         }
-        Expect.equal("ack", "Messages come seven times a second. The tick of the first one after " + IN_TIME_MILLIS
+        Require.equal("ack", "Messages come seven times a second. The tick of the first one after " + IN_TIME_MILLIS
                 + " ms", Tick.DELIVERED, tick(messenger, g, 1));
         long read = 0;
         for (long end = messenger.world().nowMillis() + IN_TIME_MILLIS; messenger.world().nowMillis() < end; ) {
             phone.reads(g, Math.min(++read, size));
             messenger.world().runFor(150);
         }
-        Expect.equal("read", "A user reads a message every 150 ms. The tick of the first one after " + IN_TIME_MILLIS
+        Require.equal("read", "A user reads a message every 150 ms. The tick of the first one after " + IN_TIME_MILLIS
                 + " ms", Tick.READ, tick(messenger, g, 1));
         for (int i = 0; i < 9; i++) {
             seed(messenger, g, size + i, size + i + 1);
             messenger.world().runFor(8_000);
         }
         Presence presence = messenger.now("presence", service -> service.presence("u1"));
-        Expect.that("heartbeat", presence.online(), "A phone is online, and a message comes every 8 s: after 72 s its"
+        Require.that("heartbeat", presence.online(), "A phone is online, and a message comes every 8 s: after 72 s its"
                 + " user is taken for gone, for no heartbeat has come for a minute.");
     }
 
@@ -213,7 +214,7 @@ final class Devices {
                     g,
                     size,
                     "I5",
-                    "A message was stored while " + other.name() + " connected, and no later one came. The number of"
+                    "A message was stored while a phone connected, and no later one came. The number of"
                             + " messages that it shows one heartbeat and 6 s later");
             messenger.audit().settle(g, "u0", true);
         });
@@ -261,7 +262,9 @@ final class Devices {
             Frame told = new Frame.ReadUpTo(g, 3);
             for (Phone phone : messenger.phones()) {
                 boolean isOther = phone.user().equals("u1") && phone != online.get(2);
-                Expect.equal("read", "After " + online.get(2).name() + " has read up to 3, that " + phone.name()
+                Require.equal("read",
+                        "After a user read on one device, the set of devices that were told of it",
+                        "After " + online.get(2).name() + " has read up to 3, that " + phone.name()
                         + " is told of it", isOther,
                         phone.frames().contains(told));
             }
@@ -290,7 +293,7 @@ final class Devices {
             phones.getFirst().write(h, "x".repeat(1_000));
             phones.getFirst().refuses("userSends of nothing", there -> there.userSends(g, ""));
             phones.getFirst().refuses("userSends of 1,001 characters", there -> there.userSends(g, "x".repeat(1_001)));
-            phones.getFirst().refuses("userSends to what is no name", there -> there.userSends("c/g", "hello"));
+            phones.getFirst().refuses("userSends to an invalid name", there -> there.userSends("c/g", "hello"));
             phones.getFirst().refuses("userReads of message -1", there -> there.userReads(g, -1));
             for (int i = 0; i < 24; i++) {
                 String text = "t" + i;
@@ -314,15 +317,29 @@ final class Devices {
             for (String where : List.of(g, h)) {
                 int size = messenger.audit().settle(where, "u0", true).size();
                 Tick tick = tick(messenger, where, size);
-                Expect.that(
+                Require.that(
                         "ack",
                         size == 0 || tick == Tick.DELIVERED,
+                        "Long after both phones had shown every message, the last one was still not acknowledged.",
                         "Long after all was shown on both phones, the tick of message " + size + ", the last of "
                                 + where + ", is " + tick + ".");
             }
         });
         diesUnheard(solution);
         input(solution);
+        anyText(solution);
+    }
+
+    /** A text may contain any character, also one that a device uses as a separator on its disk. */
+    private static void anyText(ChatSolution solution) {
+        Messenger messenger = new Messenger(setup(solution), Schedule.of(9));
+        String g = messenger.conversation("g", "u0", "u1");
+        Phone phone = messenger.phone("u0", "d0");
+        phone.write(g, " one, two; a:b|c/d=e\t\n\u00e9 ");
+        phone.crash(500);
+        phone.online();
+        messenger.world().runFor(REST_MILLIS);
+        messenger.audit().settle(g, "u0", true);
     }
 
     /** A phone dies after it has shown the last messages, and before a server has heard of that. */
@@ -332,7 +349,7 @@ final class Devices {
         unheard(messenger, g, 1, 2, 3).crash(500);
         messenger.calm();
         messenger.world().runFor(REST_MILLIS);
-        Expect.equal("ack", "A phone died before a server had heard what it shows. Long after its restart, the tick of"
+        Require.equal("ack", "A phone died before a server had heard what it shows. Long after its restart, the tick of"
                 + " the last message", Tick.DELIVERED, tick(messenger, g, 3));
     }
 
@@ -340,7 +357,7 @@ final class Devices {
     private static void input(ChatSolution solution) {
         Phone phone = new Messenger(setup(solution), Schedule.of(9)).phone("u0", "d0");
         phone.refuses("userSends without a text (null)", there -> there.userSends("c-g", null));
-        phone.refuses("userReads of what is no name", there -> there.userReads("c/g", 1));
+        phone.refuses("userReads of an invalid name", there -> there.userReads("c/g", 1));
         phone.reads("c-g", 0); // must not throw: 0 is not negative
     }
 
@@ -388,7 +405,10 @@ final class Devices {
             for (String where : List.of(g, before, then)) {
                 int last = phone.history(where).size() + (where.equals(g) && known == 0 ? 2 : 0);
                 Tick tick = tick(messenger, where, last);
-                Expect.equal("ack", "Two seconds later the tick of the last message of " + where, Tick.DELIVERED, tick);
+                Require.equal("ack",
+                        "Two seconds after a phone caught up, the tick of the last message of one of its"
+                                + " conversations",
+                        "Two seconds later the tick of the last message of " + where, Tick.DELIVERED, tick);
             }
             messenger.now("remove", service -> service.remove("u0", g, "u1"));
             seed(messenger, g, 903, 905);
@@ -451,13 +471,13 @@ final class Devices {
             messenger.calm();
             messenger.world().runFor(11_000);
             Tick tick = tick(messenger, g, transcript.size() + 1);
-            Expect.equal(
+            Require.equal(
                     "retry",
                     "The tick of a message whose reading was told when all requests were lost, long after",
                     Tick.READ,
                     tick);
             tick = tick(messenger, g, transcript.size() + 2);
-            Expect.equal(
+            Require.equal(
                     "retry",
                     "The tick of a message that was shown when all requests were lost, long after",
                     Tick.DELIVERED,
@@ -482,7 +502,7 @@ final class Devices {
         }
         messenger.calm(); // just before the first of them has failed
         messenger.world().runFor(4_200);
-        Expect.equal("retry", "Twelve messages were lost, one every 400 ms. The number of messages in the first one's"
+        Require.equal("retry", "Twelve messages were lost, one every 400 ms. The number of messages in the first one's"
                 + " conversation, 4 s after the phone knew that this one had no answer", 1,
                 messenger.audit().transcript(conversations.getFirst(), "u1").size());
     }
@@ -519,7 +539,7 @@ final class Devices {
                     g,
                     1,
                     "pushed",
-                    "A late disconnected, beat and connected of " + old + " came while " + fresh + " was open. The"
+                    "A late disconnected, beat and connected of an old connection came while a newer one was open. The"
                             + " number of messages that the phone shows a second after the next one");
             phone.offline(true);
             messenger.world().runFor(500);
@@ -536,12 +556,13 @@ final class Devices {
                     .skip(calls)
                     .anyMatch(call ->
                             call.port().equals("push") && call.operation().contains("u1d0"));
-            Expect.that(
+            Require.that(
                     "closed",
                     !isPushed,
                     "A closed connection was opened again by what came late, and a frame was pushed to it.");
             Presence presence = messenger.now("presence", service -> service.presence("u1"));
-            Expect.that("closed", presence != null && !presence.online(), "A closed connection makes its user online.");
+            Require.that("closed", presence != null && !presence.online(),
+                    "A closed connection makes its user online.");
         });
     }
 
@@ -553,9 +574,11 @@ final class Devices {
             default -> {
                 Reply reply = messenger.now("beat", service -> service.beat("u1", "d0", connection));
                 if (!(reply instanceof Reply.Heads heads) || heads.heads() == null) {
-                    throw new Violation("API", "beat of an old connection answers " + reply + ".");
+                    throw Violation.of("API",
+                            "beat did not answer with Heads for an older connection.",
+                            "beat of an old connection answers " + reply + ".");
                 }
-                Expect.equal("heads", "The number of heads for an old connection", 1, heads.heads().size());
+                Require.equal("heads", "The number of heads for an old connection", 1, heads.heads().size());
             }
         }
     }

@@ -1,8 +1,8 @@
 package dev.assay.labs.chat.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Submission;
 import dev.assay.labs.chat.ChatConfig;
@@ -51,8 +51,8 @@ final class Groups {
     }
 
     private static void done(Messenger.Answer<Reply> answer) {
-        Expect.that("answer", answer.isThere(), "An add or a remove has no answer.");
-        Expect.equal("membership", "The reply to an add or a remove", new Reply.Done(), answer.value());
+        Require.that("answer", answer.isThere(), "An add or a remove has no answer.");
+        Require.equal("membership", "The reply to an add or a remove", new Reply.Done(), answer.value());
     }
 
     @Test
@@ -109,7 +109,7 @@ final class Groups {
                         List<Phone.Shown> history = guest.history(g);
                         boolean isTold = !history.isEmpty()
                                 && history.getLast().message().kind() == Kind.LEFT;
-                        Expect.that(
+                        Require.that(
                                 "left",
                                 isTold,
                                 "A second after u3 was removed, u3d0, which is online, does not show it.");
@@ -124,15 +124,17 @@ final class Groups {
                     .filter(message -> message.kind() != Kind.TEXT)
                     .forEach(message -> changes.add(message.kind() + " " + message.body()));
             for (String change : List.of("JOINED u3", "LEFT u3")) {
-                Expect.equal(
+                Require.equal(
                         "membership",
+                        "For a user who joined and left twice, the number of JOINED or LEFT messages",
                         "How often " + change + " is in the transcript",
                         2L,
                         changes.stream().filter(change::equals).count());
             }
             for (String change : List.of("JOINED u4", "JOINED u5")) {
-                Expect.equal(
+                Require.equal(
                         "membership",
+                        "For users who were added at the same moment, the number of JOINED messages",
                         "How often " + change + " is in the transcript",
                         1L,
                         changes.stream().filter(change::equals).count());
@@ -162,7 +164,7 @@ final class Groups {
             messenger.now("remove", service -> service.remove("u0", g, "u1"));
         }
         List<Message> transcript = messenger.audit().transcript(g, "u0");
-        Expect.equal("membership", "The number of messages after a user has come and gone three times", 6,
+        Require.equal("membership", "The number of messages after a user has come and gone three times", 6,
                 transcript.size());
         pages(messenger, "u1", g, transcript);
     }
@@ -174,7 +176,7 @@ final class Groups {
         messenger.world().runFor(1_000);
         messenger.now("send", service -> service.send("u0", "d0", g, "x1", "u1"));
         messenger.world().runFor(2_000);
-        Expect.that("I6", !isPushed(phone, "x1"),
+        Require.that("I6", !isPushed(phone, "x1"),
                 "A message whose text is a user's name was pushed to this user, who is no member.");
         messenger.now("add", service -> service.add("u0", g, "u1"));
         messenger.world().runFor(2_000);
@@ -190,22 +192,34 @@ final class Groups {
             long after = place;
             Reply reply = messenger.now("sync", service -> service.sync(user, "d8", conversation, after));
             if (!(reply instanceof Reply.Page page) || page.messages() == null) {
-                throw new Violation("API", "sync of who has left answers " + reply + ".");
+                throw Violation.of("API",
+                        "sync did not answer with a Page for a user who had left.",
+                        "sync of a user who has left answers " + reply + ".");
             }
             int most = messenger.config().pageSize();
-            Expect.that("page", page.messages().size() <= most,
+            Require.that("page", page.messages().size() <= most,
+                    "A page had more than pageSize messages.",
                     "A page has " + page.messages().size() + " messages; at most " + most + " are agreed on.");
             long covered = page.coveredUpTo();
             List<Message> wanted = visible.stream()
                     .filter(message -> message.seq() > after && message.seq() <= covered)
                     .toList();
-            Expect.that("page", page.messages().equals(wanted), "A page for " + user + " after " + after
+            Require.that("page", page.messages().equals(wanted),
+                    "A page for a user who had joined and left did not contain exactly the messages that the user may"
+                            + " see up to coveredUpTo.",
+                    "A page for " + user + " after " + after
                     + ", covered up to " + covered + ", has not just what the user may see there.");
-            Expect.equal("page", "'more' of a page for " + user + " after " + after + ", covered up to " + covered
+            Require.equal("page",
+                    "For a user who had joined and left, the 'more' flag of a page",
+                    "'more' of a page for " + user + " after " + after + ", covered up to " + covered
                             + ",",
                     visible.getLast().seq() > covered, page.more());
-            Expect.that("page", covered >= after, "A page after " + after + " covers up to " + covered + ".");
-            Expect.that("page", covered > after || !page.more(), "A page after " + after + " says that there is more,"
+            Require.that("page", covered >= after,
+                    "A page's coveredUpTo was less than the position that was asked for.",
+                    "A page after " + after + " covers up to " + covered + ".");
+            Require.that("page", covered > after || !page.more(),
+                    "A page said that there is more, but its coveredUpTo did not advance.",
+                    "A page after " + after + " says that there is more,"
                     + " and covers up to " + covered + ".");
         }
     }
@@ -213,10 +227,14 @@ final class Groups {
     private static void heads(Messenger messenger, String user, String conversation, long lastSeq) {
         Reply reply = messenger.now("beat", service -> service.beat(user, "d8", "c1"));
         if (!(reply instanceof Reply.Heads heads) || heads.heads() == null) {
-            throw new Violation("API", "beat answers " + reply + ".");
+            throw Violation.of("API",
+                    "beat did not answer with Heads for a valid request.",
+                    "beat answers " + reply + ".");
         }
-        Expect.equal(
-                "heads", "What beat says to " + user, List.of(new Reply.Head(conversation, lastSeq, 0)), heads.heads());
+        Require.equal(
+                "heads",
+                "After users had joined and left, the list of heads that beat returned",
+                "What beat says to " + user, List.of(new Reply.Head(conversation, lastSeq, 0)), heads.heads());
     }
 
     /** A page is read while its reader is removed and others go on. */
@@ -224,10 +242,12 @@ final class Groups {
         Function<ChatService, Reply> sync = service -> service.sync("u1", "d0", "c-g", 0);
         atEveryCall(solution, sync, Groups::goneAndSecrets, (messenger, reply) -> {
             if (!(reply instanceof Reply.Page page)) {
-                throw new Violation("API", "sync of a member who is removed meanwhile answers " + reply + ".");
+                throw Violation.of("API",
+                        "sync did not answer with a Page for a member who was removed during the request.",
+                        "sync of a member who is removed meanwhile answers " + reply + ".");
             }
             for (Message message : page.messages()) {
-                Expect.that("I6", !message.body().equals("secret"),
+                Require.that("I6", !message.body().equals("secret"),
                         "While u1 asked for a page, u1 was removed, and then a message was written: the page has it.");
             }
         });
@@ -242,19 +262,24 @@ final class Groups {
         atEveryCall(solution, beat, service -> service.send("u0", "d9", "c-g", "last", "hello"), (messenger, reply) -> {
             boolean isPushed = messenger.world().calls().stream().anyMatch(
                     call -> call.port().equals("push") && call.operation().equals("send u1d0-1"));
-            Expect.that("fan-out", isPushed || lastSeq(reply) > SENT_BEFORE, "While a heartbeat opened a connection, a"
+            Require.that("fan-out", isPushed || lastSeq(reply) > SENT_BEFORE, "While a heartbeat opened a connection, a"
                     + " message was stored: it was not pushed to this connection, and the heartbeat's heads do not tell"
                     + " of it.");
         });
         atEveryCall(solution, beat, Groups::goneAndSecrets, (messenger, reply) ->
-                Expect.that("heads", lastSeq(reply) <= SENT_BEFORE + 1, "While u1 sent a heartbeat, u1 was removed by"
+                Require.that("heads", lastSeq(reply) <= SENT_BEFORE + 1,
+                        "A user was removed during a heartbeat, and a head reported a message that was written after"
+                                + " the removal.",
+                        "While u1 sent a heartbeat, u1 was removed by"
                         + " message " + (SENT_BEFORE + 1) + ", and two more were written: a head says that u1 may see"
                         + " message " + lastSeq(reply) + "."));
     }
 
     private static long lastSeq(Reply reply) {
         if (!(reply instanceof Reply.Heads heads) || heads.heads() == null) {
-            throw new Violation("API", "beat answers " + reply + ".");
+            throw Violation.of("API",
+                    "beat did not answer with Heads for a valid request.",
+                    "beat answers " + reply + ".");
         }
         return heads.heads().stream().mapToLong(Reply.Head::lastSeq).max().orElse(0);
     }
@@ -305,7 +330,7 @@ final class Groups {
             if (request.isAnswered()) {
                 judge.accept(messenger, request.result());
             } else { // a port's exception may have escaped
-                Expect.that("answer", request.state() == Request.State.FAILED,
+                Require.that("answer", request.state() == Request.State.FAILED,
                         "A request has no answer 3 s after its server stood still.");
             }
         }
@@ -313,7 +338,7 @@ final class Groups {
 
     /** A conversation whose fan-out runs on server 1 of 2, so that what server 0 does is requests. */
     private static String quiet(Messenger messenger, String... members) {
-        Expect.equal("test", "The server that pushes for c-g", 1, ChatPorts.FANOUT.partitionOf("c-g") % 2);
+        Require.equal("test", "The server that pushes for c-g", 1, ChatPorts.FANOUT.partitionOf("c-g") % 2);
         return messenger.conversation("g", "u0", members);
     }
 
@@ -356,7 +381,9 @@ final class Groups {
                         .skip(from)
                         .filter(call -> isOf(call, ASKED))
                         .count();
-                Expect.that("calls", calls <= 12, "send made " + calls + " port calls in a group of 60.");
+                Require.that("calls", calls <= 12,
+                        "send made more than 12 port calls in a large group.",
+                        "send made " + calls + " port calls in a group of 60.");
             }
             window(messenger, 6_000);
             List<PortCall> made = messenger
@@ -368,13 +395,16 @@ final class Groups {
                         .filter(call ->
                                 call.port().equals("push") && call.operation().equals("send " + connection))
                         .count();
-                Expect.equal("fan-out", "How many of 3 messages are pushed to " + connection, 3L, Math.min(pushes, 3));
+                Require.equal("fan-out",
+                        "In a large group, the number of messages pushed to an open connection",
+                        "How many of 3 messages are pushed to " + connection, 3L, Math.min(pushes, 3));
             }
             long calls = made.stream().filter(call -> isOf(call, PUSHING)).count() - idle;
             int most = 3 * (2 + 2 * 60 + connections.size()) + 30;
-            Expect.that(
+            Require.that(
                     "calls",
                     calls <= most,
+                    "Fan-out made more port calls per message than the contract allows.",
                     "To push 3 messages to 60 members with " + connections.size() + " connections took " + calls
                             + " calls; at most " + most + " are allowed.");
             for (int i = 3; i < 60; i++) {
@@ -387,7 +417,9 @@ final class Groups {
                     .skip(from)
                     .filter(call -> isOf(call, ASKED))
                     .count();
-            Expect.that("calls", reads <= 6, "A page of 50 messages took " + reads + " port calls.");
+            Require.that("calls", reads <= 6,
+                    "sync made more port calls for one page than the contract allows.",
+                    "A page of 50 messages took " + reads + " port calls.");
             messenger.world().runFor(50_000);
             afterOutage(messenger, g);
         });
@@ -412,7 +444,7 @@ final class Groups {
         messenger.store().isDown(now + 40, now + 3_000);
         var during = messenger.ask("send", service -> service.send("u0", "d0", conversation, "during", "hello"));
         messenger.world().runFor(12_000);
-        Expect.that(
+        Require.that(
                 "answer",
                 during.isThere(),
                 "A message that was sent while the store was down for 3 s has no answer 9 s later.");
@@ -423,16 +455,18 @@ final class Groups {
                     ? service.add("u0", conversation, "n1") : service.remove("u0", conversation, "n1"));
             messenger.world().runFor(3_000);
             for (Phone one : List.of(phone, guest)) {
-                Expect.that("fan-out", isPushed(one, message -> message.kind() == kind),
+                Require.that("fan-out", isPushed(one, message -> message.kind() == kind),
+                        "A JOINED or LEFT message was not pushed to an open connection of a user who may see it.",
                         "Three seconds after it was stored, the message " + kind + " n1 has not been pushed to "
                                 + one.name() + ".");
             }
         }
         messenger.now(ASKED, "send", service -> service.send("u0", "d0", conversation, "after", "hello"));
         messenger.world().runFor(2_000);
-        Expect.that("fan-out", isPushed(phone, "after"),
+        Require.that("fan-out", isPushed(phone, "after"),
                 "The store was down for 3 s; 9 s later a message is pushed to nobody any more.");
-        Expect.that("fan-out", isPushed(phone, "during"),
+        Require.that("fan-out", isPushed(phone, "during"),
+                "A message that was stored around an outage of the store was never pushed.",
                 "The store was down for 3 s; a message that was stored just before or after has not been pushed to "
                         + phone.name() + ".");
         String elsewhere = messenger.conversation("elsewhere", "u0"); // another partition, which is not that far
@@ -442,11 +476,13 @@ final class Groups {
         messenger.server(PUSHING).crash();
         messenger.now(ASKED, "send", service -> service.send("u0", "d0", conversation, "restart", "hello"));
         messenger.world().runFor(9_000);
-        Expect.that("fan-out", isPushed(phone, "restart"),
+        Require.that("fan-out", isPushed(phone, "restart"),
                 "The server that pushes died, and was back after 3 s; a message that was stored meanwhile has not been"
                         + " pushed 6 s later.");
         int frames = phone.frames().size() - before;
-        Expect.that("fan-out", frames <= 30, "The server that pushes has restarted, and " + phone.name()
+        Require.that("fan-out", frames <= 30,
+                "After a restart, fan-out pushed many old messages again.",
+                "The server that pushes has restarted, and " + phone.name()
                 + " was pushed " + frames + " messages, all but one of them old.");
     }
 
@@ -476,11 +512,12 @@ final class Groups {
                     messenger.ask("create", service -> service.create("g", "u0", List.of("u2", "u0", "u1"))));
             messenger.world().runFor(2_000);
             Reply first = both.getFirst().value();
-            Expect.that(
+            Require.that(
                     "create",
                     first instanceof Reply.Accepted accepted && accepted.seq() == 0,
+                    "create did not answer Accepted with seq 0 for a new conversation.",
                     "create answers " + first + ".");
-            Expect.equal(
+            Require.equal(
                     "create",
                     "The reply to the same create at the same moment",
                     first,
@@ -497,7 +534,7 @@ final class Groups {
                     service -> service.create("g", "u1", List.of("u0", "u2")));
             reply(
                     messenger,
-                    "The reply to create of no name",
+                    "The reply to create of an invalid name",
                     new Reply.Rejected(Reply.Code.INVALID),
                     service -> service.create("g h", "u0", List.of("u1")));
             reply(
@@ -507,7 +544,7 @@ final class Groups {
                     service -> service.create("g".repeat(51), "u0", List.of("u1")));
             reply(
                     messenger,
-                    "The reply to create with a member who has no name",
+                    "The reply to create with a member whose name is invalid",
                     new Reply.Rejected(Reply.Code.INVALID),
                     service -> service.create("h", "u0", List.of("u1", "")));
             List<String> many = new ArrayList<>();
@@ -516,7 +553,7 @@ final class Groups {
             }
             reply(
                     messenger,
-                    "The reply to create with " + (most + 1) + " members",
+                    "The reply to create with maxMembers + 1 members",
                     new Reply.Rejected(Reply.Code.TOO_MANY_MEMBERS),
                     service -> service.create("h", "u0", many));
             many.removeLast();
@@ -534,9 +571,11 @@ final class Groups {
             long refused = two.stream()
                     .filter(answer -> new Reply.Rejected(Reply.Code.TOO_MANY_MEMBERS).equals(answer.value()))
                     .count();
-            Expect.that(
+            Require.that(
                     "members",
                     taken == 1 && refused == 1,
+                    "Two users were added at the same moment to a group with room for one. Exactly one had to get"
+                            + " Done and the other TOO_MANY_MEMBERS.",
                     "Two members are added at once where there is room for one: "
                             + two.getFirst().value() + " and " + two.getLast().value() + ".");
             reply(
@@ -546,7 +585,7 @@ final class Groups {
                     service -> service.add("u0", h, "m5"));
             reply(messenger, "The reply to remove from a full group", new Reply.Done(),
                     service -> service.remove("u0", h, "m5"));
-            reply(messenger, "The reply to add in place of who has left", new Reply.Done(),
+            reply(messenger, "The reply to add in place of a user who has left", new Reply.Done(),
                     service -> service.add("u0", h, "n3"));
             String g = "c-g";
             reply(
@@ -571,52 +610,54 @@ final class Groups {
                     service -> service.remove("u0", "c-k", "u7"));
             reply(
                     messenger,
-                    "The reply to add of no name",
+                    "The reply to add of an invalid name",
                     new Reply.Rejected(Reply.Code.INVALID),
                     service -> service.add("u0", g, ""));
             reply(
                     messenger,
-                    "The reply to remove of no name",
+                    "The reply to remove of an invalid name",
                     new Reply.Rejected(Reply.Code.INVALID),
                     service -> service.remove("u0", g, "u/1"));
             for (String actor : List.of("u0", "u/0")) {
                 String where = actor.equals("u0") ? "c/g" : g; // one of them is no name
-                reply(messenger, "The reply to add by " + actor + " to " + where + ", one of which is no name,",
+                reply(messenger, "The reply to add with an invalid actor or conversation",
                         new Reply.Rejected(Reply.Code.INVALID), service -> service.add(actor, where, "u7"));
-                reply(messenger, "The reply to remove by " + actor + " from " + where + ", one of which is no name,",
+                reply(messenger, "The reply to remove with an invalid actor or conversation",
                         new Reply.Rejected(Reply.Code.INVALID), service -> service.remove(actor, where, "u7"));
             }
-            reply(messenger, "The reply to create by who has no name", new Reply.Rejected(Reply.Code.INVALID),
+            reply(messenger, "The reply to create by an invalid name", new Reply.Rejected(Reply.Code.INVALID),
                     service -> service.create("k", "u/0", List.of("u1")));
             reply(messenger, "The reply to add of a member", new Reply.Done(), service -> service.add("u0", g, "u1"));
             reply(messenger, "The reply to remove of a stranger", new Reply.Done(),
                     service -> service.remove("u0", g, "u7"));
             Reply sent = messenger.now("send", service -> service.send("u2", "d0", g, "x1", "hello"));
-            Expect.that(
+            Require.that(
                     "I1",
                     sent instanceof Reply.Accepted accepted && accepted.seq() == 1,
+                    "The first message did not get seq 1 after a member was added again and a stranger removed."
+                            + " Neither may store a message.",
                     "The first message, after adding a member and removing " + "a stranger, which change nothing: "
                             + sent + ".");
             reply(messenger, "The reply to remove of u2", new Reply.Done(), service -> service.remove("u1", g, "u2"));
             leavesAgain(messenger, g);
             reply(
                     messenger,
-                    "The reply to a repeated send of who has left",
+                    "The reply to a repeated send of a user who has left",
                     sent,
                     service -> service.send("u2", "d0", g, "x1", "hello"));
             reply(
                     messenger,
-                    "The reply to a send of who has left, with an old id and another text",
+                    "The reply to a send of a user who has left, with an old id and another text",
                     new Reply.Rejected(Reply.Code.ID_REUSED),
                     service -> service.send("u2", "d0", g, "x1", "another"));
             reply(
                     messenger,
-                    "The reply to a new send of who has left",
+                    "The reply to a new send of a user who has left",
                     new Reply.Rejected(Reply.Code.NOT_A_MEMBER),
                     service -> service.send("u2", "d0", g, "x2", "hello"));
             reply(
                     messenger,
-                    "The reply to add by who has left",
+                    "The reply to add by a user who has left",
                     new Reply.Rejected(Reply.Code.NOT_A_MEMBER),
                     service -> service.add("u2", g, "u2"));
             reply(
@@ -627,19 +668,22 @@ final class Groups {
             long begin = messenger.world().nowMillis();
             reply(messenger, "The reply to add of u2 by u0", new Reply.Done(), service -> service.add("u0", g, "u2"));
             List<Message> transcript = messenger.audit().transcript(g, "u0");
-            Expect.equal("I1", "The number of messages", 3, transcript.size());
+            Require.equal("I1", "The number of messages", 3, transcript.size());
             Message left = transcript.get(1);
             Message wanted = new Message(g, 2, "u1", "", "", Kind.LEFT, "u2", left.at());
-            Expect.equal("membership", "The message that says that u1 has removed u2", wanted, left);
+            Require.equal("membership", "The message that says that u1 has removed u2", wanted, left);
             Message joined = transcript.get(2);
             wanted = new Message(g, 3, "u0", "", "", Kind.JOINED, "u2", joined.at());
-            Expect.equal("membership", "The message that says that u0 has added u2", wanted, joined);
+            Require.equal("membership", "The message that says that u0 has added u2", wanted, joined);
             Reply again = messenger.now("send", service -> service.send("u2", "d0", g, "x2", "hello"));
-            Expect.that(
+            Require.that(
                     "refusal",
                     again instanceof Reply.Accepted accepted && accepted.seq() == 4,
+                    "A send that was refused while its sender was not a member was not accepted with the next seq"
+                            + " after the sender had joined again.",
                     "A send that was refused while u2 was no member, sent again now that u2 is one: " + again + ".");
-            Expect.that("at", begin <= joined.at() && left.at() <= begin && left.at() > 0,
+            Require.that("at", begin <= joined.at() && left.at() <= begin && left.at() > 0,
+                    "A JOINED or LEFT message did not carry the time at which it was accepted.",
                     "u2 was removed before " + begin + " ms and added after it; their messages say " + left.at()
                             + " and " + joined.at() + ".");
         });
@@ -652,7 +696,8 @@ final class Groups {
         Messenger messenger = new Messenger(setup(solution).withConfig(limits), Schedule.of(3));
         String id = "g".repeat(50);
         Reply made = messenger.now("create", service -> service.create(id, "u0", List.of("u1")));
-        Expect.that("create", made instanceof Reply.Accepted,
+        Require.that("create", made instanceof Reply.Accepted,
+                "create did not accept an id of 50 characters with exactly maxMembers members.",
                 "create with an id of 50 characters and just maxMembers members answers " + made + ".");
         Reply tooMany = new Reply.Rejected(Reply.Code.TOO_MANY_MEMBERS);
         reply(messenger, "The reply to add of a third member where maxMembers is 2", tooMany,
@@ -664,12 +709,13 @@ final class Groups {
     /** u2, who has left, had no answer and asks once more: both replies say that it is done. */
     private static void leavesAgain(Messenger messenger, String conversation) {
         Reply again = messenger.now("remove", service -> service.remove("u2", conversation, "u2"));
-        Expect.that("reply", again instanceof Reply.Done || again.equals(new Reply.Rejected(Reply.Code.NOT_A_MEMBER)),
+        Require.that("reply", again instanceof Reply.Done || again.equals(new Reply.Rejected(Reply.Code.NOT_A_MEMBER)),
+                "A user who had left asked to leave again, and the reply was neither Done nor NOT_A_MEMBER.",
                 "A user who has left asks to leave once more, and is told " + again + ".");
     }
 
     private static void reply(Messenger messenger, String what, Reply wanted,
             Function<ChatService, Reply> call) {
-        Expect.equal("reply", what, wanted, messenger.now(what.substring("The reply to ".length()), call));
+        Require.equal("reply", what, wanted, messenger.now(what.substring("The reply to ".length()), call));
     }
 }

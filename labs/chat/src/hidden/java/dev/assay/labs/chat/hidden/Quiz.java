@@ -1,9 +1,10 @@
 package dev.assay.labs.chat.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.labs.chat.ChatSolution;
+import dev.assay.simulator.FixedText;
 import org.junit.jupiter.api.Test;
 
 /** Capacity questions. */
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 final class Quiz {
     private static void about(String what, double expected, double actual) {
         boolean fits = Math.abs(actual - expected) <= expected * 0.03;
-        Expect.that("estimate", fits, "The estimate of " + what + " is off.");
+        Require.that("estimate", fits, FixedText.of("The estimate of ", what, " is off."));
     }
 
     @Test
@@ -56,7 +57,7 @@ final class Quiz {
         about("inboxTransactionsPerMessage", 5, solution.estimates().inboxTransactionsPerMessage());
         about("cursorRowsPerMessage", 1, solution.estimates().cursorRowsPerMessage());
         double encryptions = solution.estimates().encryptionsPerMessage();
-        Expect.that(
+        Require.that(
                 "estimate", encryptions >= 297 && encryptions <= 300, "The estimate of encryptionsPerMessage is off.");
     }
 }

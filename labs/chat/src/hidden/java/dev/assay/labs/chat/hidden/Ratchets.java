@@ -1,8 +1,8 @@
 package dev.assay.labs.chat.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Submission;
 import dev.assay.kit.port.BadMessage;
@@ -10,6 +10,7 @@ import dev.assay.kit.port.Crypto;
 import dev.assay.labs.chat.ChatSolution;
 import dev.assay.labs.chat.Envelope;
 import dev.assay.labs.chat.Session;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
@@ -57,7 +58,7 @@ final class Ratchets {
         }
 
         void open(int side, Sealed sealed) {
-            opens(sides.get(side), sealed, "What decrypt answers to a message");
+            opens(sides.get(side), sealed, "The result of decrypt for a message");
         }
 
         /** A few messages there and back, so that chains of their own are under way. */
@@ -70,7 +71,7 @@ final class Ratchets {
 
     private static Session made(Session session) {
         if (session == null) {
-            throw new Violation("API", "A session is null.");
+            throw Violation.of("API", "A session is null.");
         }
         return session;
     }
@@ -91,7 +92,7 @@ final class Ratchets {
     private static Envelope sealed(Session session, byte[] plaintext) {
         Envelope envelope = session.encrypt(plaintext.clone(), AD.clone());
         if (envelope == null || envelope.ratchetKey() == null || envelope.ciphertext() == null) {
-            throw new Violation("API", "encrypt gives an envelope that is null or has something that is null.");
+            throw Violation.of("API", "encrypt gives an envelope that is null or has something that is null.");
         }
         return PlainData.copy(envelope);
     }
@@ -106,7 +107,7 @@ final class Ratchets {
         } catch (BadMessage e) {
             opened = "BadMessage";
         }
-        Expect.equal("opens", what, wanted, opened);
+        Require.equal("opens", what, wanted, opened);
     }
 
     private static boolean isOpened(Session session, Envelope envelope, byte[] ad) {
@@ -119,7 +120,7 @@ final class Ratchets {
     }
 
     private static void refuses(Session session, Envelope envelope, byte[] ad, String sentence) {
-        Expect.that("refuses", !isOpened(session, envelope, ad), sentence);
+        Require.that("refuses", !isOpened(session, envelope, ad), sentence);
     }
 
     // ------------------------------------------------------------------------------------------------------ vectors
@@ -184,12 +185,12 @@ final class Ratchets {
         byte[] bobs = plainKey(9, 0);
         Session alice = made(solution.initiator(CRYPTO, secret, CRYPTO.publicKey(bobs), plainKeys(1)));
         Session bob = made(solution.responder(CRYPTO, secret, bobs, plainKeys(2)));
-        Expect.refused(
+        Require.refused(
                 "encrypt of a responder that has heard of nobody",
                 IllegalStateException.class,
                 () -> bob.encrypt(new byte[1], AD));
-        Expect.refused("encrypt of null", IllegalArgumentException.class, () -> alice.encrypt(null, AD));
-        Expect.refused("encrypt with associated data that is null", IllegalArgumentException.class,
+        Require.refused("encrypt of null", IllegalArgumentException.class, () -> alice.encrypt(null, AD));
+        Require.refused("encrypt with associated data that is null", IllegalArgumentException.class,
                 () -> alice.encrypt(new byte[1], null));
         misuse("decrypt of null", alice, null, AD);
         misuse("decrypt with associated data that is null", bob, vector(0).envelope(), null);
@@ -197,16 +198,16 @@ final class Ratchets {
         needsBoth("an initiator", (crypto, keys) -> solution.initiator(crypto, secret, bobsPublic, keys));
         needsBoth("a responder", (crypto, keys) -> solution.responder(crypto, secret, bobs, keys));
         for (byte[] wrong : Arrays.asList(null, new byte[31], new byte[33])) {
-            Expect.refused("a responder whose shared secret has not 32 bytes", IllegalArgumentException.class,
+            Require.refused("a responder whose shared secret has not 32 bytes", IllegalArgumentException.class,
                     () -> solution.responder(CRYPTO, wrong, bobs, plainKeys(2)));
-            Expect.refused("a responder whose private key has not 32 bytes", IllegalArgumentException.class,
+            Require.refused("a responder whose private key has not 32 bytes", IllegalArgumentException.class,
                     () -> solution.responder(CRYPTO, secret, wrong, plainKeys(2)));
-            Expect.refused("an initiator whose shared secret has not 32 bytes", IllegalArgumentException.class,
+            Require.refused("an initiator whose shared secret has not 32 bytes", IllegalArgumentException.class,
                     () -> solution.initiator(CRYPTO, wrong, bobsPublic, plainKeys(1)));
-            Expect.refused("an initiator for a public key that has not 32 bytes", IllegalArgumentException.class,
+            Require.refused("an initiator for a public key that has not 32 bytes", IllegalArgumentException.class,
                     () -> solution.initiator(CRYPTO, secret, wrong, plainKeys(1)));
         }
-        Expect.refused("an initiator for a public key of zeros", IllegalArgumentException.class,
+        Require.refused("an initiator for a public key of zeros", IllegalArgumentException.class,
                 () -> solution.initiator(CRYPTO, secret, new byte[32], plainKeys(1)));
         int sent = 0;
         for (String step : STEPS) {
@@ -216,13 +217,13 @@ final class Ratchets {
                 sent++;
             } else {
                 int number = Integer.parseInt(step.substring(1));
-                opens(session, vector(number), "What decrypt answers to one of twelve envelopes that are known");
+                opens(session, vector(number), "The result of decrypt for one of twelve envelopes that are known");
             }
         }
     }
 
     private static void misuse(String what, Session session, Envelope envelope, byte[] ad) {
-        Expect.refused(what, IllegalArgumentException.class, () -> {
+        Require.refused(what, IllegalArgumentException.class, () -> {
             try {
                 session.decrypt(envelope, ad);
             } catch (BadMessage e) {
@@ -232,9 +233,10 @@ final class Ratchets {
     }
 
     private static void needsBoth(String what, BiConsumer<Crypto, Supplier<byte[]>> make) {
-        Expect.refused(what + " whose crypto is null", IllegalArgumentException.class,
+        Require.refused(FixedText.of(what, " whose crypto is null"), IllegalArgumentException.class,
                 () -> make.accept(null, plainKeys(3)));
-        Expect.refused(what + " whose keys are null", IllegalArgumentException.class, () -> make.accept(CRYPTO, null));
+        Require.refused(FixedText.of(what, " whose keys are null"), IllegalArgumentException.class,
+                () -> make.accept(CRYPTO, null));
     }
 
     private static Sealed vector(int number) {
@@ -249,11 +251,19 @@ final class Ratchets {
     private static void same(int number, Envelope actual) {
         Envelope expected = vector(number).envelope();
         String which = "Envelope " + number + " of twelve: ";
-        Expect.equal("vector", which + "number", expected.number(), actual.number());
-        Expect.equal("vector", which + "previousCount", expected.previousCount(), actual.previousCount());
-        Expect.that(
-                "vector", Arrays.equals(expected.ratchetKey(), actual.ratchetKey()), which + "ratchetKey is another.");
-        Expect.that("vector", Arrays.equals(expected.ciphertext(), actual.ciphertext()), which
+        Require.equal("vector",
+                "In a known conversation, the number of an envelope",
+                which + "number", expected.number(), actual.number());
+        Require.equal("vector",
+                "In a known conversation, the previousCount of an envelope",
+                which + "previousCount", expected.previousCount(), actual.previousCount());
+        Require.that(
+                "vector", Arrays.equals(expected.ratchetKey(), actual.ratchetKey()),
+                "In a known conversation, an envelope had the wrong ratchetKey.",
+                which + "ratchetKey is another.");
+        Require.that("vector", Arrays.equals(expected.ciphertext(), actual.ciphertext()),
+                "In a known conversation, an envelope had the right header but the wrong ciphertext.",
+                which
                 + "the header is right, the ciphertext is another.");
     }
 
@@ -280,8 +290,8 @@ final class Ratchets {
                     }
                     Sealed sealed = pair.seal(from);
                     opens(pair.sides.get(1 - from), sealed, from == mine
-                            ? "What the reference makes of a message of yours"
-                            : "What you make of a message of the reference's");
+                            ? "The reference's result of decrypt for a message of yours"
+                            : "Your result of decrypt for a message of the reference's");
                 }
             }
         });
@@ -293,7 +303,8 @@ final class Ratchets {
         for (int i = 0; i < 260; i++) {
             Sealed sealed = pair.seal(0);
             if (i % 90 == 89 || i == 259) {
-                opens(pair.sides.get(1), sealed, "What the reference makes of a message of a long chain of yours");
+                opens(pair.sides.get(1), sealed,
+                        "The reference's result of decrypt for a message of a long chain of yours");
             }
         }
     }
@@ -349,17 +360,17 @@ final class Ratchets {
                     new Envelope(pair.bobsPublic, 0, 0, new byte[40]),
                     AD,
                     "A forgery of an answer is opened.");
-            attack(pair, 1, pair.seal(0), "What decrypt answers to a forgery of the first message");
+            attack(pair, 1, pair.seal(0), "The result of decrypt for a forgery of the first message");
             pair.warmUp(1);
-            attack(pair, 1, pair.seal(0), "What decrypt answers to a forgery of the first message of a chain");
-            attack(pair, 1, pair.seal(0), "What decrypt answers to a forgery of a message in the middle of a chain");
+            attack(pair, 1, pair.seal(0), "The result of decrypt for a forgery of the first message of a chain");
+            attack(pair, 1, pair.seal(0), "The result of decrypt for a forgery of a message in the middle of a chain");
             pair.warmUp(1);
             Sealed skipped = pair.seal(0);
             pair.open(1, pair.seal(0));
-            attack(pair, 1, skipped, "What decrypt answers to a forgery of a message that was skipped");
+            attack(pair, 1, skipped, "The result of decrypt for a forgery of a message that was skipped");
             Sealed left = pair.seal(0);
             pair.open(0, pair.seal(1));
-            attack(pair, 1, pair.seal(0), "What decrypt answers to a forgery of the first message of a chain, with"
+            attack(pair, 1, pair.seal(0), "The result of decrypt for a forgery of the first message of a chain, with"
                     + " one missing before");
             pair.open(1, left);
             pair.open(0, pair.seal(1));
@@ -374,7 +385,7 @@ final class Ratchets {
         Envelope real = sealed.envelope();
         for (Envelope envelope :
                 List.of(new Envelope(null, 0, 0, real.ciphertext()), new Envelope(real.ratchetKey(), 0, 0, null))) {
-            Expect.refused("decrypt of an envelope with a null in it", IllegalArgumentException.class, () -> {
+            Require.refused("decrypt of an envelope with a null in it", IllegalArgumentException.class, () -> {
                 if (!isOpened(pair.sides.get(1), envelope, AD)) {
                     throw new IllegalArgumentException("BadMessage is as good");
                 }
@@ -404,11 +415,11 @@ final class Ratchets {
         forgeries.add(new Envelope(real.ratchetKey(), real.previousCount(), -1, real.ciphertext()));
         forgeries.add(new Envelope(real.ratchetKey(), -1, real.number(), real.ciphertext()));
         for (Envelope forgery : forgeries) {
-            Expect.equal("refuses", what, "BadMessage", isOpened(session, forgery, AD) ? "a plaintext" : "BadMessage");
+            Require.equal("refuses", what, "BadMessage", isOpened(session, forgery, AD) ? "a plaintext" : "BadMessage");
         }
         byte[] otherAd = "u0d0>u2d0".getBytes(StandardCharsets.US_ASCII);
         refuses(session, real, otherAd, "A message is opened with other associated data than it was encrypted with.");
-        opens(session, sealed, "What decrypt answers to a message after forgeries of it were refused");
+        opens(session, sealed, "The result of decrypt for a message after forgeries of it were refused");
     }
 
     @Test
@@ -452,15 +463,15 @@ final class Ratchets {
                     chain.get(Session.MAX_SKIP + 1).envelope(),
                     AD,
                     "A message is opened although " + (Session.MAX_SKIP + 1) + " before it are missing.");
-            opens(pair.sides.get(1), chain.get(Session.MAX_SKIP), "What decrypt answers to a message with"
+            opens(pair.sides.get(1), chain.get(Session.MAX_SKIP), "The result of decrypt for a message with"
                     + " " + Session.MAX_SKIP + " missing before it");
-            opens(pair.sides.get(1), chain.get(0), "What decrypt answers to a message that comes late, after 100"
+            opens(pair.sides.get(1), chain.get(0), "The result of decrypt for a message that comes late, after 100"
                     + " others were missing");
             pair.open(0, pair.seal(1));
             for (int i = 0; i < 60; i++) {
                 pair.seal(0);
             }
-            opens(pair.sides.get(1), pair.seal(0), "What decrypt answers to a message with 60 missing before it, and"
+            opens(pair.sides.get(1), pair.seal(0), "The result of decrypt for a message with 60 missing before it, and"
                     + " 100 of the chain before");
         });
         missingBefore(new Pair(solution, solution, Schedule.of(5)), Session.MAX_SKIP);
@@ -483,14 +494,14 @@ final class Ratchets {
                     pair.sides.get(1),
                     first.envelope(),
                     AD,
-                    "A message of a new chain is opened although " + missing + " of the one before are missing.");
-            opens(pair.sides.get(1), before.getFirst(), "What decrypt answers to a message after one of the next"
+                    "A message of a new chain was opened although more than MAX_SKIP of the chain before are missing.");
+            opens(pair.sides.get(1), before.getFirst(), "The result of decrypt for a message after one of the next"
                     + " chain was refused");
             before.removeFirst();
         }
-        opens(pair.sides.get(1), first, "What decrypt answers to a message with " + Session.MAX_SKIP + " missing"
+        opens(pair.sides.get(1), first, "The result of decrypt for a message with " + Session.MAX_SKIP + " missing"
                 + " in the chain before it");
-        opens(pair.sides.get(1), before.getLast(), "What decrypt answers to a message that comes late, of the"
+        opens(pair.sides.get(1), before.getLast(), "The result of decrypt for a message that comes late, of the"
                 + " chain before");
     }
 
@@ -520,12 +531,12 @@ final class Ratchets {
             old.add(now);
             pair.open(0, pair.seal(1));
             byte[] saved = pair.sides.get(1).save();
-            Expect.that("API", saved != null, "save gives null.");
-            Expect.refused("a saved session of 3 bytes", IllegalArgumentException.class,
+            Require.that("API", saved != null, "save gives null.");
+            Require.refused("a saved session of 3 bytes", IllegalArgumentException.class,
                     () -> solution.restored(CRYPTO, new byte[3], keys(schedule, "nobody")));
-            Expect.refused("a saved session that is null", IllegalArgumentException.class,
+            Require.refused("a saved session that is null", IllegalArgumentException.class,
                     () -> solution.restored(CRYPTO, null, keys(schedule, "nobody")));
-            Expect.refused("the first 20 bytes of a saved session", IllegalArgumentException.class,
+            Require.refused("the first 20 bytes of a saved session", IllegalArgumentException.class,
                     () -> solution.restored(CRYPTO, Arrays.copyOf(saved, 20), keys(schedule, "nobody")));
             needsBoth("a restored session", (crypto, keys) -> solution.restored(crypto, saved.clone(), keys));
             for (Sealed one : old) {
@@ -534,7 +545,7 @@ final class Ratchets {
             }
             // It is the whole state all the same: what is missing can be opened, and life goes on.
             pair.sides.set(1, made(solution.restored(CRYPTO, saved.clone(), keys(schedule, "bob, again"))));
-            opens(pair.sides.get(1), missing, "What a restored session answers to a message that was missing");
+            opens(pair.sides.get(1), missing, "A restored session's result for a message that was missing");
             refuses(pair.sides.get(1), missing.envelope(), AD, "A replay is accepted by a restored session.");
             pair.open(0, pair.seal(1));
             pair.warmUp(2);
@@ -556,12 +567,12 @@ final class Ratchets {
             pair.sides.set(side, made(solution.restored(CRYPTO, pair.sides.get(side).save(), keys)));
             if (step.length() == 1) {
                 written.add(pair.seal(side));
-                Expect.equal("restored", "The previousCount of an envelope of a session that was saved and restored",
+                Require.equal("restored", "The previousCount of an envelope of a session that was saved and restored",
                         vector(written.size() - 1).envelope().previousCount(),
                         written.getLast().envelope().previousCount());
             } else {
                 opens(pair.sides.get(side), written.get(Integer.parseInt(step.substring(1))),
-                        "What decrypt answers where both sessions are saved and restored before each call");
+                        "The result of decrypt when both sessions are saved and restored before each call");
             }
         }
     }
@@ -583,7 +594,7 @@ final class Ratchets {
                 Sealed sealed = pair.seal(0);
                 pair.open(1, sealed);
                 if (round == 0) {
-                    opens(thief, sealed, "What a copy of the session answers to the next message");
+                    opens(thief, sealed, "A copied session's result for the next message");
                 } else {
                     refuses(
                             thief,

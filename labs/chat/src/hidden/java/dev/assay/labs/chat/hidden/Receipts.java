@@ -1,8 +1,8 @@
 package dev.assay.labs.chat.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Submission;
 import dev.assay.labs.chat.ChatConfig;
@@ -164,7 +164,10 @@ final class Receipts {
                     if (changed > 0) {
                         String story = "Two devices of " + user + " said at the same moment how far they are, up to "
                                 + upTo + " and up to " + behind + ". The tick of message " + changed + " after that";
-                        Expect.equal("tick", story, model.tick(changed), tick(messenger, g, changed));
+                        Require.equal("tick",
+                                "After two devices of one user reported different positions at the same moment, the"
+                                        + " tick of a message",
+                                story, model.tick(changed), tick(messenger, g, changed));
                     }
                 } else if (step % 2 == 0 && model.isIn("u2")) {
                     // An ack comes at the same moment.
@@ -179,7 +182,9 @@ final class Receipts {
                     if (changed > 0) {
                         String story = "u2 acknowledged up to " + upTo + " and was removed at the same moment. The"
                                 + " tick of message " + changed + " after that";
-                        Expect.equal("tick", story, model.tick(changed), tick(messenger, g, changed));
+                        Require.equal("tick",
+                                "After a user acknowledged a message and was removed at the same moment, its tick",
+                                story, model.tick(changed), tick(messenger, g, changed));
                     }
                 } else if (!model.isIn("u2")) {
                     messenger.now("add", service -> service.add("u1", g, "u2"));
@@ -192,7 +197,7 @@ final class Receipts {
                 check(messenger, g, model, seq);
             }
             refusals(messenger, g);
-            refused(messenger, "receipt of what is no name", service -> service.receipt("c/g", 1));
+            refused(messenger, "receipt of an invalid name", service -> service.receipt("c/g", 1));
             refused(messenger, "receipt of message -1", service -> service.receipt(g, -1));
             alone(messenger);
         });
@@ -208,12 +213,12 @@ final class Receipts {
     private static void newcomer(Messenger messenger) {
         String g = messenger.conversation("g", "u0");
         messenger.now("add", service -> service.add("u0", g, "u1"));
-        Expect.equal("tick", "The tick of a JOINED that the newcomer has not acknowledged", Tick.SENT,
+        Require.equal("tick", "The tick of a JOINED that the newcomer has not acknowledged", Tick.SENT,
                 tick(messenger, g, 1));
         marked(messenger, g, "u1", "d0", 1, true);
         messenger.now("remove", service -> service.remove("u0", g, "u1"));
         messenger.now("add", service -> service.add("u0", g, "u1"));
-        Expect.equal("tick", "The tick of a message whose reader has left and come back", Tick.READ,
+        Require.equal("tick", "The tick of a message whose reader has left and come back", Tick.READ,
                 tick(messenger, g, 1));
     }
 
@@ -227,7 +232,7 @@ final class Receipts {
         Function<ChatService, Reply> ack = service -> answer[0] = service.ack("u1", "d1", "c-g", Groups.SENT_BEFORE);
         Groups.atEveryCall(solution, asked, ack, (messenger, reply) -> {
             if (answer[0] instanceof Reply.Done) { // otherwise a port's exception has escaped
-                Expect.equal("tick", what, Tick.DELIVERED, tick(messenger, "c-g", Groups.SENT_BEFORE));
+                Require.equal("tick", what, Tick.DELIVERED, tick(messenger, "c-g", Groups.SENT_BEFORE));
             }
         });
     }
@@ -238,7 +243,7 @@ final class Receipts {
 
     private static void refused(Messenger messenger, String what, Consumer<ChatService> call) {
         messenger.now(what, service -> {
-            Expect.refused(what, IllegalArgumentException.class, () -> call.accept(service));
+            Require.refused(what, IllegalArgumentException.class, () -> call.accept(service));
             return true;
         });
     }
@@ -256,23 +261,25 @@ final class Receipts {
         for (int i = 1; i < members.length; i++) {
             marked(messenger, g, members[i], "d0", 1, false);
             if (i % 17 == 16 || i == 118) {
-                Expect.equal("tick", "The tick of a message that " + i + " of 119 others have", Tick.SENT,
+                Require.equal("tick",
+                        "In a group of more than 100 members, the tick of a message that some members do not have yet",
+                        "The tick of a message that " + i + " of 119 others have", Tick.SENT,
                         tick(messenger, g, 1));
             }
         }
-        Expect.equal("tick", "The tick of a message that 119 others have", Tick.DELIVERED,
+        Require.equal("tick", "The tick of a message that 119 others have", Tick.DELIVERED,
                 tick(messenger, g, 1));
     }
 
     private static void alone(Messenger messenger) {
         String h = messenger.conversation("h", "u0");
         messenger.now("send", service -> service.send("u0", "d0", h, "alone", "hello"));
-        Expect.equal(
+        Require.equal(
                 "tick",
                 "The tick of a message in a conversation of one",
                 Tick.READ,
                 tick(messenger, h, 1));
-        Expect.equal(
+        Require.equal(
                 "tick",
                 "The tick in no conversation",
                 Tick.NONE,
@@ -281,10 +288,14 @@ final class Receipts {
 
     private static void marked(Messenger messenger, String g, String user, String device, long upTo, boolean isRead) {
         if (isRead) {
-            Expect.equal("mark", "The reply to read of " + user + " up to " + upTo, new Reply.Done(),
+            Require.equal("mark",
+                    "The reply to a valid read of a current or former member",
+                    "The reply to read of " + user + " up to " + upTo, new Reply.Done(),
                     messenger.now("read", service -> service.read(user, device, g, upTo)));
         } else {
-            Expect.equal("mark", "The reply to ack of " + user + " up to " + upTo, new Reply.Done(),
+            Require.equal("mark",
+                    "The reply to a valid ack of a current or former member",
+                    "The reply to ack of " + user + " up to " + upTo, new Reply.Done(),
                     messenger.now("ack", service -> service.ack(user, device, g, upTo)));
         }
     }
@@ -301,15 +312,21 @@ final class Receipts {
 
     private static void marks(
             Messenger messenger, String user, String device, String g, long upTo, Reply.Code code) {
-        Expect.equal("code", "The reply to ack(" + user + ", " + device + ", " + g + ", " + upTo + ")",
+        Require.equal("code",
+                "The reply to an ack from a stranger, for an unknown conversation or with an invalid argument",
+                "The reply to ack(" + user + ", " + device + ", " + g + ", " + upTo + ")",
                 new Reply.Rejected(code), messenger.now("ack", service -> service.ack(user, device, g, upTo)));
-        Expect.equal("code", "The reply to read(" + user + ", " + device + ", " + g + ", " + upTo + ")",
+        Require.equal("code",
+                "The reply to a read from a stranger, for an unknown conversation or with an invalid argument",
+                "The reply to read(" + user + ", " + device + ", " + g + ", " + upTo + ")",
                 new Reply.Rejected(code), messenger.now("read", service -> service.read(user, device, g, upTo)));
     }
 
     private static void check(Messenger messenger, String g, Model model, long seq) {
         Tick tick = tick(messenger, g, seq);
-        Expect.equal("tick", "The tick of message " + seq + " of " + model.last() + ", delivered up to "
+        Require.equal("tick",
+                "After a series of sends, acks, reads and membership changes, the tick of a message",
+                "The tick of message " + seq + " of " + model.last() + ", delivered up to "
                 + new TreeMap<>(model.delivered)
                 + ", read up to " + new TreeMap<>(model.read), model.tick(seq), tick);
     }
@@ -348,46 +365,55 @@ final class Receipts {
             for (Phone phone : messenger.phones()) {
                 boolean isTold = phone.frames().contains(new Frame.ReadUpTo(g, 4));
                 boolean isOther = phone.user().equals("u1") && phone.connection() != null && phone != reader;
-                Expect.equal(
+                Require.equal(
                         "read",
+                        "After a user read on one device, the set of devices that were pushed ReadUpTo",
                         "That " + phone.name() + " is pushed what " + reader.name() + " has read",
                         isOther,
                         isTold);
-                Expect.that(
+                Require.that(
                         "read",
                         phone != stranger
                                 || phone.frames().stream().noneMatch(frame -> frame instanceof Frame.ReadUpTo),
+                        "ReadUpTo was pushed to another user than the reader.",
                         "Another user is pushed what " + reader.name() + " has read.");
             }
             Reply reply = messenger.now("beat", service -> service.beat("u1", "d2", "u1d2-1"));
             if (!(reply instanceof Reply.Heads heads) || heads.heads() == null) {
-                throw new Violation("API", "beat answers " + reply + ".");
+                throw Violation.of("API",
+                        "beat did not answer with Heads for a valid request.",
+                        "beat answers " + reply + ".");
             }
             List<Reply.Head> wanted = List.of(new Reply.Head(g, 6, 4), new Reply.Head(h, 0, 0));
-            Expect.that(
+            Require.that(
                     "heads",
                     heads.heads().size() == 2 && heads.heads().containsAll(wanted),
+                    "The heads of a user did not list each conversation with its newest message and how far the user"
+                            + " has read.",
                     "The heads of u1, who is in two conversations and has " + "read 4 of 6 messages in one, are "
                             + heads.heads() + ".");
             messenger.now("read", service -> service.read("u1", reader.device(), g, 9));
             messenger.world().runFor(500);
             for (Phone phone : phones) {
-                Expect.that(
+                Require.that(
                         "read",
                         phone.frames().stream()
                                 .noneMatch(frame -> frame instanceof Frame.ReadUpTo read && read.seq() > 6),
+                        "ReadUpTo was pushed with a seq beyond the newest message.",
                         phone.name() + " is told that message 9 is read, and there are 6.");
-                Expect.that(
+                Require.that(
                         "read",
                         !phone.frames().contains(new Frame.ReadUpTo(g, 2)),
+                        "After a late read of an earlier message, ReadUpTo was pushed with less than the user had"
+                                + " already read.",
                         phone.name() + " is told that messages up to 2 are read, after those up to 4 were.");
             }
             Reply invalid = new Reply.Rejected(Reply.Code.INVALID);
-            Expect.equal("code", "The reply to beat of a user whose name is none", invalid,
+            Require.equal("code", "The reply to beat of a user whose name is invalid", invalid,
                     messenger.now("beat", service -> service.beat("u/1", "d2", "u1d2-1")));
-            Expect.equal("code", "The reply to beat of a device whose name is none", invalid,
+            Require.equal("code", "The reply to beat of a device whose name is invalid", invalid,
                     messenger.now("beat", service -> service.beat("u1", "", "u1d2-1")));
-            Expect.equal("code", "The reply to beat of a connection whose name is none", invalid,
+            Require.equal("code", "The reply to beat of a connection whose name is invalid", invalid,
                     messenger.now("beat", service -> service.beat("u1", "d2", "u1 d2")));
         });
         many(new Messenger(setup(solution), Schedule.of(4)));
@@ -400,7 +426,7 @@ final class Receipts {
         }
         Reply reply = messenger.now("beat", service -> service.beat("u2", "d0", "u2d0-1"));
         int size = reply instanceof Reply.Heads heads && heads.heads() != null ? heads.heads().size() : 0;
-        Expect.equal("heads", "The number of heads of a user in 120 conversations", 120, size);
+        Require.equal("heads", "The number of heads of a user in 120 conversations", 120, size);
     }
 
     // ------------------------------------------------------------------------------------------------------ presence
@@ -428,18 +454,20 @@ final class Receipts {
     private static Presence presence(Messenger messenger) {
         Presence presence = messenger.now("presence", service -> service.presence("u0"));
         if (presence == null) {
-            throw new Violation("API", "presence answers null.");
+            throw Violation.of("API", "presence answers null.");
         }
         return presence;
     }
 
     private static void online(Messenger messenger, boolean wanted, String what) {
-        Expect.equal("presence", what, wanted, presence(messenger).online());
+        Require.equal("presence", what, wanted, presence(messenger).online());
     }
 
     private static void lastSeen(Messenger messenger, Moment seen) {
         long last = presence(messenger).lastSeen();
-        Expect.that("presence", seen.from() <= last && last <= seen.to(), "u0 was last heard of between " + seen.from()
+        Require.that("presence", seen.from() <= last && last <= seen.to(),
+                "lastSeen was not the time of the user's latest connected or heartbeat that counts.",
+                "u0 was last heard of between " + seen.from()
                 + " and " + seen.to()
                 + " ms, and lastSeen says " + last + ".");
     }
@@ -459,33 +487,33 @@ final class Receipts {
             ChatConfig limits = new ChatConfig(100, 50, 30_000, offlineMillis, 4_096);
             Messenger messenger = new Messenger(setup(solution).withConfig(limits), schedule);
             Presence never = presence(messenger);
-            Expect.equal("presence", "Somebody who was never there", new Presence(false, 0), never);
+            Require.equal("presence", "The presence of a user who was never there", new Presence(false, 0), never);
             String talker = "d" + random.nextInt(2);
             String quiet = talker.equals("d0") ? "d1" : "d0";
             connect(messenger, quiet, "a1");
             messenger.world().runFor(random.nextInt(3_000));
             Moment seen = connect(messenger, talker, "b1");
-            online(messenger, true, "Whether u0 is online, connected with two devices,");
+            online(messenger, true, "The online flag of u0, connected with two devices,");
             lastSeen(messenger, seen);
             for (int i = 0; i < 3; i++) {
                 messenger.world().runFor(29_000 + random.nextInt(1_000));
                 seen = beat(messenger, talker, "b1");
-                online(messenger, true, "Whether u0 is online, one of two devices heard of just now,");
+                online(messenger, true, "The online flag of u0, one of two devices heard of just now,");
                 lastSeen(messenger, seen);
             }
             messenger.now("disconnected", service -> {
                 service.disconnected("u0", quiet, "a1");
                 return true;
             });
-            online(messenger, true, "Whether u0 is online, one device closed, the other heard of just now,");
+            online(messenger, true, "The online flag of u0, one device closed, the other heard of just now,");
             lastSeen(messenger, seen);
             messenger.world().runFor(seen.from() + offlineMillis - 100 - messenger.world().nowMillis());
-            online(messenger, true, "Whether u0 is online, " + (offlineMillis - 100) + " ms after the last heartbeat,");
+            online(messenger, true, "The online flag of u0, just under offlineMillis after the last heartbeat,");
             messenger.world().runFor(seen.to() + offlineMillis + 1 - messenger.world().nowMillis());
-            online(messenger, false, "Whether u0 is online, " + offlineMillis + " ms after the last heartbeat,");
+            online(messenger, false, "The online flag of u0, offlineMillis after the last heartbeat,");
             lastSeen(messenger, seen);
             seen = beat(messenger, talker, "b1");
-            online(messenger, true, "Whether u0 is online, heard of again on the same connection,");
+            online(messenger, true, "The online flag of u0, heard of again on the same connection,");
             lastSeen(messenger, seen);
             messenger.world().runFor(5_000);
             connect(messenger, quiet, "a2");
@@ -495,14 +523,14 @@ final class Receipts {
                 service.disconnected("u0", talker, "b1");
                 return true;
             });
-            online(messenger, true, "Whether u0 is online, one device closed, the other connected a second"
+            online(messenger, true, "The online flag of u0, one device closed, the other connected a second"
                     + " before it was last heard of,");
             lastSeen(messenger, seen);
             messenger.now("disconnected", service -> {
                 service.disconnected("u0", quiet, "a2");
                 return true;
             });
-            online(messenger, false, "Whether u0 is online, both devices closed,");
+            online(messenger, false, "The online flag of u0, both devices closed,");
             lastSeen(messenger, seen);
             messenger.world().runFor(1_000);
             beat(messenger, quiet, "a1");
@@ -511,16 +539,16 @@ final class Receipts {
                 service.connected("u01", "d0", "c1");
                 return true;
             });
-            online(messenger, false, "Whether u0 is online, both devices closed, after late heartbeats, and u01"
+            online(messenger, false, "The online flag of u0, both devices closed, after late heartbeats, and u01"
                     + " connected,");
             lastSeen(messenger, seen);
             seen = beat(messenger, talker, "b2");
-            online(messenger, true, "Whether u0 is online, heard of on a new connection, before anybody has told"
+            online(messenger, true, "The online flag of u0, heard of on a new connection, before anybody has told"
                     + " of it,");
             lastSeen(messenger, seen);
-            refused(messenger, "presence of what is no name", service -> service.presence("u/0"));
-            refused(messenger, "connected of what is no name", service -> service.connected("u/0", "d0", "a1"));
-            refused(messenger, "disconnected of what is no name", service -> service.disconnected("u0", "", "a1"));
+            refused(messenger, "presence of an invalid name", service -> service.presence("u/0"));
+            refused(messenger, "connected of an invalid name", service -> service.connected("u/0", "d0", "a1"));
+            refused(messenger, "disconnected of an invalid name", service -> service.disconnected("u0", "", "a1"));
         });
         noSigns(new Messenger(setup(solution), Schedule.of(4)));
         toTheMillisecond(solution);
@@ -533,14 +561,17 @@ final class Receipts {
             service.disconnected("u0", "d0", "a1");
             return true;
         });
-        Expect.equal("presence", "Somebody of whom nothing but a disconnected has come", never, presence(messenger));
+        Require.equal("presence", "The presence of a user of whom nothing but a disconnected has come", never,
+                presence(messenger));
         beat(messenger, "d0", "no name");
-        Expect.equal("presence", "Somebody whose only heartbeat was INVALID", never, presence(messenger));
-        refused(messenger, "connected of what is no name", service -> service.connected("u0", "d0", "no name"));
-        Expect.equal("presence", "Somebody whose only connected was refused", never, presence(messenger));
+        Require.equal("presence", "The presence of a user whose only heartbeat was INVALID", never,
+                presence(messenger));
+        refused(messenger, "connected of an invalid name", service -> service.connected("u0", "d0", "no name"));
+        Require.equal("presence", "The presence of a user whose only connected was refused", never,
+                presence(messenger));
         connect(messenger, "d0", "a2");
-        refused(messenger, "disconnected of what is no name", service -> service.disconnected("u0", "d0", "no name"));
-        online(messenger, true, "Whether u0 is online, connected, after a disconnected that was refused,");
+        refused(messenger, "disconnected of an invalid name", service -> service.disconnected("u0", "d0", "no name"));
+        online(messenger, true, "The online flag of u0, connected, after a disconnected that was refused,");
     }
 
     /**
@@ -567,11 +598,12 @@ final class Receipts {
         world.runFor(1);
         Request<Presence> then = server.request("presence", service -> service.presence("u0"));
         world.runFor(Messenger.TIMEOUT_MILLIS);
-        Expect.that("answer", before.isAnswered() && then.isAnswered(),
+        Require.that("answer", before.isAnswered() && then.isAnswered(),
                 "A request (presence) has no answer although nothing went wrong.");
-        Expect.equal("presence", "Somebody whose heartbeat came a millisecond less than offlineMillis ago",
+        Require.equal("presence",
+                "The presence of a user whose heartbeat came a millisecond less than offlineMillis ago",
                 new Presence(true, seen), before.result());
-        Expect.equal("presence", "Somebody whose heartbeat came exactly offlineMillis ago",
+        Require.equal("presence", "The presence of a user whose heartbeat came exactly offlineMillis ago",
                 new Presence(false, seen), then.result());
     }
 
@@ -599,7 +631,7 @@ final class Receipts {
                 }
                 while (messenger.world().nowMillis() < next) {
                     messenger.world().runFor(4_000);
-                    online(messenger, true, "Whether u0 is online, never without a heartbeat for 55 s,");
+                    online(messenger, true, "The online flag of u0, never without a heartbeat for 55 s,");
                 }
                 if (lost == 0 && random.chance(300)) {
                     lost = 1;
@@ -610,11 +642,11 @@ final class Receipts {
             }
             Moment seen = beat(messenger, "d0", "a1");
             messenger.world().runFor(54_000);
-            online(messenger, true, "Whether u0 is online, 54 s after the last heartbeat,");
+            online(messenger, true, "The online flag of u0, 54 s after the last heartbeat,");
             messenger.world().runFor(seen.to() + 65_000 - messenger.world().nowMillis());
             for (int server = 0; server < 2; server++) {
                 Presence presence = messenger.now(server, "presence", service -> service.presence("u0"));
-                Expect.that(
+                Require.that(
                         "presence", presence != null && !presence.online(), "No heartbeat for 65 s, and still online.");
             }
         });

@@ -1,8 +1,8 @@
 package dev.assay.labs.chat.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Submission;
 import dev.assay.labs.chat.ChatConfig;
@@ -175,7 +175,7 @@ final class Sending {
                 try {
                     deathScene(solution, schedule, Faults.at(Map.of(call.number(), fault)));
                 } catch (Violation violation) {
-                    throw new Violation(violation.rule(), violation.sentence() + " (" + fault.inWords(call) + ")");
+                    throw violation.during(fault.kind(), fault.inWords(call));
                 }
             }
         }
@@ -234,18 +234,22 @@ final class Sending {
             long begin = messenger.world().nowMillis();
             messenger.world().runFor(1_500);
             Reply first = messenger.now("send", service -> service.send("u0", "d0", g, "x1", "hello"));
-            Expect.that(
+            Require.that(
                     "I2",
                     first instanceof Reply.Accepted accepted && accepted.seq() == 1,
+                    "One message was sent three times at once to an empty conversation, and its retry was not"
+                            + " accepted with seq 1.",
                     "One clientMessageId, sent three times at once to an empty conversation, got " + first + ".");
             long at = ((Reply.Accepted) first).at();
-            Expect.that("at", begin <= at && at <= messenger.world().nowMillis(), "A message that came between "
+            Require.that("at", begin <= at && at <= messenger.world().nowMillis(),
+                    "The time in Accepted was not the time at which the message was accepted.",
+                    "A message that came between "
                     + begin + " and " + messenger.world().nowMillis() + " ms was accepted at " + at + ".");
             for (Request<Reply> one : three) {
-                Expect.that("answer", one.state() != Request.State.RUNNING,
+                Require.that("answer", one.state() != Request.State.RUNNING,
                         "One id three times at once: a request still runs after a second.");
                 if (one.isAnswered()) { // a port's exception may have escaped
-                    Expect.equal("I2", "The reply to the same request", first, one.result());
+                    Require.equal("I2", "The reply to the same request", first, one.result());
                 }
             }
             accepted(messenger, "u0", "d1", g, 2, "The seq of another device's message with the same id");
@@ -259,27 +263,34 @@ final class Sending {
                 accepted(messenger, i % 2 == 0 ? "u0" : "u1", "d0", g, "y" + i, i == 7 ? " " : "text " + i, i);
             }
             List<Message> transcript = messenger.audit().transcript(g, "u1");
-            Expect.equal("I1", "The number of messages of " + g, 123, transcript.size());
+            Require.equal("I1",
+                    "After many accepted and some refused sends, the number of stored messages",
+                    "The number of messages of " + g, 123, transcript.size());
             pages(messenger, g, transcript);
-            Expect.equal(
+            Require.equal(
                     "sync",
                     "sync of who was never a member, after 7",
                     new Reply.Page(List.of(), 7, false),
                     messenger.now("sync", service -> service.sync("u9", "d0", g, 7)));
+            Reply beyond = messenger.now("sync", service -> service.sync("u0", "d0", g, Long.MAX_VALUE));
+            Require.that(
+                    "page",
+                    beyond instanceof Reply.Page page && List.of().equals(page.messages()) && !page.more(),
+                    "sync after Long.MAX_VALUE did not answer with an empty page.");
             noPage(messenger, "The reply to sync of no conversation", Reply.Code.NO_SUCH_CONVERSATION,
                     service -> service.sync("u0", "d0", "c-nobody", 0));
             noPage(messenger, "The reply to sync after -1", Reply.Code.INVALID,
                     service -> service.sync("u0", "d0", g, -1));
-            noPage(messenger, "The reply to sync of a conversation whose name is none", Reply.Code.INVALID,
+            noPage(messenger, "The reply to sync of a conversation whose name is invalid", Reply.Code.INVALID,
                     service -> service.sync("u0", "d0", "c/g", 0));
-            noPage(messenger, "The reply to sync of a user whose name is none", Reply.Code.INVALID,
+            noPage(messenger, "The reply to sync of a user whose name is invalid", Reply.Code.INVALID,
                     service -> service.sync("u/0", "d0", g, 0));
-            noPage(messenger, "The reply to sync of a device whose name is none", Reply.Code.INVALID,
+            noPage(messenger, "The reply to sync of a device whose name is invalid", Reply.Code.INVALID,
                     service -> service.sync("u0", "", g, 0));
             if (schedule.stream("patience").chance(300)) {
                 messenger.world().runFor(600_000);
             }
-            Expect.equal(
+            Require.equal(
                     "I2",
                     "The reply to the first request, repeated after 122 others",
                     first,
@@ -319,18 +330,18 @@ final class Sending {
                 service -> service.send("u0", "d0", "c-nobody", "x2", tooLong));
         rejected(messenger, "The reply to an empty message with an old clientMessageId", Reply.Code.INVALID,
                 service -> service.send("u0", "d0", g, "x1", ""));
-        rejected(messenger, "The reply to a message whose clientMessageId is no name", Reply.Code.INVALID,
+        rejected(messenger, "The reply to a message whose clientMessageId is not a valid name", Reply.Code.INVALID,
                 service -> service.send("u0", "d0", g, "x/2", "hello"));
-        rejected(messenger, "The reply to a message of a user whose name is none", Reply.Code.INVALID,
+        rejected(messenger, "The reply to a message of a user whose name is invalid", Reply.Code.INVALID,
                 service -> service.send("u/0", "d0", g, "x2", "hello"));
-        rejected(messenger, "The reply to a message of a device whose name is none", Reply.Code.INVALID,
+        rejected(messenger, "The reply to a message of a device whose name is invalid", Reply.Code.INVALID,
                 service -> service.send("u0", "", g, "x2", "hello"));
-        rejected(messenger, "The reply to a message to a conversation whose name is none", Reply.Code.INVALID,
+        rejected(messenger, "The reply to a message to a conversation whose name is invalid", Reply.Code.INVALID,
                 service -> service.send("u0", "d0", "c/g", "x2", "hello"));
     }
 
     private static void noPage(Messenger messenger, String what, Reply.Code code, Function<ChatService, Reply> sync) {
-        Expect.equal("sync", what, new Reply.Rejected(code), messenger.now("sync", sync));
+        Require.equal("sync", what, new Reply.Rejected(code), messenger.now("sync", sync));
     }
 
     /** One id for two conversations at the same moment: the message is in one of them. */
@@ -340,10 +351,12 @@ final class Sending {
                 messenger.ask("send", service -> service.send("u0", "d0", other, "z1", "hello")));
         messenger.world().runFor(2_000);
         List<Reply> replies = both.stream().map(Messenger.Answer::value).toList();
-        Expect.that(
+        Require.that(
                 "I3",
                 replies.contains(new Reply.Rejected(Reply.Code.ID_REUSED))
                         && replies.stream().anyMatch(reply -> reply instanceof Reply.Accepted),
+                "One clientMessageId was sent to two conversations at the same moment. Exactly one had to be accepted"
+                        + " and the other refused with ID_REUSED.",
                 "One clientMessageId, sent to two conversations at the same moment, got " + replies + ".");
     }
 
@@ -352,10 +365,11 @@ final class Sending {
         String k = messenger.conversation("k", "u0", "u0-d", "u0_d");
         long seq = 1;
         for (String sign : List.of("-", "_")) {
-            accepted(messenger, "u0", "d" + sign + "0", k, seq++, "The seq of the message of user u0's device d" + sign
-                    + "0");
-            accepted(messenger, "u0" + sign + "d", "0", k, seq++, "The seq of the message of user u0" + sign
-                    + "d's device 0");
+            accepted(messenger, "u0", "d" + sign + "0", k, seq++,
+                    "The seq of a message of a user whose device has a hyphen or an underscore in its name");
+            accepted(messenger, "u0" + sign + "d", "0", k, seq++,
+                    "The seq of a message whose user and device, joined by a hyphen or an underscore, read like"
+                    + " another's");
         }
     }
 
@@ -366,22 +380,30 @@ final class Sending {
                 new int[] {0, 1, full - 1, full, size - full - 1, size - full, size - 1, size, size + 10}) {
             Reply reply = messenger.now("sync", service -> service.sync("u0", "d0", conversation, after));
             if (!(reply instanceof Reply.Page page)) {
-                throw new Violation("API", "sync of a member answers " + reply + ".");
+                throw Violation.of("API",
+                        "sync did not answer with a Page for a member.",
+                        "sync of a member answers " + reply + ".");
             }
             int to = (int) Math.min(page.coveredUpTo(), size);
             List<Message> wanted = after >= to ? List.of() : transcript.subList(after, to);
-            Expect.that("page", page.messages().equals(wanted), "A page after " + after + " of " + size
+            Require.that("page", page.messages().equals(wanted),
+                    "A page did not contain exactly the messages after the requested position up to its coveredUpTo.",
+                    "A page after " + after + " of " + size
                     + " messages that says it covers up to "
                     + page.coveredUpTo() + " has " + page.messages().size() + " messages, not those.");
-            Expect.that("page", page.messages().size() <= full,
+            Require.that("page", page.messages().size() <= full,
+                    "A page had more than pageSize messages.",
                     "A page has " + page.messages().size() + " messages; at most " + full + " are agreed on.");
-            Expect.equal(
+            Require.equal(
                     "page",
+                    "The 'more' flag of a page",
                     "'more' of a page after " + after + " of " + size + " messages, covered up to "
                             + page.coveredUpTo(),
                     page.coveredUpTo() < size,
                     page.more());
-            Expect.that("page", page.coveredUpTo() >= Math.min(after, size), "A page after " + after + " covers up to "
+            Require.that("page", page.coveredUpTo() >= Math.min(after, size),
+                    "A page's coveredUpTo was less than the position that was asked for.",
+                    "A page after " + after + " covers up to "
                     + page.coveredUpTo() + ".");
         }
     }
@@ -389,20 +411,22 @@ final class Sending {
     private static void accepted(
             Messenger messenger, String user, String device, String conversation, long seq, String what) {
         Reply reply = messenger.now("send", service -> service.send(user, device, conversation, "x1", "hello"));
-        Expect.equal("I3", what, seq, reply instanceof Reply.Accepted accepted ? accepted.seq() : reply);
+        Require.equal("I3", what, seq, reply instanceof Reply.Accepted accepted ? accepted.seq() : reply);
     }
 
     private static void accepted(
             Messenger messenger, String user, String device, String conversation, String id, String body, long seq) {
         Reply reply = messenger.now("send", service -> service.send(user, device, conversation, id, body));
-        Expect.that(
+        Require.that(
                 "I1",
                 reply instanceof Reply.Accepted accepted && accepted.seq() == seq,
+                "A valid message was not accepted with the next seq. A body may have 1 to maxBody characters of any"
+                        + " kind.",
                 "The reply to message " + seq + " is " + reply + ".");
     }
 
     private static void rejected(
             Messenger messenger, String what, Reply.Code code, Function<ChatService, Reply> send) {
-        Expect.equal("code", what, new Reply.Rejected(code), messenger.now("send", send));
+        Require.equal("code", what, new Reply.Rejected(code), messenger.now("send", send));
     }
 }
