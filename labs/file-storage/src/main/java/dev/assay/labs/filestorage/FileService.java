@@ -39,6 +39,8 @@ public interface FileService {
      *   <li>The file, the namespace, the journal, the quota, the upload (which is done then) and the operation change
      *       together or not at all, and only if the upload is still open at that moment.
      *   <li>Afterwards {@link NamespaceChanged} is published; if that goes wrong, it does not matter.
+     *   <li>A manifest with a chunk of less than 1 byte, or whose size is not the sum of its chunks' lengths, is an
+     *       {@link IllegalArgumentException}. So is a manifest without an {@code uploadId}.
      *   <li>At most eight port calls and one for each chunk, if nobody else writes.
      * </ul>
      */

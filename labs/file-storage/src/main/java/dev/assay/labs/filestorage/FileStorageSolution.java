@@ -26,7 +26,9 @@ public interface FileStorageSolution {
      *   <li>Every chunk has {@code min} to {@code max} bytes; the last one of a file may have fewer than {@code min}.
      *   <li>Chunks of random data have half of {@code avg} to twice {@code avg} bytes on average.
      *   <li>Where a chunk ends depends only on its own bytes and at most 64 before them. So an edit makes a new chunk
-     *       or two, and behind them the old ones are found again.
+     *       or two, and behind them the old ones are found again. With chunks of 2, 8 and 64 KiB in random data: at
+     *       most two chunks and 24 KiB on average, and never more than 12 chunks or 128 KiB. Of 450,000 bytes that two
+     *       files share, 85 % are in shared chunks.
      *   <li>At most 120 units of work a byte. A rolling hash stays far below; hashing the last 64 bytes anew at each
      *       byte does not.
      * </ul>

@@ -11,7 +11,8 @@ package dev.assay.labs.filestorage;
  *   <li>When nothing goes on any more, two collections later than {@link GcConfig#graceMs} after that leave no other
  *   chunk.
  *   <li>Pages of lists and scans have at most 100 entries. Calls grow with the number of pages and with what is thrown
- *       away, not with one times the other.
+ *       away, not with one times the other: two collections of 250 chunks among 500, with 250 files and uploads, take
+ *       at most 600 calls.
  * </ul>
  */
 public interface GarbageCollector {

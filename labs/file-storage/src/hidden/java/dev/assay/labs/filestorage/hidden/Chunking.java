@@ -1,13 +1,14 @@
 package dev.assay.labs.filestorage.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Work;
 import dev.assay.labs.filestorage.CdcParams;
 import dev.assay.labs.filestorage.Chunker;
 import dev.assay.labs.filestorage.FileStorageSolution;
+import dev.assay.labs.filestorage.testbed.Cuts;
 import dev.assay.simulator.RandomStream;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -30,48 +31,6 @@ final class Chunking {
     private static final int PAIRS = 4;
     private static final int MOST_NEW_CHUNKS_ONCE = 12;
     private static final double MOST_NEW_BYTES = 24_576;
-
-    /** Random bytes. */
-    static byte[] random(RandomStream random, int length) {
-        byte[] data = new byte[length];
-        long state = random.nextBits();
-        for (int i = 0; i < length; i++) {
-            state = state * 6364136223846793005L + 1442695040888963407L;
-            data[i] = (byte) (state >>> 56);
-        }
-        return data;
-    }
-
-    private static int[] cuts(Chunker chunker, byte[] data) {
-        int[] cuts = chunker.cuts(data.clone());
-        Expect.that("API", cuts != null, "cuts answers null.");
-        return cuts.clone();
-    }
-
-    /** @param what which bytes were cut, as "4,096 zeros in chunks of 64 bytes" */
-    private static void partition(String what, int[] cuts, int length, int min, int max) {
-        int from = 0;
-        for (int i = 0; i < cuts.length; i++) {
-            int size = cuts[i] - from;
-            Expect.that("bounds", size > 0, "Chunk " + i + " of " + what + " has no bytes: it has " + size + ".");
-            Expect.that(
-                    "bounds",
-                    size <= max,
-                    "Chunk " + i + " of " + what + " is too long: " + size + " bytes, and at most " + max
-                            + " are allowed.");
-            Expect.that(
-                    "bounds",
-                    size >= min || i == cuts.length - 1,
-                    "Chunk " + i + " of " + what + ", which is not the last, is too short: " + size
-                            + " bytes, and at least " + min + " are asked for.");
-            from = cuts[i];
-        }
-        Expect.that("partition", length > 0 || from == 0, "The cuts of no data must be none.");
-        Expect.that(
-                "partition",
-                from == length,
-                "The last cut of " + what + " is at " + from + ", and the data ends at " + length + ".");
-    }
 
     /** What a file's chunks are, by length and content. */
     private static Set<Long> chunks(byte[] data, int[] cuts) {
@@ -149,7 +108,7 @@ final class Chunking {
                     1 + random.nextInt(large)
                 }) {
                     for (int kind = 0; kind < 4; kind++) {
-                        byte[] data = random(random, length);
+                        byte[] data = Cuts.random(random, length);
                         for (int i = 0; i < length; i++) {
                             data[i] = kind == 0
                                     ? data[i]
@@ -159,12 +118,14 @@ final class Chunking {
                         }
                         String what = length + " " + KINDS[kind] + " in chunks of " + params.min() + " to "
                                 + params.max() + " bytes";
-                        int[] cuts = cuts(chunker, data);
-                        partition(what, cuts, length, params.min(), params.max());
+                        int[] cuts = Cuts.cuts(chunker, data);
+                        Cuts.partition(what, cuts, length, params.min(), params.max());
                         if (length < 3 * params.max()) {
-                            Expect.that(
+                            Require.that(
                                     "pure",
-                                    Arrays.equals(cuts, cuts(solution.contentChunker(params), data)),
+                                    Arrays.equals(cuts, Cuts.cuts(solution.contentChunker(params), data)),
+                                    "A chunker that had cut other files before cut the same bytes differently from a"
+                                            + " new one.",
                                     "A new chunker cuts " + what
                                             + " elsewhere than one that has cut other files before.");
                         }
@@ -173,8 +134,8 @@ final class Chunking {
             }
             int size = 1 + random.nextInt(300);
             for (int length : new int[] {0, 1, size - 1, size, size + 1, 7 * size, 7 * size + random.nextInt(size)}) {
-                int[] cuts = cuts(solution.fixedChunker(size), new byte[length]);
-                partition(length + " bytes in fixed chunks of " + size, cuts, length, size, size);
+                int[] cuts = Cuts.cuts(solution.fixedChunker(size), new byte[length]);
+                Cuts.partition(length + " bytes in fixed chunks of " + size, cuts, length, size, size);
             }
         });
     }
@@ -188,32 +149,38 @@ final class Chunking {
             hint = "One byte in avg ends a chunk: how many bits must be zero?")
     void mean(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            byte[] data = random(schedule.stream("data"), 2 << 20);
-            int[] cuts = cuts(solution.contentChunker(PARAMS), data);
+            byte[] data = Cuts.random(schedule.stream("data"), 2 << 20);
+            int[] cuts = Cuts.cuts(solution.contentChunker(PARAMS), data);
             long mean = data.length / Math.max(1, cuts.length);
-            Expect.that(
+            Require.that(
                     "mean",
                     mean <= 16_384,
+                    "Chunks of random data had more than twice avg bytes on average.",
                     "Chunks of random data have " + mean
                             + " bytes on average; avg is 8192. Does the hash never match?");
-            Expect.that(
+            Require.that(
                     "mean",
                     mean >= 4_096,
+                    "Chunks of random data had less than half of avg bytes on average.",
                     "Chunks of random data have " + mean + " bytes on average; avg is 8192.");
             Set<Integer> lengths = new HashSet<>();
             for (int i = 0; i + 2 < cuts.length; i++) {
                 lengths.add(cuts[i + 1] - cuts[i]);
             }
-            Expect.that(
+            Require.that(
                     "mean",
                     lengths.size() > cuts.length / 4,
+                    "Most chunks of random data had the same few lengths, so the content did not decide the cuts.",
                     "Chunks of random data have only " + lengths.size() + " different lengths.");
             CdcParams small = new CdcParams(64, 1_024, 16_384);
             long other =
-                    (1 << 20) / Math.max(1, cuts(solution.contentChunker(small), Arrays.copyOf(data, 1 << 20)).length);
-            Expect.that(
+                    (1 << 20) / Math.max(1, Cuts.cuts(solution.contentChunker(small), Arrays.copyOf(data,
+                            1 << 20)).length);
+            Require.that(
                     "mean",
                     other >= 512 && other <= 2_048,
+                    "With another avg, chunks of random data did not have between half of avg and twice avg bytes on"
+                            + " average.",
                     "Chunks of random data have " + other + " bytes on average; avg is 1024.");
         });
     }
@@ -233,30 +200,33 @@ final class Chunking {
             }
             double chunks = (double) sums[1] / sums[0];
             double bytes = (double) sums[2] / sums[0];
-            Expect.that(
+            Require.that(
                     "locality",
                     chunks <= MOST_NEW_CHUNKS,
+                    "An edit of one byte made more than two new chunks on average.",
                     "An edit of one byte makes " + Math.round(chunks * 10) / 10.0 + " new chunks on average.");
-            Expect.that(
+            Require.that(
                     "locality",
                     bytes <= MOST_NEW_BYTES,
+                    "An edit of one byte made more than three times avg new bytes on average.",
                     "An edit of one byte makes " + Math.round(bytes) + " new bytes on average.");
         });
     }
 
     private static void edits(FileStorageSolution solution, RandomStream random, long[] sums) {
         Chunker chunker = solution.contentChunker(PARAMS);
-        byte[] data = random(random, FILE);
-        Set<Long> known = chunks(data, cuts(chunker, data));
+        byte[] data = Cuts.random(random, FILE);
+        Set<Long> known = chunks(data, Cuts.cuts(chunker, data));
         for (int kind = 0; kind < 3; kind++) {
             for (int i = 0; i < EDITS; i++) {
                 int at = random.nextInt(FILE);
                 byte[] edited = edited(data, kind, at, (byte) random.nextInt(256));
-                int[] cuts = cuts(chunker, edited);
+                int[] cuts = Cuts.cuts(chunker, edited);
                 Fresh fresh = Fresh.of(edited, cuts, known);
-                Expect.that(
+                Require.that(
                         "locality",
                         fresh.chunks() <= MOST_NEW_CHUNKS_ONCE,
+                        "An edit of one byte changed many chunks: the old cuts were not found again behind it.",
                         "An edit of the byte at " + at + " changed " + fresh.chunks() + " of " + cuts.length
                                 + " chunks: do cuts depend on the position in the file?");
                 sums[0]++;
@@ -277,20 +247,22 @@ final class Chunking {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("data");
             Chunker chunker = solution.contentChunker(PARAMS);
-            byte[] data = random(random, 1 << 20);
-            Set<Long> known = chunks(data, cuts(chunker, data));
+            byte[] data = Cuts.random(random, 1 << 20);
+            Set<Long> known = chunks(data, Cuts.cuts(chunker, data));
             byte[] before = edited(data, 1, 0, (byte) 7);
             byte[] behind = Arrays.copyOf(data, data.length + 1_024);
-            Fresh first = Fresh.of(before, cuts(chunker, before), known);
-            Expect.that(
+            Fresh first = Fresh.of(before, Cuts.cuts(chunker, before), known);
+            Require.that(
                     "locality",
                     isFew(first),
+                    "One byte inserted at the start of a large file changed many chunks.",
                     "One byte put before 1 MiB made " + first.chunks() + " new chunks with " + first.bytes()
                             + " bytes.");
-            Fresh last = Fresh.of(behind, cuts(chunker, behind), known);
-            Expect.that(
+            Fresh last = Fresh.of(behind, Cuts.cuts(chunker, behind), known);
+            Require.that(
                     "locality",
                     isFew(last),
+                    "Bytes appended to a large file changed many chunks.",
                     "1,024 bytes put behind 1 MiB made " + last.chunks() + " new chunks with " + last.bytes()
                             + " bytes.");
         });
@@ -310,13 +282,14 @@ final class Chunking {
             keeps = "a budget of work a byte, which no other test states")
     void work(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            byte[] data = random(schedule.stream("data"), FILE);
+            byte[] data = Cuts.random(schedule.stream("data"), FILE);
             Chunker chunker = solution.contentChunker(PARAMS);
             Work work = Work.of(() -> chunker.cuts(data));
             long times = work.steps() / (120L * FILE);
-            Expect.that(
+            Require.that(
                     "work",
                     times < 1,
+                    "Chunking took more than 120 units of work per byte.",
                     "Chunking takes " + (times + 1)
                             + " times the work that is allowed: is the window hashed anew at every byte?");
         });
@@ -335,18 +308,21 @@ final class Chunking {
             for (int pair = 0; pair < PAIRS; pair++) {
                 shared(solution.contentChunker(PARAMS), schedule.stream("data", pair), sums);
             }
-            Expect.that(
+            Require.that(
                     "locality",
                     sums[0] * 100 >= sums[1] * 85,
+                    "Two files shared a long run of bytes at different offsets, and too little of it was cut into the"
+                            + " same chunks.",
                     "Of what two files have in common, only " + sums[0] * 100 / sums[1] + " % are in common chunks.");
         });
     }
 
     private static void shared(Chunker chunker, RandomStream random, long[] sums) {
-        byte[] common = random(random, 450_000);
-        byte[] one = joined(random(random, 20_000 + random.nextInt(60_000)), common, random(random, 50_000));
-        byte[] other = joined(random(random, 20_000 + random.nextInt(60_000)), common, random(random, 50_000));
-        Fresh fresh = Fresh.of(other, cuts(chunker, other), chunks(one, cuts(chunker, one)));
+        byte[] common = Cuts.random(random, 450_000);
+        byte[] one = joined(Cuts.random(random, 20_000 + random.nextInt(60_000)), common, Cuts.random(random, 50_000));
+        byte[] other = joined(Cuts.random(random, 20_000 + random.nextInt(60_000)), common, Cuts.random(random,
+                50_000));
+        Fresh fresh = Fresh.of(other, Cuts.cuts(chunker, other), chunks(one, Cuts.cuts(chunker, one)));
         sums[0] += other.length - fresh.bytes();
         sums[1] += common.length;
     }
@@ -365,16 +341,16 @@ final class Chunking {
             points = 1,
             hint = "IllegalArgumentException for sizes, NullPointerException for no data.")
     void refusals(FileStorageSolution solution) {
-        Expect.refused("A chunk size of 0", IllegalArgumentException.class, () -> solution.fixedChunker(0));
-        Expect.refused("A chunk size of -5", IllegalArgumentException.class, () -> solution.fixedChunker(-5));
-        Expect.refused("No parameters", IllegalArgumentException.class, () -> solution.contentChunker(null));
-        Expect.refused("No data", NullPointerException.class, () -> solution.fixedChunker(4).cuts(null));
-        Expect.refused("No data", NullPointerException.class, () -> solution.contentChunker(PARAMS).cuts(null));
-        Expect.equal("cuts", "The number of cuts of 5 bytes in chunks of 1", 5,
-                cuts(solution.fixedChunker(1), new byte[5]).length);
-        Expect.equal("cuts", "The number of cuts of 5 bytes in chunks of Integer.MAX_VALUE", 1,
+        Require.refused("A chunk size of 0", IllegalArgumentException.class, () -> solution.fixedChunker(0));
+        Require.refused("A chunk size of -5", IllegalArgumentException.class, () -> solution.fixedChunker(-5));
+        Require.refused("No parameters", IllegalArgumentException.class, () -> solution.contentChunker(null));
+        Require.refused("No data", NullPointerException.class, () -> solution.fixedChunker(4).cuts(null));
+        Require.refused("No data", NullPointerException.class, () -> solution.contentChunker(PARAMS).cuts(null));
+        Require.equal("cuts", "The number of cuts of 5 bytes in chunks of 1", 5,
+                Cuts.cuts(solution.fixedChunker(1), new byte[5]).length);
+        Require.equal("cuts", "The number of cuts of 5 bytes in chunks of Integer.MAX_VALUE", 1,
                 solution.fixedChunker(Integer.MAX_VALUE).cuts(new byte[5]).length);
-        Expect.equal("cuts", "The number of cuts of 5 bytes in chunks of at least 2^30 bytes", 1,
+        Require.equal("cuts", "The number of cuts of 5 bytes in chunks of at least 2^30 bytes", 1,
                 solution.contentChunker(new CdcParams(1 << 30, 1 << 30, Integer.MAX_VALUE)).cuts(new byte[5]).length);
     }
 }

@@ -1,8 +1,8 @@
 package dev.assay.labs.filestorage.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Submission;
 import dev.assay.kit.port.Blobs;
@@ -23,6 +23,8 @@ import dev.assay.labs.filestorage.UploadRow;
 import dev.assay.labs.filestorage.UploadState;
 import dev.assay.labs.filestorage.testbed.Cloud;
 import dev.assay.labs.filestorage.testbed.Device;
+import dev.assay.labs.filestorage.testbed.Garbage;
+import dev.assay.labs.filestorage.testbed.Office;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
@@ -34,13 +36,10 @@ import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.Request;
 import dev.assay.simulator.service.SimulatedStore;
 import dev.assay.simulator.service.World;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -50,7 +49,6 @@ import org.junit.jupiter.api.Test;
 @Part(id = "E", title = "Garbage")
 final class Collecting {
     private static final long SESSION_MS = 60_000;
-    private static final long SLACK_MS = 2_000;
     private static final long LONG_AGO = 1_000_000;
     private static final long NIGHT = 1_200_000;
     private static final String SMILE = "\ud83d\ude00";
@@ -103,22 +101,13 @@ final class Collecting {
             cloud.world().runFor(130_000);
             Request<?> last = collect(solution, cloud, "last" + i, 0, 1, 0);
             if (!cloud.world().runUntil(last::isAnswered, 120_000)) {
-                throw new Violation(
-                        "collect", "A collection in which nothing goes wrong does not end (" + last.state() + ").");
+                throw Violation.of(
+                        "collect",
+                        "A collection in which nothing went wrong did not end.",
+                        "A collection in which nothing goes wrong does not end (" + last.state() + ").");
             }
         }
-        requireClean(cloud, "after two collections, later than the grace");
-    }
-
-    private static void requireClean(Cloud cloud, String when) {
-        Set<String> needed = new TreeSet<>();
-        cloud.store().rows(Schema.FILES).stream()
-                .filter(row -> row.value().manifest() != null)
-                .forEach(row ->
-                        row.value().manifest().chunks().forEach(chunk -> needed.add(Schema.chunkKey(chunk.hash()))));
-        long left = cloud.blobs().all().stream().filter(blob -> !needed.contains(blob.key())).count();
-        Expect.that("garbage", left == 0, "Garbage is left: " + left + " chunks, " + when + ".");
-        needed.forEach(key -> Expect.that("J1", cloud.blobs().has(key), "A chunk of a current file is gone."));
+        Garbage.requireClean(cloud, "after two collections, later than the grace");
     }
 
     @Test
@@ -140,7 +129,7 @@ final class Collecting {
         office.open(Cloud.owner(), Cloud.NS, "up");
         collect(solution, cloud, "collector", SESSION_MS, 1, 0);
         cloud.world().runFor(SESSION_MS);
-        Expect.that("upload", cloud.store().committed(Schema.UPLOADS, "up").value().state() == UploadState.OPEN,
+        Require.that("upload", cloud.store().committed(Schema.UPLOADS, "up").value().state() == UploadState.OPEN,
                 "An upload that is exactly as old as it may be is aborted.");
     }
 
@@ -159,7 +148,7 @@ final class Collecting {
                                 long began = world.nowMillis();
                                 Request<CommitResult> upload = upload(services, now[0], "device", 0, 0);
                                 world.runUntil(() -> upload.state() != Request.State.RUNNING, 3_600_000);
-                                judge(upload, began, "an upload that stood still for " + seconds + " s");
+                                Garbage.judge(upload, began, "an upload that stood still for " + seconds + " s");
                                 rest(collectors, now[0]);
                             });
         }
@@ -187,7 +176,8 @@ final class Collecting {
                                     Request<?> collection = collect(collectors, now[0], "collector", 0, 1, 0);
                                     world.runUntil(() -> collection.state() != Request.State.RUNNING, 3_600_000);
                                     for (Request<CommitResult> upload : uploads) {
-                                        judge(upload, Long.MAX_VALUE, "an upload while a collection stood still");
+                                        Garbage.judge(upload, Long.MAX_VALUE,
+                                                "an upload while a collection stood still");
                                     }
                                     rest(collectors, now[0]);
                                 });
@@ -221,25 +211,9 @@ final class Collecting {
             Request<CommitResult> upload = upload(services, cloud, "device", 0, 0);
             collect(collectors, cloud, "collector", collectionBegins * 1_000, 1, 0);
             world.runUntil(() -> upload.state() != Request.State.RUNNING, 3_600_000);
-            judge(upload, began, "an upload that stood still for " + uploadPause + " s before it wrote");
+            Garbage.judge(upload, began, "an upload that stood still for " + uploadPause + " s before it wrote");
             rest(collectors, cloud);
         }
-    }
-
-    /** An upload may expire when it took longer than a session; before that it can always be committed. */
-    private static void judge(Request<CommitResult> upload, long began, String what) {
-        Expect.that("answer", upload.isAnswered(), "No answer comes to " + what + ": " + upload.state() + ".");
-        long took = began == Long.MAX_VALUE ? 0 : upload.endedNanos() / 1_000_000 - began;
-        boolean mayExpire = took > SESSION_MS - SLACK_MS;
-        boolean hasExpired = upload.result() instanceof CommitResult.UploadExpired
-                || upload.result() instanceof CommitResult.MissingChunks;
-        if (upload.result() instanceof Committed || mayExpire && hasExpired) {
-            return;
-        }
-        throw new Violation(
-                "session",
-                "The answer " + upload.result().getClass().getSimpleName() + " to " + what
-                        + " is wrong: an upload can be committed for " + SESSION_MS / 1_000 + " s.");
     }
 
     @Test
@@ -262,7 +236,7 @@ final class Collecting {
             collect(solution, cloud, "collector", 0, 1, 0);
             world.runFor(60_000);
             rest(solution, cloud);
-            Expect.equal("session", "What has become of an upload that nobody finished", UploadState.ABORTED,
+            Require.equal("session", "The state of an upload that nobody finished", UploadState.ABORTED,
                     cloud.store().committed(Schema.UPLOADS, "left").value().state());
         });
     }
@@ -327,11 +301,12 @@ final class Collecting {
                 return null;
             });
             world.runUntil(() -> collecting.state() != Request.State.RUNNING, 3_600_000);
-            Expect.that(
+            Require.that(
                     "collect",
                     collecting.isAnswered(),
+                    "A collection in which nothing went wrong did not end.",
                     "A collection in which nothing goes wrong does not end (" + collecting.state() + ").");
-            requireClean(cloud, "while the same collector worked on for minutes");
+            Garbage.requireClean(cloud, "while the same collector worked on for minutes");
             rest(solution, cloud);
         });
     }
@@ -354,8 +329,8 @@ final class Collecting {
         }
         world.runFor(LONG_AGO);
         Set<String> deleted = new HashSet<>();
-        Blobs blobs = limited(Blobs.class, cloud.blobs(), "list", 2, deleted);
-        Store store = limited(Store.class, cloud.store(), "scan", 3, deleted);
+        Blobs blobs = Garbage.limited(Blobs.class, cloud.blobs(), "list", 2, deleted);
+        Store store = Garbage.limited(Store.class, cloud.store(), "scan", 3, deleted);
         Instance machine = world.instance("collector");
         GarbageCollector collector =
                 solution.garbageCollector(store, blobs, machine.time(), new GcConfig(SESSION_MS, 120_000));
@@ -367,20 +342,23 @@ final class Collecting {
             return null;
         });
         world.runUntil(() -> collection.state() != Request.State.RUNNING, 600_000);
-        Expect.that(
+        Require.that(
                 "collect",
                 collection.isAnswered(),
+                "A collection in which nothing went wrong did not end.",
                 "A collection in which nothing goes wrong does not end (" + collection.state() + ").");
-        Expect.equal("garbage", "The chunks that are left", 250, cloud.blobs().all().size());
+        Require.equal("garbage", "The number of chunks that are left", 250, cloud.blobs().all().size());
         long open = cloud.store().rows(Schema.UPLOADS).stream()
                 .filter(row -> row.value().state() == UploadState.OPEN)
                 .count();
-        Expect.equal("session", "The number of uploads that are still open, though nobody finished them", 0L, open);
+        Require.equal("session", "The number of uploads that are still open, though nobody finished them", 0L, open);
         int calls = world.calls().size() - before;
         int most = 600; // 250 delete, 5 abort, 21 read pages of 100; who looks at all files for each chunk takes 750
-        Expect.that(
+        Require.that(
                 "calls",
                 calls <= most,
+                "A collection made too many port calls: they must not grow with the number of pages times the number"
+                        + " of chunks.",
                 "Two collections of 250 chunks among 500, with 250 files and uploads, take " + calls + " calls; " + most
                         + " are allowed.");
     }
@@ -401,30 +379,6 @@ final class Collecting {
         }
         store.seed(Schema.NAMESPACES, Cloud.NS, new NamespaceRow(Cloud.OWNER, files));
         store.seed(Schema.QUOTAS, Cloud.OWNER, new QuotaRow(bytes));
-    }
-
-    /** The same port, which refuses large pages and deletions of what was deleted. */
-    private static <P> P limited(Class<P> type, P port, String method, int position, Set<String> deleted) {
-        return type.cast(Proxy.newProxyInstance(
-                type.getClassLoader(), new Class<?>[] {type}, (proxy, called, arguments) -> {
-                    if (called.getName().equals(method)) {
-                        Expect.that(
-                                "pages",
-                                (int) arguments[position] <= 100,
-                                "A " + method + " asks for " + arguments[position] + " entries; 100 are allowed.");
-                    }
-                    if (called.getName().equals("deleteIf")) {
-                        Expect.that(
-                                "calls",
-                                deleted.add((String) arguments[0]),
-                                "A chunk is deleted twice in one collection.");
-                    }
-                    try {
-                        return called.invoke(port, arguments);
-                    } catch (InvocationTargetException thrown) {
-                        throw thrown.getCause();
-                    }
-                }));
     }
 
     @Test
@@ -452,14 +406,14 @@ final class Collecting {
         office.commit(Cloud.owner(), Office.deletion("c", 1, "c2"));
         office.store("fresh");
         collectNow(solution, cloud);
-        Expect.equal("garbage", "The chunks right after the commits", 5, cloud.blobs().all().size());
+        Require.equal("garbage", "The number of chunks right after the commits", 5, cloud.blobs().all().size());
         rest(solution, cloud);
-        Expect.equal(
+        Require.equal(
                 "garbage",
-                "The chunks that are left of 'second', 'shared', 'only' and two that nobody needs",
+                "The number of chunks that are left of 'second', 'shared', 'only' and two that nobody needs",
                 3,
                 cloud.blobs().all().size());
-        Expect.equal(
+        Require.equal(
                 "J1",
                 "The file that was not touched",
                 Cloud.DIGEST.sha256(Cloud.bytes("shared")),
@@ -470,9 +424,9 @@ final class Collecting {
         office.store("young");
         world.runFor(SESSION_MS - 1_000);
         collectNow(solution, cloud);
-        Expect.equal("session", "What has become of an upload that is 59 s old", UploadState.OPEN,
+        Require.equal("session", "The state of an upload that is 59 s old", UploadState.OPEN,
                 cloud.store().committed(Schema.UPLOADS, "young").value().state());
-        Expect.equal("garbage", "The chunks, one of them 59 s old", 4, cloud.blobs().all().size());
+        Require.equal("garbage", "The number of chunks, one of them 59 s old", 4, cloud.blobs().all().size());
         world.runFor(240_000);
         Instance patient = world.instance("patient");
         GarbageCollector collector = solution.garbageCollector(
@@ -481,10 +435,11 @@ final class Collecting {
             collector.collect();
             return null;
         }));
-        Expect.equal("session", "What has become of an upload that is 299 s old and has 300 s", UploadState.OPEN,
+        Require.equal("session", "The state of an upload that is 299 s old and has 300 s", UploadState.OPEN,
                 cloud.store().committed(Schema.UPLOADS, "young").value().state());
-        Expect.equal(
-                "garbage", "The chunks, one of them 299 s old, with a grace of 600 s", 4, cloud.blobs().all().size());
+        Require.equal(
+                "garbage", "The number of chunks, one of them 299 s old, with a grace of 600 s", 4,
+                        cloud.blobs().all().size());
     }
 
     private static void collectNow(FileStorageSolution solution, Cloud cloud) {
@@ -493,6 +448,8 @@ final class Collecting {
 
     private static void ends(Cloud cloud, Request<?> collection) {
         cloud.world().runUntil(collection::isAnswered, 60_000);
-        Expect.that("collect", collection.isAnswered(), "A collection does not end (" + collection.state() + ").");
+        Require.that("collect", collection.isAnswered(),
+                "A collection in which nothing went wrong did not end.",
+                "A collection does not end (" + collection.state() + ").");
     }
 }

@@ -1,8 +1,8 @@
 package dev.assay.labs.filestorage.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Returned;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Submission;
@@ -29,6 +29,8 @@ import dev.assay.labs.filestorage.ShareRow;
 import dev.assay.labs.filestorage.UploadRow;
 import dev.assay.labs.filestorage.UploadState;
 import dev.assay.labs.filestorage.testbed.Cloud;
+import dev.assay.labs.filestorage.testbed.Office;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
@@ -62,7 +64,7 @@ final class Commits {
     }
 
     static void is(String what, Object expected, Object actual) {
-        Expect.equal("commit", what, expected, actual);
+        Require.equal("commit", FixedText.of(what, ": the result"), what, expected, actual);
     }
 
     @Test
@@ -193,6 +195,7 @@ final class Commits {
         is("Two changes after the fourth", all.subList(4, 6), office.changes(ANN, 4, 2));
         is("The changes after the last", List.of(), office.changes(ANN, 11, 5));
         is("The changes after one that is not there yet", List.of(), office.changes(ANN, 99, 5));
+        is("The changes after Long.MAX_VALUE", List.of(), office.changes(ANN, Long.MAX_VALUE, 5));
         is(
                 "The changes of another namespace",
                 List.of(new Change(1, "h", new FileEntry(1, Cloud.manifest(new byte[0])))),
@@ -264,7 +267,10 @@ final class Commits {
                             }
                         } while (result instanceof CommitResult.Conflict);
                         if (!(result instanceof Committed committed)) {
-                            throw new Violation("commit", "A commit by the book answers " + result + ".");
+                            throw Violation.of("commit",
+                                    "A valid commit that ran concurrently with others answered neither Committed nor"
+                                            + " Conflict.",
+                                    "A commit by the book answers " + result + ".");
                         }
                         base[file] = committed.version();
                         done.add(committed);
@@ -275,15 +281,16 @@ final class Commits {
             Set<Long> told = new TreeSet<>();
             for (Request<List<Committed>> writer : writers) {
                 for (Committed committed : office.answer(writer)) {
-                    Expect.that(
+                    Require.that(
                             "J5",
                             told.add(committed.seq()),
+                            "Two commits were given the same place in the journal.",
                             "Two commits were told that they are entry " + committed.seq() + " of the journal.");
                 }
             }
             List<Change> changes = office.changes(ANN, 0, 500);
-            Expect.equal("J5", "The entries of the journal after 20 commits", 20, changes.size());
-            Expect.equal("J5", "The entries that commits were told of", 20, told.size());
+            Require.equal("J5", "The entries of the journal after 20 commits", 20, changes.size());
+            Require.equal("J5", "The entries that commits were told of", 20, told.size());
         });
         slower(solution);
     }
@@ -309,7 +316,7 @@ final class Commits {
         Request<CommitResult> asked = slow.instance().begin(
                 "commit", () -> slow.service().commit(ANN, Office.edit("f", 0, "same", "slow", "slow")));
         office.world().runUntil(() -> asked.state() != Request.State.RUNNING, 600_000);
-        Expect.that(
+        Require.that(
                 "answer",
                 asked.isAnswered() && asked.result() instanceof Committed,
                 "A commit does not come about because ten others were faster, one after the other.");
@@ -397,7 +404,7 @@ final class Commits {
         Instance owner = office.world().instance("owner");
         demotion.add(() ->
                 owner.begin("demote", () -> store.replace(Schema.SHARES, share, 1, new ShareRow(Role.VIEWER))));
-        store.onCommit(changes -> Expect.that(
+        store.onCommit(changes -> Require.that(
                 "commit",
                 store.committed(Schema.SHARES, share).value().role() == Role.EDITOR
                         || changes.stream().noneMatch(change -> change.table().equals(Schema.FILES.name())),
@@ -441,9 +448,10 @@ final class Commits {
                 for (int i = 0; i < 400 && seen.size() < 12; i++) {
                     List<Change> page =
                             desk.service().changes(ANN, Cloud.NS, seen.isEmpty() ? 0 : seen.getLast(), limit);
-                    Expect.that(
+                    Require.that(
                             "changes",
                             page.size() <= limit,
+                            "changes returned more entries than its limit.",
                             page.size() + " changes come where " + limit + " were asked for.");
                     page.forEach(change -> seen.add(change.seq()));
                     desk.instance().time().sleep(10);
@@ -452,9 +460,11 @@ final class Commits {
             });
             List<Long> seen = office.answer(reader);
             for (int i = 0; i < seen.size(); i++) {
-                Expect.equal("changes", "The change that a reader sees after " + i, i + 1L, seen.get(i));
+                Require.equal("changes",
+                        "While others committed, the next change that a reader saw",
+                        "The change that a reader sees after " + i, i + 1L, seen.get(i));
             }
-            Expect.equal("changes", "The changes that a reader sees of twelve", 12, seen.size());
+            Require.equal("changes", "The changes that a reader sees of twelve", 12, seen.size());
         });
     }
 
@@ -477,7 +487,9 @@ final class Commits {
         is("A commit of four chunks", new Committed(1, 2),
                 office.commit(eve, new CommitRequest(Cloud.NS, "f", 0, Office.manifest(contents), "op", "up")));
         int calls = office.world().calls().size() - before;
-        Expect.that("calls", calls <= 12, "A commit of four chunks takes " + calls + " port calls, 12 are allowed.");
+        Require.that("calls", calls <= 12,
+                "A commit made more than eight port calls plus one for each chunk.",
+                "A commit of four chunks takes " + calls + " port calls, 12 are allowed.");
         Wake wake = office.ask("listen", () -> channel.await(1_000));
         is("What a listener hears after a commit", new Wake.Event(Cloud.NS, new NamespaceChanged(Cloud.NS, 2)), wake);
         office.commit(eve, new CommitRequest(Cloud.NS, "f", 0, Office.manifest(contents), "op", "up"));
@@ -485,9 +497,10 @@ final class Commits {
         office.changes(eve, 0, 500);
         List<PortCall> made = office.world().calls().subList(before, office.world().calls().size());
         long scans = made.stream().filter(call -> call.operation().startsWith("scan")).count();
-        Expect.that(
+        Require.that(
                 "calls",
                 scans == 1 && made.size() <= 6,
+                "changes did not make exactly one scan and at most six port calls.",
                 "changes takes " + scans + " scans and " + made.size() + " port calls; 1 and 6 are allowed.");
 
         Faults silent = call -> call.port().equals("notifier") ? new Fault.Refused() : Faults.NONE;
@@ -504,7 +517,8 @@ final class Commits {
             return Faults.NONE;
         }), 1_000);
         office[0].put(ANN, "f", 0, "x", "op");
-        Expect.that("commit", !isEarly[0], "A change is published before it is committed: who asks then finds nothing.");
+        Require.that("commit", !isEarly[0],
+                "A change is published before it is committed: who asks then finds nothing.");
     }
 
     @Test
@@ -544,9 +558,10 @@ final class Commits {
         Request<?> asked =
                 desk.instance().begin("commit", () -> desk.service().commit(ANN, Office.deletion("a", 0, "o")));
         dead.world().runUntil(() -> asked.state() != Request.State.RUNNING, 600_000);
-        Expect.that(
+        Require.that(
                 "answer",
                 asked.state() == Request.State.FAILED,
+                "Every port call failed, and commit did not let the port's exception escape after eight failures.",
                 "When no call ever works, a commit is " + asked.state()
                         + "; it must let the port's exception escape after eight tries.");
         Faults lost = call -> call.port().equals("blobs") ? new Fault.LostRequest() : Faults.NONE;
@@ -556,7 +571,9 @@ final class Commits {
         other.instance().begin("commit", () -> other.service().commit(ANN, Office.edit("a", 0, "x", "o", "u")));
         full.world().runFor(600_000);
         long tries = full.world().calls().stream().filter(call -> call.port().equals("blobs")).count();
-        Expect.that("answer", tries <= 8, "A commit asks for its only chunk " + tries + " times; 8 are allowed.");
+        Require.that("answer", tries <= 8,
+                "A commit went on after its eighth failed port call.",
+                "A commit asks for its only chunk " + tries + " times; 8 are allowed.");
     }
 
     @Test
@@ -572,6 +589,6 @@ final class Commits {
     }
 
     private static void refused(String what, Runnable call) {
-        Expect.refused("A call with " + what, IllegalArgumentException.class, call);
+        Require.refused(FixedText.of("A call with ", what), IllegalArgumentException.class, call);
     }
 }

@@ -1,9 +1,10 @@
 package dev.assay.labs.filestorage.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
+import dev.assay.exam.Submission;
 import dev.assay.labs.filestorage.Change;
 import dev.assay.labs.filestorage.FileEntry;
 import dev.assay.labs.filestorage.FileStorageSolution;
@@ -12,6 +13,9 @@ import dev.assay.labs.filestorage.NamespaceRow;
 import dev.assay.labs.filestorage.Schema;
 import dev.assay.labs.filestorage.testbed.Cloud;
 import dev.assay.labs.filestorage.testbed.Device;
+import dev.assay.labs.filestorage.testbed.Household;
+import dev.assay.labs.filestorage.testbed.Office;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
@@ -34,7 +38,8 @@ final class Devices {
 
     private static Household household(FileStorageSolution solution, Schedule schedule, Faults faults, int size) {
         return new Household(
-                solution, new World(Office.setup(solution, schedule).withFaults(faults)), schedule, size, RPC);
+                solution, Submission.reference(FileStorageSolution.class), new World(Office.setup(solution,
+                        schedule).withFaults(faults)), schedule, size, RPC);
     }
 
     @Test
@@ -48,7 +53,7 @@ final class Devices {
     void sequential(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("users");
-            Household.Trouble trouble = new Household.Trouble(schedule, 12, 0);
+            Trouble trouble = new Trouble(schedule, 12, 0);
             Household household = household(solution, schedule, trouble, 2).syncEvery(1_500);
             for (int i = 0; i < 10; i++) {
                 int device = random.nextInt(2);
@@ -89,7 +94,7 @@ final class Devices {
         household.requireConverged();
     }
 
-    private static void together(FileStorageSolution solution, Schedule schedule, Household.Trouble trouble) {
+    private static void together(FileStorageSolution solution, Schedule schedule, Trouble trouble) {
         RandomStream random = schedule.stream("users");
         int size = 2 + random.nextInt(2);
         Household household = household(solution, schedule, trouble, size).syncEvery(1_000);
@@ -113,7 +118,7 @@ final class Devices {
         trouble.end();
         household.world().runFor(60_000);
         household.requireConverged();
-        Expect.that("J4", household.copies() <= 12L * size, "There are more copies than edits.");
+        Require.that("J4", household.copies() <= 12L * size, "There are more copies than edits.");
     }
 
     @Test
@@ -126,7 +131,7 @@ final class Devices {
             hint = "The user saves while you download. Who replaces a file must say what he thinks is there.",
             keeps = "the whole of a device against the whole of a service: the parts have to fit together")
     void concurrent(FileStorageSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> together(solution, schedule, new Household.Trouble(schedule, 0, 0)));
+        schedules.forEach(schedule -> together(solution, schedule, new Trouble(schedule, 0, 0)));
         twice(solution);
         new SyncScripts(solution).pullsBeforeItPushes();
     }
@@ -141,7 +146,7 @@ final class Devices {
         }
         household.save(0, "f");
         household.syncAll(3);
-        Expect.equal("J2", "The copies of two files that were edited on both sides", 2L, household.copies());
+        Require.equal("J2", "The copies of two files that were edited on both sides", 2L, household.copies());
         for (int i = 0; i < 2; i++) {
             household.save(0, "f");
             household.sync(0);
@@ -158,9 +163,10 @@ final class Devices {
                 household.syncAll(3);
             }
         }
-        household.cloud().tree().keySet().forEach(path -> Expect.that(
+        household.cloud().tree().keySet().forEach(path -> Require.that(
                 "path",
                 path.length() <= LONGEST_PATH,
+                "A device committed a path of more than 150 characters.",
                 "A path has " + path.length() + " characters; " + LONGEST_PATH + " are allowed."));
     }
 
@@ -172,7 +178,7 @@ final class Devices {
             schedules = 16,
             hint = "What you are about to do stands on the disk before you do it; what you have done, after.")
     void hostile(FileStorageSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> together(solution, schedule, new Household.Trouble(schedule, 10, 10)));
+        schedules.forEach(schedule -> together(solution, schedule, new Trouble(schedule, 10, 10)));
         for (Fault death : List.of(new Fault.CrashBefore(), new Fault.CrashAfter())) {
             for (Scene scene : List.of(Scene.EDITED_ON_BOTH_SIDES, Scene.EDITED_HERE)) {
                 boolean wasDone = true;
@@ -194,7 +200,7 @@ final class Devices {
     void alone(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("users");
-            Household.Trouble trouble = new Household.Trouble(schedule, 20, 20);
+            Trouble trouble = new Trouble(schedule, 20, 20);
             Household household = household(solution, schedule, trouble, 2).syncEvery(700);
             for (int i = 0; i < 20; i++) {
                 String path = "f" + random.nextInt(2);
@@ -211,14 +217,20 @@ final class Devices {
     // --------------------------------------------------------------------------- the user acts in the middle of a sync
 
     private enum Scene {
-        EDITED_THERE,
-        DELETED_THERE,
-        EDITED_ON_BOTH_SIDES,
-        EDITED_HERE,
-        DELETED_HERE,
-        NEW_THERE,
-        EDITED_HERE_DELETED_THERE,
-        DELETED_HERE_EDITED_THERE
+        EDITED_THERE("edited there"),
+        DELETED_THERE("deleted there"),
+        EDITED_ON_BOTH_SIDES("edited on both sides"),
+        EDITED_HERE("edited here"),
+        DELETED_HERE("deleted here"),
+        NEW_THERE("new there"),
+        EDITED_HERE_DELETED_THERE("edited here and deleted there"),
+        DELETED_HERE_EDITED_THERE("deleted here and edited there");
+
+        private final String inWords;
+
+        Scene(String inWords) {
+            this.inWords = inWords;
+        }
     }
 
     @Test
@@ -292,11 +304,8 @@ final class Devices {
         try {
             household.requireConverged();
         } catch (Violation violation) {
-            throw new Violation(
-                    violation.rule(),
-                    violation.sentence() + " (A file was "
-                            + scene.name().toLowerCase(java.util.Locale.ROOT).replace('_', ' ') + "; the other device "
-                            + how + ".)");
+            String situation = FixedText.of("a file was ", scene.inWords, "; the other device ", how);
+            throw violation.during(situation, situation);
         }
         return wasDone[0];
     }
@@ -334,19 +343,20 @@ final class Devices {
         household.sync(0);
         lose(household, "f", 0);
         lose(household, "f", 1);
-        Expect.that(
+        Require.that(
                 "gone",
                 household.cloud().tree().get("f").equals(gone),
                 "A device does not commit what its user saved.");
         for (int i = 0; i < 2; i++) {
             Request<?> sync = household.sync(1);
-            Expect.that(
+            Require.that(
                     "gone",
                     sync.isAnswered(),
+                    "syncOnce did not end normally when a chunk was gone. It must skip that change.",
                     "When a chunk is gone, syncOnce ends without an answer (" + sync.state() + ").");
         }
         Device other = household.device(1);
-        Expect.that(
+        Require.that(
                 "gone",
                 other.folder().shown("g") != null,
                 "A file whose chunks are there does not come, because a chunk of another one is gone.");

@@ -1,8 +1,8 @@
 package dev.assay.labs.filestorage.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.labs.filestorage.Estimates;
 import dev.assay.labs.filestorage.FileStorageSolution;
 import org.junit.jupiter.api.Test;
@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Test;
 @Part(id = "Q", title = "Capacity questions")
 final class Questions {
     private static void within(String question, double expected, double tolerance, double answer) {
-        Expect.that("estimate", Math.abs(answer - expected) <= tolerance, question + ": " + answer + " is not right.");
+        Require.that("estimate", Math.abs(answer - expected) <= tolerance,
+                "An estimate was outside its tolerance.",
+                question + ": " + answer + " is not right.");
     }
 
     private static void percent(String question, double expected, double answer) {
@@ -41,22 +43,22 @@ final class Questions {
     @Check(id = "Q3", title = "Parts and objects", points = 1, hint = "Round up.")
     void parts(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();
-        Expect.equal(
+        Require.equal(
                 "estimate",
                 "The largest object of 10,000 parts of 5 MiB",
                 52_428_800_000L,
                 estimates.maxObjectBytes(5 << 20, 10_000));
-        Expect.equal(
+        Require.equal(
                 "estimate",
                 "The largest object of 10,000 parts of 5 GiB",
                 53_687_091_200_000L,
                 estimates.maxObjectBytes(5L << 30, 10_000));
-        Expect.equal(
+        Require.equal(
                 "estimate",
                 "The least part for 1 TiB in 10,000",
                 109_951_163L,
                 estimates.minPartBytes(1L << 40, 10_000));
-        Expect.equal("estimate", "The least part for 1,000 bytes in 10", 100L, estimates.minPartBytes(1_000, 10));
+        Require.equal("estimate", "The least part for 1,000 bytes in 10", 100L, estimates.minPartBytes(1_000, 10));
     }
 
     @Test

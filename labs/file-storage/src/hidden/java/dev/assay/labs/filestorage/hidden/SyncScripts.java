@@ -1,9 +1,12 @@
 package dev.assay.labs.filestorage.hidden;
 
-import dev.assay.exam.Expect;
+import dev.assay.exam.Require;
+import dev.assay.exam.Submission;
 import dev.assay.labs.filestorage.ConflictNames;
 import dev.assay.labs.filestorage.FileStorageSolution;
 import dev.assay.labs.filestorage.testbed.Cloud;
+import dev.assay.labs.filestorage.testbed.Household;
+import dev.assay.labs.filestorage.testbed.Office;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
@@ -21,7 +24,8 @@ final class SyncScripts {
     SyncScripts(FileStorageSolution solution) {
         Schedule schedule = Schedule.of(1);
         World world = new World(Office.setup(solution, schedule).withFaults(call -> faults.at(call)));
-        household = new Household(solution, world, schedule, 2, Latency.millis(1, 2));
+        household = new Household(
+                solution, Submission.reference(FileStorageSolution.class), world, schedule, 2, Latency.millis(1, 2));
         household.save(0, PATH, "first", "edit that both devices begin with");
         household.syncAll(2);
     }
@@ -29,7 +33,7 @@ final class SyncScripts {
     void deletionStays() {
         household.remove(0, PATH);
         household.syncAll(3);
-        Expect.that("deletion", household.cloud().tree().isEmpty(),
+        Require.that("deletion", household.cloud().tree().isEmpty(),
                 "A file that one user deleted, and nobody edited, is still at the service or has come back.");
         household.requireConverged();
     }
@@ -39,7 +43,7 @@ final class SyncScripts {
         household.sync(1);
         household.save(0, PATH);
         household.syncAll(3);
-        Expect.that("J4", household.copies() == 0,
+        Require.that("J4", household.copies() == 0,
                 "One user saved a file without changing it, and another user's edit became a conflict copy.");
         household.requireConverged();
     }
@@ -48,7 +52,7 @@ final class SyncScripts {
         household.save(0, PATH, "second", "edit that both users make");
         household.save(1, PATH, "second", "edit that both users make");
         household.syncAll(3);
-        Expect.that("J4", household.copies() == 0, "Two users saved the same content, and there is a conflict copy.");
+        Require.that("J4", household.copies() == 0, "Two users saved the same content, and there is a conflict copy.");
         household.requireConverged();
     }
 
@@ -57,7 +61,7 @@ final class SyncScripts {
         household.sync(0);
         household.save(1, PATH);
         household.sync(1);
-        Expect.that("order", household.cloud().tree().containsKey(PATH),
+        Require.that("order", household.cloud().tree().containsKey(PATH),
                 "A file was deleted there and edited here; after one undisturbed syncOnce the edit is not committed.");
     }
 

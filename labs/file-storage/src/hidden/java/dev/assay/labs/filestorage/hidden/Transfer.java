@@ -1,8 +1,8 @@
 package dev.assay.labs.filestorage.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Returned;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Submission;
@@ -11,18 +11,17 @@ import dev.assay.kit.port.PortException;
 import dev.assay.kit.port.Unavailable;
 import dev.assay.labs.filestorage.CdcParams;
 import dev.assay.labs.filestorage.Chunker;
-import dev.assay.labs.filestorage.CopyPart;
 import dev.assay.labs.filestorage.DataPlane;
 import dev.assay.labs.filestorage.FileChunk;
 import dev.assay.labs.filestorage.FileService;
 import dev.assay.labs.filestorage.FileStorageSolution;
 import dev.assay.labs.filestorage.Manifest;
 import dev.assay.labs.filestorage.PartLimits;
-import dev.assay.labs.filestorage.PartOp;
 import dev.assay.labs.filestorage.Schema;
-import dev.assay.labs.filestorage.UploadPart;
 import dev.assay.labs.filestorage.testbed.Cloud;
+import dev.assay.labs.filestorage.testbed.Cuts;
 import dev.assay.labs.filestorage.testbed.Line;
+import dev.assay.labs.filestorage.testbed.Plans;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
@@ -50,120 +49,6 @@ final class Transfer {
     private static final PartLimits S3 = new PartLimits(5 << 20, 5L << 30, 10_000);
 
     // ------------------------------------------------------------------------------------------------------- plans
-
-    private static long length(List<FileChunk> file) {
-        return file.stream().mapToLong(FileChunk::length).sum();
-    }
-
-    /** Where in a file an offset lies. */
-    private static final class Cursor {
-        private final List<FileChunk> file;
-        private final long[] ends;
-        private int index;
-        private long at;
-
-        Cursor(List<FileChunk> file) {
-            this.file = file;
-            this.ends = new long[file.size()];
-            long end = 0;
-            for (int i = 0; i < ends.length; i++) {
-                end += file.get(i).length();
-                ends[i] = end;
-            }
-        }
-
-        void to(long offset) {
-            at = offset;
-            int found = Arrays.binarySearch(ends, offset);
-            index = found >= 0 ? found + 1 : -found - 1;
-        }
-
-        FileChunk chunk() {
-            return file.get(index);
-        }
-
-        long inner() {
-            return at - (ends[index] - chunk().length());
-        }
-
-        void skip(long bytes) {
-            to(at + bytes);
-        }
-    }
-
-    /** Requires that a plan keeps to the limits and makes the new file; how many bytes it sends. */
-    private static long sent(List<PartOp> plan, List<FileChunk> before, List<FileChunk> after, PartLimits limits) {
-        Expect.that(
-                "plan",
-                plan.size() <= limits.maxParts(),
-                "The plan has " + plan.size() + " parts, " + limits.maxParts() + " are allowed.");
-        long total = length(before);
-        long wanted = length(after);
-        Cursor source = new Cursor(before);
-        Cursor target = new Cursor(after);
-        long at = 0;
-        long sent = 0;
-        for (int i = 0; i < plan.size(); i++) {
-            PartOp part = plan.get(i);
-            int number = i + 1;
-            Expect.that(
-                    "plan",
-                    part.length() >= 1 && part.length() <= limits.maxPart(),
-                    "Part " + number + " has " + part.length() + " bytes; " + limits.maxPart() + " are allowed.");
-            Expect.that(
-                    "plan",
-                    part.length() >= limits.minPart() || i == plan.size() - 1,
-                    "Part " + number + " has " + part.length() + " bytes; only the last part may have fewer than "
-                            + limits.minPart() + ".");
-            Expect.that(
-                    "plan",
-                    at + part.length() <= wanted,
-                    "Part " + number + " goes beyond the end of the new file.");
-            if (part instanceof UploadPart upload) {
-                Expect.that(
-                        "plan",
-                        upload.targetOffset() == at,
-                        "Part " + number + " is for offset " + upload.targetOffset() + ", but stands at " + at + ".");
-                sent += upload.length();
-            } else if (part instanceof CopyPart copy) {
-                Expect.that("plan", copy.sourceOffset() >= 0 && copy.sourceOffset() + copy.length() <= total,
-                        "Part " + number + " copies what is not in the old file.");
-                target.to(at);
-                source.to(copy.sourceOffset());
-                for (long left = copy.length(); left > 0; ) {
-                    Expect.that(
-                            "plan",
-                            source.chunk().hash().equals(target.chunk().hash()) && source.inner() == target.inner(),
-                            "Part " + number + " copies other bytes than the new file has at " + target.at + ".");
-                    long step = Math.min(left, source.chunk().length() - source.inner());
-                    source.skip(step);
-                    target.skip(step);
-                    left -= step;
-                }
-            }
-            at += part.length();
-        }
-        Expect.that(
-                "plan",
-                at == wanted,
-                "The parts make " + at + " bytes; the new file has " + wanted + ".");
-        return sent;
-    }
-
-    private static List<PartOp> plan(
-            FileStorageSolution solution, List<FileChunk> before, List<FileChunk> after, PartLimits limits) {
-        return Returned.list(
-                "A plan", PartOp.class, solution.partPlanner().plan(List.copyOf(before), List.copyOf(after), limits));
-    }
-
-    private static void exact(
-            FileStorageSolution solution, List<FileChunk> before, List<FileChunk> after, PartLimits limits) {
-        Set<String> known = new HashSet<>();
-        before.forEach(chunk -> known.add(chunk.hash()));
-        long least = after.stream().filter(chunk -> !known.contains(chunk.hash())).mapToLong(FileChunk::length).sum();
-        long sent = sent(plan(solution, before, after, limits), before, after, limits);
-        Expect.that("plan", sent == least, "The plan uploads " + sent + " bytes, " + least + " suffice.");
-    }
 
     private static List<FileChunk> file(int chunk, int last, String... hashes) {
         List<FileChunk> file = new ArrayList<>();
@@ -215,14 +100,14 @@ final class Transfer {
             if (random.nextInt(2) == 0) {
                 before.add(new FileChunk("short", 1 + random.nextInt(chunk - 1)));
             }
-            exact(solution, before, changed(random, before, chunk), S3);
+            Plans.exact(solution, before, changed(random, before, chunk), S3);
         });
         int c = 5 << 20;
-        exact(solution, file(c, c, "a", "b"), List.of(), S3);
-        exact(solution, List.of(), file(c, 7, "a", "b"), S3);
-        exact(solution, file(c, c, "a", "b", "c"), file(c, c, "c", "b", "a"), S3);
-        exact(solution, file(c, 9, "a", "b", "s"), file(c, 9, "s"), S3);
-        exact(solution, file(c, 9, "a", "s"), file(c, 12, "a", "t"), S3);
+        Plans.exact(solution, file(c, c, "a", "b"), List.of(), S3);
+        Plans.exact(solution, List.of(), file(c, 7, "a", "b"), S3);
+        Plans.exact(solution, file(c, c, "a", "b", "c"), file(c, c, "c", "b", "a"), S3);
+        Plans.exact(solution, file(c, 9, "a", "b", "s"), file(c, 9, "s"), S3);
+        Plans.exact(solution, file(c, 9, "a", "s"), file(c, 12, "a", "t"), S3);
     }
 
     @Test
@@ -235,50 +120,52 @@ final class Transfer {
     void limits(FileStorageSolution solution) {
         int c = 5 << 20;
         List<FileChunk> large = IntStream.range(0, 12_288).mapToObj(i -> new FileChunk("c" + i, c)).toList();
-        exact(solution, large, large, S3);
-        exact(solution, List.of(), large, S3);
+        Plans.exact(solution, large, large, S3);
+        Plans.exact(solution, List.of(), large, S3);
         List<FileChunk> edited = new ArrayList<>(large);
         for (int i = 0; i < 4_000; i++) {
             edited.set(i * 3, new FileChunk("n" + i, c));
         }
-        exact(solution, large, edited, S3);
+        Plans.exact(solution, large, edited, S3);
         int giant = (1 << 30) - 4_096;
         List<FileChunk> giants = IntStream.range(0, 23).mapToObj(i -> new FileChunk("g" + i, giant)).toList();
-        exact(solution, giants, giants, S3);
-        exact(solution, List.of(), giants, S3);
+        Plans.exact(solution, giants, giants, S3);
+        Plans.exact(solution, List.of(), giants, S3);
         PartLimits odd = new PartLimits(10, 25, 100);
         List<FileChunk> eight = file(10, 10, "a", "b", "c", "d", "e", "f", "g", "h");
-        exact(solution, eight, eight, odd);
-        exact(solution, List.of(), eight, odd);
-        exact(solution, file(10, 3, "a", "b", "c", "s"), file(10, 4, "a", "b", "c", "n", "m", "t"), odd);
+        Plans.exact(solution, eight, eight, odd);
+        Plans.exact(solution, List.of(), eight, odd);
+        Plans.exact(solution, file(10, 3, "a", "b", "c", "s"), file(10, 4, "a", "b", "c", "n", "m", "t"), odd);
         List<FileChunk> mixed = new ArrayList<>(eight);
         mixed.addAll(file(10, 10, "x", "y", "z", "w"));
         mixed.addAll(eight);
         mixed.add(new FileChunk("end", 1));
-        exact(solution, eight, mixed, odd);
-        exact(
+        Plans.exact(solution, eight, mixed, odd);
+        Plans.exact(
                 solution,
                 file(10, 10, "o", "a", "p", "a", "b"),
                 file(10, 10, "a", "b", "a"),
                 new PartLimits(10, 1_000, 2));
         tight(solution, file(10, 10, "a", "x", "b", "c", "y", "d", "z", "e", "f"), eight.subList(0, 6), 3);
         tight(solution, List.of(), eight.subList(0, 5), 2);
-        exact(solution, eight, mixed, new PartLimits(10, 10, 100));
+        Plans.exact(solution, eight, mixed, new PartLimits(10, 10, 100));
         List<FileChunk> again = file(10, 10, "a", "b", "a");
-        exact(solution, file(10, 10, "a", "b", "p", "a", "o"), again, new PartLimits(10, 1_000, 2));
-        exact(solution, file(10, 10, "o", "a", "p", "a", "b"), again, new PartLimits(10, 20, 2));
+        Plans.exact(solution, file(10, 10, "a", "b", "p", "a", "o"), again, new PartLimits(10, 1_000, 2));
+        Plans.exact(solution, file(10, 10, "o", "a", "p", "a", "b"), again, new PartLimits(10, 20, 2));
         tight(solution, eight, file(10, 10, "a", "b", "e", "f", "1", "h", "c", "d"), 4);
         List<FileChunk> striped = file(10, 10, "a", "1", "b", "2", "c", "3", "d", "4", "e", "5", "f", "6");
         PartLimits few = new PartLimits(10, 60, 9);
-        long sent = sent(plan(solution, eight, striped, few), eight, striped, few);
-        Expect.that("plan", sent <= 90, "With at most 9 parts, the plan uploads " + sent + " bytes; 80 suffice.");
+        long sent = Plans.sent(Plans.plan(solution, eight, striped, few), eight, striped, few);
+        Require.that("plan", sent <= 90,
+                "maxParts forced a plan to upload some old chunks, and it uploaded many more than necessary.",
+                "With at most 9 parts, the plan uploads " + sent + " bytes; 80 suffice.");
     }
 
     /** A plan exists, although few neighbours or none fit into one part. */
     private static void tight(
             FileStorageSolution solution, List<FileChunk> before, List<FileChunk> after, int maxParts) {
         PartLimits limits = new PartLimits(10, 25, maxParts);
-        sent(plan(solution, before, after, limits), before, after, limits);
+        Plans.sent(Plans.plan(solution, before, after, limits), before, after, limits);
     }
 
     // ----------------------------------------------------------------------------------------------------- uploads
@@ -329,25 +216,28 @@ final class Transfer {
                     go();
                 }
             }
-            throw new Violation(
+            throw Violation.of(
                     "upload",
                     "An upload does not come to an end, although every call after the first trouble is answered.");
         }
 
         void require(Manifest manifest) {
-            Expect.that("API", manifest != null, "upload answers null.");
-            Expect.equal("manifest", "The manifest's hash", Cloud.DIGEST.sha256(content), manifest.hash());
-            Expect.equal("manifest", "The manifest's size", (long) content.length, manifest.size());
+            Require.that("API", manifest != null, "upload answers null.");
+            Require.equal("manifest", "The manifest's hash", Cloud.DIGEST.sha256(content), manifest.hash());
+            Require.equal("manifest", "The manifest's size", (long) content.length, manifest.size());
             int from = 0;
             int[] cuts = chunker.cuts(content);
             List<FileChunk> chunks = Returned.list("The manifest's chunks", FileChunk.class, manifest.chunks());
-            Expect.equal("manifest", "The number of chunks", cuts.length, chunks.size());
+            Require.equal("manifest", "The number of chunks", cuts.length, chunks.size());
             for (int i = 0; i < cuts.length; i++) {
                 String hash = Cloud.DIGEST.sha256(content, from, cuts[i]);
-                Expect.equal("manifest", "Chunk " + i, new FileChunk(hash, cuts[i] - from), chunks.get(i));
-                Expect.that(
+                Require.equal("manifest",
+                        "The hash or length of a chunk in the manifest",
+                        "Chunk " + i, new FileChunk(hash, cuts[i] - from), chunks.get(i));
+                Require.that(
                         "upload",
                         cloud.blobs().has(Schema.chunkKey(hash)),
+                        "After an upload, one of its chunks was not stored.",
                         "After the upload, chunk " + i + " is not stored.");
                 from = cuts[i];
             }
@@ -363,16 +253,17 @@ final class Transfer {
                     + " in all.")
     void interrupted(FileStorageSolution solution) {
         Chunker chunker = reference().fixedChunker(4_096);
-        byte[] content = Chunking.random(Schedule.of(5).stream("content"), 40_000);
+        byte[] content = Cuts.random(Schedule.of(5).stream("content"), 40_000);
         World.Setup setup = World.Setup.quiet(Schedule.of(1), solution.getClass().getPackageName());
         new Explorer(setup).everyCall(Fault.COMMON, world -> {
             Patient patient = new Patient(solution, world, chunker, content);
             Manifest manifest = patient.through();
             patient.require(manifest);
             long sent = patient.line.bytesSent();
-            Expect.that(
+            Require.that(
                     "J7",
                     sent <= content.length + 4_096L,
+                    "After an interruption, an upload sent chunks again that had already arrived.",
                     "After one interruption " + sent + " bytes of chunks were sent in all; the file has "
                             + content.length + ".");
         });
@@ -387,21 +278,21 @@ final class Transfer {
     void once(FileStorageSolution solution) {
         World.Setup setup = World.Setup.quiet(Schedule.of(1), solution.getClass().getPackageName());
         Chunker fixed = reference().fixedChunker(1_000);
-        byte[] content = Chunking.random(Schedule.of(6).stream("content"), 5_000);
+        byte[] content = Cuts.random(Schedule.of(6).stream("content"), 5_000);
         byte[] repeated = Arrays.copyOf(content, 10_000);
         System.arraycopy(content, 0, repeated, 5_000, 5_000);
         Patient patient = new Patient(solution, new World(setup), fixed, repeated);
         patient.require(patient.through());
-        Expect.equal(
+        Require.equal(
                 "J7",
                 "The bytes sent of a file of ten chunks, of which five are the others again",
                 5_000L,
                 patient.line.bytesSent());
         patient.require(patient.through());
-        Expect.equal("J7", "The bytes sent when the same content is uploaded again", 5_000L, patient.line.bytesSent());
+        Require.equal("J7", "The bytes sent when the same content is uploaded again", 5_000L, patient.line.bytesSent());
 
         Chunker cdc = reference().contentChunker(new CdcParams(2_048, 8_192, 65_536));
-        byte[] large = Chunking.random(Schedule.of(7).stream("content"), 512 << 10);
+        byte[] large = Cuts.random(Schedule.of(7).stream("content"), 512 << 10);
         Patient first = new Patient(solution, new World(setup), cdc, large);
         first.through();
         byte[] edited = Arrays.copyOf(large, large.length + 1);
@@ -414,8 +305,10 @@ final class Transfer {
                         && first.world.runUntil(next::isAnswered, 60_000)
                 ? next.result()
                 : null;
-        Expect.that("upload", after != null, "An upload does not come to an end.");
-        Expect.that("J7", first.line.bytesSent() - large.length <= 131_072, "One byte was inserted into 512 KiB, and "
+        Require.that("upload", after != null, "An upload does not come to an end.");
+        Require.that("J7", first.line.bytesSent() - large.length <= 131_072,
+                "After one byte was inserted into a large file, an upload sent chunks that were already stored.",
+                "One byte was inserted into 512 KiB, and "
                 + (first.line.bytesSent() - large.length) + " bytes were sent.");
         Patient empty = new Patient(solution, new World(setup), fixed, new byte[0]);
         empty.require(empty.through());
@@ -476,18 +369,19 @@ final class Transfer {
             try {
                 solution.uploader(twice, reference().fixedChunker(4), Cloud.DIGEST).upload("u", content);
             } catch (PortException thrown) {
-                throw new Violation(
+                throw Violation.of(
                         "upload",
+                        "An upload gave up after a call had failed only twice.",
                         "An upload ends with " + thrown.getClass().getSimpleName()
                                 + " after each call went wrong twice.");
             }
-            Expect.equal("upload", "The chunks stored after each call went wrong twice", 2, twice.stored.size());
+            Require.equal("upload", "The chunks stored after each call went wrong twice", 2, twice.stored.size());
             Class<? extends PortException> told = isRefusing ? Unavailable.class : OutcomeUnknown.class;
             Moody asking = new Moody("missing", 3, isRefusing);
-            Expect.refused("An upload that cannot learn what is missing in three tries", told,
+            Require.refused("An upload that cannot learn what is missing in three tries", told,
                     () -> solution.uploader(asking, reference().fixedChunker(4), Cloud.DIGEST).upload("u", content));
             Moody sending = new Moody("put", 3, isRefusing);
-            Expect.refused("An upload of which a chunk cannot be sent in three tries", told,
+            Require.refused("An upload of which a chunk cannot be sent in three tries", told,
                     () -> solution.uploader(sending, reference().fixedChunker(4), Cloud.DIGEST).upload("u", content));
         }
     }
@@ -500,24 +394,24 @@ final class Transfer {
             hint = "IllegalArgumentException.")
     void refusals(FileStorageSolution solution) {
         List<FileChunk> none = List.of();
-        Expect.refused(
+        Require.refused(
                 "No old file",
                 IllegalArgumentException.class,
                 () -> solution.partPlanner().plan(null, none, S3));
-        Expect.refused(
+        Require.refused(
                 "No new file",
                 IllegalArgumentException.class,
                 () -> solution.partPlanner().plan(none, null, S3));
-        Expect.refused(
+        Require.refused(
                 "No limits",
                 IllegalArgumentException.class,
                 () -> solution.partPlanner().plan(none, none, null));
-        Expect.refused("40 bytes in 3 parts of at most 10", IllegalArgumentException.class,
+        Require.refused("40 bytes in 3 parts of at most 10", IllegalArgumentException.class,
                 () -> solution.partPlanner().plan(none, file(10, 10, "a", "b", "c", "d"), new PartLimits(5, 10, 3)));
         Moody data = new Moody("", 0, false);
-        Expect.refused("No upload id", IllegalArgumentException.class,
+        Require.refused("No upload id", IllegalArgumentException.class,
                 () -> solution.uploader(data, reference().fixedChunker(4), Cloud.DIGEST).upload(null, new byte[3]));
-        Expect.refused("No content", IllegalArgumentException.class,
+        Require.refused("No content", IllegalArgumentException.class,
                 () -> solution.uploader(data, reference().fixedChunker(4), Cloud.DIGEST).upload("u", null));
     }
 }

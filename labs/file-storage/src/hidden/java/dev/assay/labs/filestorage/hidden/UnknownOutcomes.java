@@ -1,16 +1,19 @@
 package dev.assay.labs.filestorage.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.labs.filestorage.Caller;
 import dev.assay.labs.filestorage.Change;
 import dev.assay.labs.filestorage.CommitRequest;
 import dev.assay.labs.filestorage.CommitResult;
 import dev.assay.labs.filestorage.Committed;
 import dev.assay.labs.filestorage.FileEntry;
+import dev.assay.labs.filestorage.FileService;
 import dev.assay.labs.filestorage.FileStorageSolution;
 import dev.assay.labs.filestorage.testbed.Cloud;
+import dev.assay.labs.filestorage.testbed.Office;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Explorer;
@@ -22,6 +25,7 @@ import dev.assay.simulator.service.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Calls of an instance of the service that go wrong: what it answers is what has happened. */
@@ -73,7 +77,7 @@ final class UnknownOutcomes {
         Request<CommitResult> asked = desk.instance().begin(
                 "commit", () -> desk.service().commit(ANN, Office.edit("f", 0, "one", "op", "up")));
         office.world().runUntil(() -> asked.state() != Request.State.RUNNING, 120_000);
-        Expect.that("answer", asked.isAnswered(), "After seven calls that went wrong, a commit is not tried again.");
+        Require.that("answer", asked.isAnswered(), "After seven calls that went wrong, a commit is not tried again.");
         List<Long> calls = new ArrayList<>();
         late(solution, setup, 60_000, calls);
         for (long at : calls) {
@@ -82,6 +86,31 @@ final class UnknownOutcomes {
             }
         }
         readings(solution, setup);
+        patience(solution, setup, "openUpload", service -> service.openUpload(ANN, Cloud.NS, "another"));
+        List<String> hashes = List.of(Cloud.DIGEST.sha256(Cloud.bytes("one")));
+        patience(solution, setup, "missing", service -> service.missing(ANN, "up", hashes));
+        patience(solution, setup, "changes", service -> service.changes(ANN, Cloud.NS, 0, 5));
+    }
+
+    /** Every method, and not only commit, goes on after seven failed calls and gives up when all calls fail. */
+    private static void patience(
+            FileStorageSolution solution, World.Setup setup, String method, Function<FileService, ?> call) {
+        for (int failures : new int[] {7, Integer.MAX_VALUE}) {
+            Faults lost = one -> one.instance().equals("instance") && one.index() < failures
+                    ? new Fault.LostRequest()
+                    : Faults.NONE;
+            Office office = new Office(solution, new Cloud(new World(setup.withFaults(lost)), Schedule.of(1)));
+            office.open(ANN, Cloud.NS, "up");
+            Office.Desk desk = office.desk("instance");
+            Request<?> asked = desk.instance().begin(method, () -> call.apply(desk.service()));
+            office.world().runUntil(() -> asked.state() != Request.State.RUNNING, 600_000);
+            Require.that(
+                    "answer",
+                    asked.state() == (failures == 7 ? Request.State.ANSWERED : Request.State.FAILED),
+                    FixedText.of(method, failures == 7
+                            ? " gave up before its eighth failed port call."
+                            : " did not let the port's exception escape although every call failed."));
+        }
     }
 
     /**
@@ -129,7 +158,7 @@ final class UnknownOutcomes {
             String nowhere = Cloud.DIGEST.sha256(Cloud.bytes("nowhere"));
             Set<String> missing = office.answer(desk.instance().begin(
                     "missing", () -> desk.service().missing(ANN, "up2", List.of(there, nowhere))));
-            Expect.that("commit", missing.contains(nowhere), "A chunk that is not stored is not missing.");
+            Require.that("commit", missing.contains(nowhere), "A chunk that is not stored is not missing.");
             List<Change> changes =
                     office.answer(desk.instance().begin("changes", () -> desk.service().changes(ANN, Cloud.NS, 0, 5)));
             Commits.is("The number of changes after one commit", 1, changes.size());
@@ -152,12 +181,14 @@ final class UnknownOutcomes {
                 return asked.result();
             }
             if (asked.state() == Request.State.FAILED) {
-                throw new Violation(
+                throw Violation.of(
                         "answer",
+                        "A commit let a port's exception escape after a single failed call. It must find out what"
+                                + " happened and try again.",
                         "After one call that went wrong, a commit ends with "
                                 + asked.failure().getClass().getSimpleName() + ": find out what has come of it.");
             }
         }
-        throw new Violation("answer", "A commit is never answered.");
+        throw Violation.of("answer", "A commit is never answered.");
     }
 }
