@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.assay.labs.music.HlsWriter;
 import dev.assay.labs.music.Segment;
 import dev.assay.labs.music.Variant;
+import dev.assay.labs.music.testbed.StrictPlaylist;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Violation;
 import io.lindstrom.m3u8.model.MasterPlaylist;

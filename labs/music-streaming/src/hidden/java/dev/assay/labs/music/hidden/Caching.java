@@ -1,22 +1,16 @@
 package dev.assay.labs.music.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Work;
-import dev.assay.labs.music.Body;
-import dev.assay.labs.music.CacheEntry;
 import dev.assay.labs.music.MusicSolution;
 import dev.assay.labs.music.SegmentCache;
+import dev.assay.labs.music.testbed.CacheRules;
 import dev.assay.labs.music.testbed.Crowd;
-import dev.assay.simulator.RandomStream;
-import dev.assay.simulator.Violation;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The cache, alone: what it holds, how often it has what is asked for, and what it costs. */
@@ -39,10 +33,6 @@ final class Caching {
 
     private static final long MOST_GROWTH = 3;
 
-    private static CacheEntry entry(String etag, int length) {
-        return new CacheEntry(200, new Body(etag, length), 1);
-    }
-
     @Test
     @Check(
             id = "C1",
@@ -52,64 +42,16 @@ final class Caching {
             hint = "What is put over an old entry replaces its weight too. What is too large is not kept, nor is what"
                     + " it replaces.")
     void holds(MusicSolution solution, Schedules schedules) {
-        Expect.refused("A capacity of 0", IllegalArgumentException.class, () -> solution.cache(0));
+        Require.refused("A capacity of 0", IllegalArgumentException.class, () -> solution.cache(0));
         SegmentCache any = solution.cache(5);
-        Expect.refused("get(null)", IllegalArgumentException.class, () -> any.get(null));
-        Expect.refused("put(null, entry)", IllegalArgumentException.class, () -> any.put(null, entry("e", 1)));
-        Expect.refused("put(path, null)", IllegalArgumentException.class, () -> any.put("p", null));
+        Require.refused("get(null)", IllegalArgumentException.class, () -> any.get(null));
+        Require.refused("put(null, entry)", IllegalArgumentException.class, () -> any.put(null, CacheRules.entry("e",
+                1)));
+        Require.refused("put(path, null)", IllegalArgumentException.class, () -> any.put("p", null));
         SegmentCache least = solution.cache(1);
-        least.put("p", entry("e", 1));
-        Expect.that("admit", least.get("p").isPresent(), "An empty cache of one byte refuses an entry of one byte.");
-        schedules.forEach(schedule -> {
-            RandomStream random = schedule.stream("cache");
-            long capacity = 1 + random.nextInt(200);
-            int paths = 2 + random.nextInt(30);
-            SegmentCache cache = solution.cache(capacity);
-            Map<String, CacheEntry> last = new HashMap<>();
-            for (int step = 0; step < 250; step++) {
-                String path = "/hls/" + random.nextInt(paths);
-                if (random.chance(500)) {
-                    look(cache, last, path);
-                    continue;
-                }
-                CacheEntry entry = random.chance(100)
-                        ? new CacheEntry(404, null, step)
-                        : entry("e" + step, random.chance(50) ? (int) capacity + random.nextInt(3)
-                        : random.nextInt(1 + (int) capacity / 3));
-                long before = cache.usedBytes() - (last.containsKey(path)
-                        ? cache.get(path).map(CacheEntry::weight).orElse(0L) : 0L);
-                cache.put(path, entry);
-                last.put(path, entry);
-                Optional<CacheEntry> kept = look(cache, last, path);
-                if (kept.isEmpty() && before + entry.weight() <= capacity) {
-                    throw new Violation("admit", "An entry of " + entry.weight() + " bytes is refused although only "
-                            + before + " of " + capacity
-                            + " are used.");
-                }
-                weigh(cache, last, capacity);
-            }
-        });
-    }
-
-    private static Optional<CacheEntry> look(SegmentCache cache, Map<String, CacheEntry> last, String path) {
-        Optional<CacheEntry> kept = cache.get(path);
-        if (kept.isPresent() && !kept.get().equals(last.get(path))) {
-            throw new Violation("last", "For a path the cache gives " + kept.get() + "; the last entry that was put is "
-                    + last.get(path) + ".");
-        }
-        return kept;
-    }
-
-    private static void weigh(SegmentCache cache, Map<String, CacheEntry> last, long capacity) {
-        long used = cache.usedBytes();
-        if (used > capacity) {
-            throw new Violation("capacity", "The cache uses " + used + " bytes; its capacity is " + capacity + ".");
-        }
-        if (last.size() % 7 == 0) {
-            long sum = last.keySet().stream().map(cache::get).flatMap(Optional::stream).mapToLong(CacheEntry::weight)
-                    .sum();
-            Expect.equal("used", "What a cache says it uses", sum, used);
-        }
+        least.put("p", CacheRules.entry("e", 1));
+        Require.that("admit", least.get("p").isPresent(), "An empty cache of one byte refuses an entry of one byte.");
+        schedules.forEach(schedule -> CacheRules.exercise(solution, schedule.stream("cache")));
     }
 
     private static double hits(MusicSolution solution, boolean isChanging) {
@@ -124,9 +66,10 @@ final class Caching {
     }
 
     private static void least(double hits, double least, String crowd) {
-        Expect.that(
+        Require.that(
                 "hits",
                 hits >= least,
+                "The cache had too few hits for a crowd that prefers popular songs.",
                 String.format(
                         Locale.ROOT,
                         "%s: %.2f of the hits of the best of all caches; it must be %.2f. A queue that forgets who"
@@ -158,9 +101,10 @@ final class Caching {
                     + " favourites.")
     void resistsCrawlers(MusicSolution solution) {
         double hits = hits(solution, true);
-        Expect.that(
+        Require.that(
                 "crawler",
                 hits >= LEAST_HITS[2],
+                "The cache had too few hits while tastes changed and a crawler asked for every segment once.",
                 String.format(
                         Locale.ROOT,
                         "A crowd whose taste changes, and a crawler: %.2f of the hits of the best of all caches; it"
@@ -173,29 +117,9 @@ final class Caching {
     @Check(id = "C4", title = "A cache of 64 times the size is not slower", points = 2,
             hint = "Who has to go must be at hand, not looked for.")
     void scales(MusicSolution solution) {
-        Work small = work(solution, 100);
-        Work large = work(solution, 6_400);
-        Expect.that("cost", !small.isCounted() || large.stepsPerStepOf(small) <= MOST_GROWTH,
+        Work small = CacheRules.work(solution, 100);
+        Work large = CacheRules.work(solution, 6_400);
+        Require.that("cost", !small.isCounted() || large.stepsPerStepOf(small) <= MOST_GROWTH,
                 "With 64 times as many entries an operation costs more than " + MOST_GROWTH + " times as much.");
-    }
-
-    private static Work work(MusicSolution solution, int entries) {
-        SegmentCache cache = solution.cache(entries);
-        for (int i = 0; i < 3 * entries; i++) {
-            visit(cache, i % (2 * entries));
-        }
-        return Work.of(() -> {
-            for (int i = 0; i < 2_000; i++) {
-                visit(cache, (int) (i * 7_919L % (2 * entries)));
-                cache.usedBytes();
-            }
-        });
-    }
-
-    private static void visit(SegmentCache cache, int number) {
-        String path = "/hls/" + number;
-        if (cache.get(path).isEmpty()) {
-            cache.put(path, entry("e", 1));
-        }
     }
 }

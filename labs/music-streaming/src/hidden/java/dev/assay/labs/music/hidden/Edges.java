@@ -1,8 +1,8 @@
 package dev.assay.labs.music.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Submission;
 import dev.assay.labs.music.Body;
@@ -79,7 +79,9 @@ final class Edges {
 
     private static EdgeResponse result(Request<EdgeResponse> request) {
         if (!request.isAnswered()) {
-            throw new Violation("answer", "A request (" + request.what() + ") is not answered: " + request.state()
+            throw Violation.of("answer",
+                    "The edge did not answer a request.",
+                    "A request (" + request.what() + ") is not answered: " + request.state()
                     + ".");
         }
         return request.result();
@@ -137,14 +139,14 @@ final class Edges {
             CacheStatus from = response.cache();
             boolean isPossible = from == CacheStatus.MISS || from == CacheStatus.COALESCED || from == CacheStatus.HIT
                     && isKept;
-            Expect.equal("herd", isKept
+            Require.equal("herd", isKept
                     ? "One of the answers to 100 requests at the same time"
                     : "One of the answers to 100 requests at the same time, with a cache that keeps nothing,",
                     ok(etags.get(i), isPossible ? from : CacheStatus.COALESCED), response);
         }
-        Expect.equal("coalesce", "The number of answers that are a MISS, against fetches", origin.fetches(), missed);
+        Require.equal("coalesce", "The number of answers that are a MISS, against fetches", origin.fetches(), missed);
         if (isKept) {
-            Expect.equal("coalesce", "Fetches for 100 requests of 5 paths", 5, origin.fetches());
+            Require.equal("coalesce", "The number of fetches for 100 requests of 5 paths", 5, origin.fetches());
         }
     }
 
@@ -173,20 +175,25 @@ final class Edges {
                 world.runFor(2_000);
                 long waiting = requests.stream().filter(request -> !request.isAnswered()).count();
                 if (waiting > 0) {
-                    throw new Violation("answer", waiting + " of " + (followers + 1)
+                    throw Violation.of("answer",
+                            "Requests that waited for a fetch were not answered after it had failed.",
+                            waiting + " of " + (followers + 1)
                             + " requests are not answered a second after the fetch has failed.");
                 }
                 for (Request<EdgeResponse> request : requests) {
-                    Expect.equal("answer", isSilent
+                    Require.equal("answer", isSilent
                             ? "The status after the origin gave no answer"
                             : "The status after the origin said 503", 503, request.result().status());
                 }
-                Expect.equal("coalesce", "Fetches of " + (followers + 1) + " requests at the same time", 1,
+                Require.equal("coalesce",
+                        "The number of fetches for concurrent requests whose fetch failed",
+                        "Fetches of " + (followers + 1) + " requests at the same time", 1,
                         origin.fetches());
                 origin.says(200);
                 Request<EdgeResponse> next = edge.get(SEGMENT);
                 world.runFor(2_000);
-                Expect.equal("recovery", "The answer once the origin is well", ok("a", CacheStatus.MISS), result(next));
+                Require.equal("recovery", "The answer once the origin is well", ok("a", CacheStatus.MISS),
+                        result(next));
             }
         }
     }
@@ -208,7 +215,7 @@ final class Edges {
 
     private static void says(World world, EdgeSite edge, String path, String what, EdgeResponse wanted) {
         EdgeResponse is = now(world, edge, path);
-        Expect.equal("times", what, wanted, is);
+        Require.equal("times", what, wanted, is);
     }
 
     private static void fresh(MusicSolution solution) {
@@ -222,20 +229,21 @@ final class Edges {
                 ok("a", CacheStatus.HIT));
         world.runFor(1);
         says(world, edge, LIST, "The answer 30 s after a playlist was fetched", ok("a", CacheStatus.MISS));
-        Expect.equal("etag", "Answers 'not modified' of the origin, when an expired playlist is asked for", 1,
+        Require.equal("etag", "The number of fetches with an etag for an expired playlist", 1,
                 origin.revalidated());
         world.runFor(29_999);
         says(world, edge, LIST, "The answer 29.999 s after 'not modified'", ok("a", CacheStatus.HIT));
         origin.has(LIST, "b", 48_000);
         world.runFor(1);
         says(world, edge, LIST, "The answer after the playlist has changed and expired", ok("b", CacheStatus.MISS));
-        says(world, edge, LIST, "The answer a moment later", ok("b", CacheStatus.HIT));
-        Expect.equal("times", "Fetches of the playlist", 3, origin.fetches(LIST));
+        says(world, edge, LIST, "The answer just after a changed playlist was fetched", ok("b", CacheStatus.HIT));
+        Require.equal("times", "The number of fetches of the playlist", 3, origin.fetches(LIST));
         origin.hasNot(LIST);
         world.runFor(30_000);
         says(world, edge, LIST, "The answer after the playlist has gone and expired",
                 new EdgeResponse(404, null, CacheStatus.MISS));
-        says(world, edge, LIST, "The answer a moment later", new EdgeResponse(404, null, CacheStatus.HIT));
+        says(world, edge, LIST, "The answer just after the origin said 404", new EdgeResponse(404, null,
+                CacheStatus.HIT));
     }
 
     /** While the origin is asked whether a playlist has changed, the cache drops it. */
@@ -251,7 +259,7 @@ final class Edges {
         world.runFor(10);
         Request<EdgeResponse> expired = edge.get(LIST);
         world.runFor(100);
-        Expect.equal("etag", "The answer after 'not modified', when the cache has dropped the playlist meanwhile",
+        Require.equal("etag", "The answer after 'not modified', when the cache has dropped the playlist meanwhile",
                 ok("a", CacheStatus.MISS), result(expired));
     }
 
@@ -286,15 +294,17 @@ final class Edges {
         origin.says(503);
         says(world, edge, LIST, "The answer when the origin says 503 at the first request", error);
         origin.says(200);
-        says(world, edge, LIST, "The answer a moment later, the origin being well", ok("a", CacheStatus.MISS));
+        says(world, edge, LIST, "The answer just after an error, with the origin working again,", ok("a",
+                CacheStatus.MISS));
         origin.says(502);
         world.runFor(29_999);
         says(world, edge, LIST, "The answer while it is fresh and the origin says 502", ok("a", CacheStatus.HIT));
         world.runFor(1);
         says(world, edge, LIST, "The answer when it has expired and the origin says 502", ok("a", CacheStatus.STALE));
-        Expect.equal("stale", "Fetches so far", 3, origin.fetches(LIST));
-        says(world, edge, LIST, "The answer a moment later", ok("a", CacheStatus.STALE));
-        Expect.equal("stale", "Fetches after two stale answers", 4, origin.fetches(LIST));
+        Require.equal("stale", "The number of fetches up to the first stale answer", 3, origin.fetches(LIST));
+        says(world, edge, LIST, "The answer just after a stale one, with the origin still failing,", ok("a",
+                CacheStatus.STALE));
+        Require.equal("stale", "The number of fetches after two stale answers", 4, origin.fetches(LIST));
         world.runFor(44_999);
         says(world, edge, LIST, "The answer when it has expired 44.999 s ago (45 s are tolerated)",
                 ok("a", CacheStatus.STALE));
@@ -308,14 +318,15 @@ final class Edges {
         Request<EdgeResponse> early = edge.get(LIST);
         Request<EdgeResponse> shared = edge.get(LIST);
         world.runFor(1_000);
-        Expect.equal("stale", "The answer when the origin is silent and the playlist has expired 44 s ago",
+        Require.equal("stale", "The answer when the origin is silent and the playlist has expired 44 s ago",
                 ok("a", CacheStatus.STALE), result(early));
-        Expect.equal("stale", "The answer to who came at the same time", ok("a", CacheStatus.COALESCED),
+        Require.equal("stale", "The answer to a request that waited for a fetch that ended with a stale body", ok("a",
+                CacheStatus.COALESCED),
                 result(shared));
         world.runFor(500);
         Request<EdgeResponse> late = edge.get(LIST);
         world.runFor(1_000);
-        Expect.equal("stale", "The answer when, at the moment of answering, it has expired 45.5 s ago", error,
+        Require.equal("stale", "The answer when, at the moment of answering, it has expired 45.5 s ago", error,
                 result(late));
     }
 
@@ -372,21 +383,21 @@ final class Edges {
             for (Refused refused : all) {
                 Request<EdgeResponse> request = edge.get(refused.path(), refused.cookie());
                 world.runFor(0);
-                Expect.equal("cookie", refused.what(), new EdgeResponse(refused.status(), null, CacheStatus.NONE),
+                Require.equal("cookie", refused.what(), new EdgeResponse(refused.status(), null, CacheStatus.NONE),
                         result(request));
             }
-            Expect.equal("cookie", "Fetches for requests that are refused", round, origin.fetches());
+            Require.equal("cookie", "The number of fetches for requests that are refused", round, origin.fetches());
             Request<EdgeResponse> first = edge.get(SEGMENT, good);
             world.runFor(0);
-            Expect.equal("cookie", "The answer to a cookie that is good for one more millisecond", 200,
+            Require.equal("cookie", "The answer to a cookie that is good for one more millisecond", 200,
                     result(first).status());
             Request<EdgeResponse> second = edge.get(SEGMENT, signatures.cookie("/hls/s1/r1/*", 8_000));
             world.runFor(0);
-            Expect.equal("key", "The answer to another listener", ok("a", CacheStatus.HIT), result(second));
+            Require.equal("key", "The answer to another listener", ok("a", CacheStatus.HIT), result(second));
         }
-        Expect.equal("key", "Fetches for two listeners of one segment", 1, origin.fetches());
-        Expect.refused("A request that is null", IllegalArgumentException.class, () -> edge.server().get(null));
-        Expect.refused("fetch(path, null)", IllegalArgumentException.class, () -> edge.server().fetch(SEGMENT, null));
+        Require.equal("key", "The number of fetches for two listeners of one segment", 1, origin.fetches());
+        Require.refused("A request that is null", IllegalArgumentException.class, () -> edge.server().get(null));
+        Require.refused("fetch(path, null)", IllegalArgumentException.class, () -> edge.server().fetch(SEGMENT, null));
     }
 
     // ------------------------------------------------------------------------------------------------------- C9
@@ -417,9 +428,10 @@ final class Edges {
         }
         world.runToRest();
         for (Request<EdgeResponse> request : requests) {
-            Expect.equal("shield", "The status of an answer", 200, result(request).status());
+            Require.equal("shield", "The status of an answer", 200, result(request).status());
         }
-        Expect.equal("shield", "Fetches for listeners of 8 edges behind a shield, and for some of its own", 1,
+        Require.equal("shield",
+                "The number of fetches for listeners of 8 edges behind a shield, and for some of its own", 1,
                 origin.fetches());
         quietShield(solution);
     }
@@ -457,7 +469,7 @@ final class Edges {
         Request<OriginResponse> request = world.instance("child").begin("fetch", () -> shield.server().fetch(path,
                 etag.isEmpty() ? Optional.empty() : Optional.of(etag)));
         world.runFor(0);
-        Expect.that("answer", request.isAnswered(), "A shield does not answer.");
-        Expect.equal("shield", what, wanted, request.result());
+        Require.that("answer", request.isAnswered(), "A shield does not answer.");
+        Require.equal("shield", what, wanted, request.result());
     }
 }

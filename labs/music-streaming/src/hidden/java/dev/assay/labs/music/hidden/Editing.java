@@ -1,11 +1,10 @@
 package dev.assay.labs.music.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.kit.RandomSource;
-import dev.assay.kit.port.Replica;
 import dev.assay.labs.music.Add;
 import dev.assay.labs.music.Edit;
 import dev.assay.labs.music.Item;
@@ -17,18 +16,16 @@ import dev.assay.labs.music.Remove;
 import dev.assay.labs.music.Session;
 import dev.assay.labs.music.Shuffle;
 import dev.assay.labs.music.Tables;
+import dev.assay.labs.music.testbed.PlaylistSite;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
-import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Client;
 import dev.assay.simulator.service.Explorer;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
-import dev.assay.simulator.service.Instance;
 import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.Request;
-import dev.assay.simulator.service.SimulatedReplica;
-import dev.assay.simulator.service.SimulatedStore;
 import dev.assay.simulator.service.World;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -36,7 +33,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -49,119 +45,6 @@ final class Editing {
 
     private static RandomStream shuffles(long number) {
         return RandomStream.of(number, "shuffle");
-    }
-
-    /** A primary that is watched, replicas, and two instances of the service. */
-    private static final class Site {
-        private final World world;
-        private final SimulatedStore primary;
-        private final List<SimulatedReplica> replicas = new ArrayList<>();
-        private final Instance[] instances;
-        private final PlaylistService[] services;
-        private final Map<String, List<Edit>> edits = new LinkedHashMap<>();
-        private final Map<String, Long> applied = new LinkedHashMap<>();
-        private final List<Playlist> history = new ArrayList<>(List.of(new Playlist(0, List.of(), List.of())));
-        private boolean isMadeEmpty;
-
-        Site(MusicSolution solution, World world, int replicaCount, LongSupplier lagMillis) {
-            this.world = world;
-            this.primary = new SimulatedStore(world, "primary");
-            primary.onCommit(changes -> changes.forEach(this::witness));
-            for (int i = 0; i < replicaCount; i++) {
-                replicas.add(new SimulatedReplica(world, primary, "replica" + i, lagMillis));
-            }
-            instances = new Instance[] {world.instance("i0"), world.instance("i1")};
-            services = new PlaylistService[2];
-            for (int i = 0; i < 2; i++) {
-                int number = i;
-                Runnable build = () -> services[number] = solution.playlists(primary, List.<Replica>copyOf(replicas));
-                build.run();
-                instances[i].whenDead(build);
-            }
-        }
-
-        private void witness(SimulatedStore.Change change) {
-            if (!change.id().equals("p")) {
-                return;
-            }
-            Playlist before = change.before() == null ? history.getFirst() : (Playlist) change.before().value();
-            Playlist after = (Playlist) change.after().value();
-            if (change.before() == null && after.equals(history.getFirst())) {
-                isMadeEmpty = true; // a row that says what its absence says
-                return;
-            }
-            if (after.revision() != before.revision() + 1) {
-                throw new Violation("revision", "After revision " + before.revision() + " comes revision "
-                        + after.revision() + ".");
-            }
-            String op = after.recentOps().isEmpty() ? "" : after.recentOps().getLast();
-            if (!edits.containsKey(op) || before.recentOps().contains(op)) {
-                throw new Violation("ops", "Revision " + after.revision() + " remembers the edits " + after.recentOps()
-                        + "; the last must be the one that "
-                        + "was applied.");
-            }
-            if (applied.putIfAbsent(op, after.revision()) != null) {
-                throw new Violation("once", "The edit " + op + " is applied twice.");
-            }
-            List<String> ops = new ArrayList<>(before.recentOps());
-            ops.add(op);
-            Expect.equal("ops", "The edits that revision " + after.revision() + " remembers",
-                    ops.subList(Math.max(0, ops.size() - PlaylistService.MOST_RECENT_OPS), ops.size()),
-                    after.recentOps());
-            Expect.equal("items", "The items after " + edits.get(op), fold(before.items(), edits.get(op)),
-                    after.items());
-            history.add(after);
-        }
-
-        /** A device edits through one of the instances, and asks again until it has an answer. */
-        Client.Conversation<Long> edit(Client client, int[] instance, Session session, String op, List<Edit> what) {
-            edits.put(op, what);
-            return client.ask(() -> {
-                int number = instance[0]++ % 2;
-                return instances[number].begin("edit " + op, () -> services[number].edit(session, "p", op, what));
-            });
-        }
-
-        Request<Playlist> read(int instance, Session session) {
-            return instances[instance].begin("read", () -> services[instance].read(session, "p"));
-        }
-    }
-
-    /** What edits mean. */
-    static List<Item> fold(List<Item> before, List<Edit> edits) {
-        List<Item> items = new ArrayList<>(before);
-        for (Edit edit : edits) {
-            switch (edit) {
-                case Add add -> {
-                    if (index(items, add.itemId()) < 0) {
-                        items.add(place(items, add.afterItemId()), new Item(add.itemId(), add.songId()));
-                    }
-                }
-                case Remove remove -> {
-                    int at = index(items, remove.itemId());
-                    if (at >= 0) {
-                        items.remove(at);
-                    }
-                }
-                case Move move -> {
-                    int at = index(items, move.itemId());
-                    if (at >= 0 && !move.itemId().equals(move.afterItemId())) {
-                        Item item = items.remove(at);
-                        items.add(place(items, move.afterItemId()), item);
-                    }
-                }
-            }
-        }
-        return items;
-    }
-
-    private static int place(List<Item> items, String after) {
-        int at = after == null ? -1 : index(items, after);
-        return after != null && at < 0 ? items.size() : at + 1;
-    }
-
-    private static int index(List<Item> items, String id) {
-        return IntStream.range(0, items.size()).filter(i -> items.get(i).itemId().equals(id)).findFirst().orElse(-1);
     }
 
     // -------------------------------------------------------------------------------------------------- D1 and D2
@@ -181,7 +64,7 @@ final class Editing {
             World world = new World(setup(solution, schedule).withLatency(Latency.millis(1, 30))
                     .withFaults(Faults.sometimes(schedule, 100,
                     List.of(new Fault.LostRequest(), new Fault.LostReply(), new Fault.Refused()))));
-            Site site = new Site(solution, world, 1, () -> 50);
+            PlaylistSite site = new PlaylistSite(solution, world, 1, () -> 50);
             Client client = new Client(world, 40, 200);
             Map<String, Client.Conversation<Long>> all = new LinkedHashMap<>();
             for (int device = 0; device < 3; device++) {
@@ -195,7 +78,7 @@ final class Editing {
                 }
             }
             world.runToRest();
-            judge(site, all);
+            site.judge(all);
         });
     }
 
@@ -208,27 +91,6 @@ final class Editing {
                     : new Move(other, "i" + random.nextInt(3) + "-" + random.nextInt(8)));
         }
         return what;
-    }
-
-    private static void judge(Site site, Map<String, Client.Conversation<Long>> all) {
-        int acknowledged = 0;
-        for (Map.Entry<String, Client.Conversation<Long>> one : all.entrySet()) {
-            if (one.getValue().answer().isEmpty()) {
-                throw new Violation("answer", "The edit " + one.getKey() + " was asked for "
-                        + one.getValue().tries().size() + " times and never answered.");
-            }
-            acknowledged++;
-            Long revision = site.applied.get(one.getKey());
-            if (revision == null) {
-                throw new Violation("lost", acknowledged + " edits are acknowledged, among them " + one.getKey()
-                        + ", which was never applied.");
-            }
-            long said = one.getValue().answer().get();
-            if (said < revision || said >= site.history.size()) {
-                throw new Violation("revision", "The edit " + one.getKey() + " is said to be in revision " + said
-                        + "; it is in those from " + revision + " on.");
-            }
-        }
     }
 
     @Test
@@ -244,7 +106,7 @@ final class Editing {
         faults.add(new Fault.LateEffect(1_700));
         faults.add(new Fault.Refused());
         new Explorer(setup(solution, Schedule.of(1)).withLatency(Latency.millis(1, 4))).everyCall(faults, world -> {
-            Site site = new Site(solution, world, 1, () -> 50);
+            PlaylistSite site = new PlaylistSite(solution, world, 1, () -> 50);
             Client client = new Client(world, 10, 500);
             Session session = new Session();
             int[] instance = {0};
@@ -255,7 +117,7 @@ final class Editing {
                     List.of(new Add("b", "s", null), new Move("a", null))));
             all.put("o3", site.edit(client, new int[] {1}, new Session(), "o3", List.of(new Remove("a"))));
             world.runToRest();
-            judge(site, all);
+            site.judge(all);
         });
         twoInstances(solution);
         overtaken(solution);
@@ -263,46 +125,46 @@ final class Editing {
 
     /** An edit stands still while so many others are made that the playlist remembers none from before them. */
     private static void overtaken(MusicSolution solution) {
-        Site[] now = new Site[1];
+        PlaylistSite[] now = new PlaylistSite[1];
         List<Edit> remove = List.of(new Remove("a"));
-        Function<World, Request<?>> others = world -> now[0].instances[1].begin("many other edits", () -> {
+        Function<World, Request<?>> others = world -> now[0].instance(1).begin("many other edits", () -> {
             for (int i = 0; i < PlaylistService.MOST_RECENT_OPS; i++) {
-                now[0].edits.put("other" + i, remove);
-                now[0].services[1].edit(new Session(), "p", "other" + i, remove);
+                now[0].announce("other" + i, remove);
+                now[0].service(1).edit(new Session(), "p", "other" + i, remove);
             }
             return true;
         });
         Explorer explorer = new Explorer(setup(solution, Schedule.of(1)).withLatency(Latency.millis(1, 4)));
         explorer.pauseAtEvery("i0", others, 20_000, world -> {
-            now[0] = new Site(solution, world, 1, () -> 50);
+            now[0] = new PlaylistSite(solution, world, 1, () -> 50);
             Client.Conversation<Long> edit = now[0].edit(new Client(world, 10, 500), new int[] {0}, new Session(), "o1",
                     List.of(new Add("a", "s", null)));
             world.runToRest();
-            judge(now[0], Map.of("o1", edit));
+            now[0].judge(Map.of("o1", edit));
         });
     }
 
     /** A client has waited long enough and asks the other instance, while the first still works. */
     private static void twoInstances(MusicSolution solution) {
-        Site[] now = new Site[1];
+        PlaylistSite[] now = new PlaylistSite[1];
         List<Edit> add = List.of(new Add("b", "s", "a"));
         List<Edit> remove = List.of(new Remove("b"));
-        Function<World, Request<?>> again = world -> now[0].instances[1].begin("edit o1 again, and o2", () -> {
-            now[0].services[1].edit(new Session(), "p", "o1", add);
-            return now[0].services[1].edit(new Session(), "p", "o2", remove);
+        Function<World, Request<?>> again = world -> now[0].instance(1).begin("edit o1 again, and o2", () -> {
+            now[0].service(1).edit(new Session(), "p", "o1", add);
+            return now[0].service(1).edit(new Session(), "p", "o2", remove);
         });
         Explorer explorer = new Explorer(setup(solution, Schedule.of(1)).withLatency(Latency.millis(1, 4)));
         explorer.pauseAtEvery("i0", again, 20_000, world -> {
-            Site site = new Site(solution, world, 1, () -> 50);
+            PlaylistSite site = new PlaylistSite(solution, world, 1, () -> 50);
             now[0] = site;
-            site.edits.put("o2", remove);
+            site.announce("o2", remove);
             Client client = new Client(world, 10, 500);
             Map<String, Client.Conversation<Long>> all = new LinkedHashMap<>();
             all.put("o0", site.edit(client, new int[] {1}, new Session(), "o0", List.of(new Add("a", "s", null))));
             world.runToRest();
             all.put("o1", site.edit(client, new int[] {0}, new Session(), "o1", add));
             world.runToRest();
-            judge(site, all);
+            site.judge(all);
         });
     }
 
@@ -319,8 +181,8 @@ final class Editing {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("replicas");
             World world = new World(setup(solution, schedule).withLatency(Latency.millis(1, 10)));
-            Site site = new Site(solution, world, 3, () -> random.nextLong(0, 30_001));
-            site.replicas.get(2).standsStill(5_000, 200_000);
+            PlaylistSite site = new PlaylistSite(solution, world, 3, () -> random.nextLong(0, 30_001));
+            site.replica(2).standsStill(5_000, 200_000);
             Client client = new Client(world, 5, 300);
             List<Session> sessions = List.of(new Session(), new Session(), new Session());
             List<Runnable> checks = new ArrayList<>();
@@ -332,11 +194,12 @@ final class Editing {
                     Client.Conversation<Long> edit = site.edit(client, instance, session, op,
                             List.of(new Add(op, "s", null)));
                     world.runFor(500);
-                    Expect.that("session", edit.answer().isPresent() && session.seen("p") >= edit.answer().get(),
+                    Require.that("session", edit.answer().isPresent() && session.seen("p") >= edit.answer().get(),
+                            "After an edit, its session had not seen the revision that contains it.",
                             "After an edit that made revision " + edit.answer().orElse(-1L)
                             + " its session has seen revision " + session.seen("p") + ".");
                 } else {
-                    look(site, random.nextInt(2), session);
+                    site.look(random.nextInt(2), session, 100);
                 }
                 world.runFor(random.nextInt(1_500));
             }
@@ -345,36 +208,18 @@ final class Editing {
         broken(solution, new Fault.Refused());
     }
 
-    private static void look(Site site, int instance, Session session) {
-        long seen = session.seen("p");
-        Request<Playlist> read = site.read(instance, session);
-        site.world.runFor(100);
-        Expect.that("answer", read.isAnswered(), "A read is not answered (" + read.state() + ").");
-        Playlist playlist = read.result();
-        if (playlist.revision() < seen) {
-            throw new Violation("session", "A session that has seen revision " + seen + " reads revision "
-                    + playlist.revision() + ".");
-        }
-        Expect.that("absent", playlist.revision() > 0 || site.isMadeEmpty,
-                "A playlist that is not at a replica yet is said not to be there.");
-        Expect.equal("items", "The items of revision " + playlist.revision() + " as they are read",
-                site.history.get((int) playlist.revision()).items(), playlist.items());
-        Expect.that("session", session.seen("p") >= playlist.revision(), "A session that reads revision "
-                + playlist.revision()
-                + " has seen only revision " + session.seen("p") + ".");
-    }
-
     /** A replica that is out of reach, and a playlist that is not there. */
     private static void broken(MusicSolution solution, Fault fault) {
         World world = new World(setup(solution, Schedule.of(1))
                 .withFaults(call -> call.port().equals("replica0") ? fault : Faults.NONE));
-        Site site = new Site(solution, world, 2, () -> 0);
+        PlaylistSite site = new PlaylistSite(solution, world, 2, () -> 0);
         for (int i = 0; i < 4; i++) {
             Request<Playlist> nothing = site.read(0, new Session());
             world.runFor(3_000);
-            Expect.that("answer", nothing.isAnswered(),
+            Require.that("answer", nothing.isAnswered(),
+                    "A read was not answered while one replica was unreachable.",
                     "With one of two replicas out of reach, a read is not answered (" + nothing.state() + ").");
-            Expect.equal("absent", "A playlist that is not there", new Playlist(0, List.of(), List.of()),
+            Require.equal("absent", "A playlist that is not there", new Playlist(0, List.of(), List.of()),
                     nothing.result());
         }
     }
@@ -387,7 +232,7 @@ final class Editing {
             hint = "One replica after the other; the primary only when it must be.")
     void spread(MusicSolution solution) {
         World world = new World(setup(solution, Schedule.of(1)).withLatency(Latency.millis(1, 5)));
-        Site site = new Site(solution, world, 3, () -> 20);
+        PlaylistSite site = new PlaylistSite(solution, world, 3, () -> 20);
         Session writer = new Session();
         site.edit(new Client(world, 1, 1), new int[] {0}, writer, "o", List.of(new Add("a", "s", null)));
         world.runFor(1_000);
@@ -398,12 +243,15 @@ final class Editing {
         }
         Map<String, Integer> calls = new LinkedHashMap<>();
         world.calls().subList(before, world.calls().size()).forEach(call -> calls.merge(call.port(), 1, Integer::sum));
-        Expect.that("primary", calls.getOrDefault("primary", 0) <= 12,
+        Require.that("primary", calls.getOrDefault("primary", 0) <= 12,
+                "Many reads went to the primary although the replicas had caught up.",
                 "Of 120 reads with replicas that have caught up, the primary is asked "
                 + calls.get("primary") + " times.");
         for (int i = 0; i < 3; i++) {
             int asked = calls.getOrDefault("replica" + i, 0);
-            Expect.that("turns", asked >= 30, "Of 120 reads, one of three replicas is asked only " + asked + " times.");
+            Require.that("turns", asked >= 30,
+                    "Reads were not spread over the replicas in turn.",
+                    "Of 120 reads, one of three replicas is asked only " + asked + " times.");
         }
     }
 
@@ -417,7 +265,7 @@ final class Editing {
             hint = "Whoever stands after somebody who is gone stands at the end.")
     void corners(MusicSolution solution) {
         World world = new World(setup(solution, Schedule.of(1)));
-        Site site = new Site(solution, world, 1, () -> 0);
+        PlaylistSite site = new PlaylistSite(solution, world, 1, () -> 0);
         Session session = new Session();
         List<List<Edit>> table = List.of(
                 List.of(new Add("a", "s1", null), new Add("b", "s1", "a"), new Add("c", "s2", "b"),
@@ -438,70 +286,75 @@ final class Editing {
         for (int i = 0; i < 60; i++) {
             done(site, session, "more" + i, List.of(new Add("m" + i, "s", "m" + (i - 1))));
         }
-        long revision = site.history.size() - 1;
+        long revision = site.revision();
         Session other = new Session();
         Client.Conversation<Long> again = site.edit(new Client(world, 1, 1), new int[] {0}, other, "more59",
-                site.edits.get("more59"));
+                List.of(new Add("m59", "s", "m58")));
         world.runFor(10);
-        Expect.equal("once", "The revision that an edit says that comes again", revision, again.answer().orElse(-1L));
-        Expect.equal("session", "The revision that its session has then seen", revision, other.seen("p"));
-        site.instances[0].begin("edit", () -> site.services[0].edit(session, "q", "more59", List.of(new Remove("a"))));
+        Require.equal("once", "The revision returned for a repeated edit", revision, again.answer().orElse(-1L));
+        Require.equal("session", "The revision that a session has seen after a repeated edit", revision,
+                other.seen("p"));
+        site.instance(0).begin("edit", () -> site.service(0).edit(session, "q", "more59", List.of(new Remove("a"))));
         world.runFor(10);
-        Expect.that("lost", site.primary.committed(Tables.PLAYLISTS, "q") != null,
+        Require.that("lost", site.primary().committed(Tables.PLAYLISTS, "q") != null,
                 "An edit of a second playlist is never applied; an edit of the first had the same id.");
         Runnable[] bad = {
-            () -> site.services[0].edit(null, "p", "x", List.of(new Remove("a"))),
-                    () -> site.services[0].edit(session, null, "x", List.of(new Remove("a"))),
-            () -> site.services[0].edit(session, "p", null, List.of(new Remove("a"))),
-            () -> site.services[0].edit(session, "p", " ", List.of(new Remove("a"))),
-            () -> site.services[0].edit(session, "p", "x", null),
-            () -> site.services[0].edit(session, "p", "x", List.of()),
-            () -> site.services[0].read(null, "p"), () -> site.services[0].read(session, null)};
+            () -> site.service(0).edit(null, "p", "x", List.of(new Remove("a"))),
+                    () -> site.service(0).edit(session, null, "x", List.of(new Remove("a"))),
+            () -> site.service(0).edit(session, "p", null, List.of(new Remove("a"))),
+            () -> site.service(0).edit(session, "p", " ", List.of(new Remove("a"))),
+            () -> site.service(0).edit(session, "p", "x", null),
+            () -> site.service(0).edit(session, "p", "x", List.of()),
+            () -> site.service(0).read(null, "p"), () -> site.service(0).read(session, null)};
         for (Runnable call : bad) {
-            refused(site, "An edit or a read with something missing", call);
+            refused(site, "An edit or a read with null, a blank opId or no edits", call);
         }
         full(solution);
     }
 
-    private static void done(Site site, Session session, String op, List<Edit> what) {
-        Client.Conversation<Long> edit = site.edit(new Client(site.world, 1, 1), new int[] {0}, session, op, what);
-        site.world.runFor(10);
-        Expect.equal("revision", "The revision that " + what + " makes", (long) site.history.size() - 1,
+    private static void done(PlaylistSite site, Session session, String op, List<Edit> what) {
+        Client.Conversation<Long> edit = site.edit(new Client(site.world(), 1, 1), new int[] {0}, session, op, what);
+        site.world().runFor(10);
+        Require.equal("revision",
+                "The revision that an edit returned",
+                "The revision that " + what + " makes", site.revision(),
                 edit.answer().orElse(-1L));
-        Expect.that("applied", site.applied.containsKey(op), "The edit " + what + " makes no revision.");
+        Require.that("applied", site.isApplied(op),
+                "An edit that changes no item did not make a new revision.",
+                "The edit " + what + " makes no revision.");
     }
 
-    private static void refused(Site site, String what, Runnable call) {
-        Request<Boolean> request = site.instances[0].begin("refused", () -> {
-            Expect.refused(what, IllegalArgumentException.class, call);
+    private static void refused(PlaylistSite site, String what, Runnable call) {
+        Request<Boolean> request = site.instance(0).begin("refused", () -> {
+            Require.refused(what, IllegalArgumentException.class, call);
             return true;
         });
-        site.world.runFor(100);
-        Expect.that("answer", request.isAnswered(), what + " is not answered.");
+        site.world().runFor(100);
+        Require.that("answer", request.isAnswered(), FixedText.of(what, " is not answered."));
     }
 
     private static void full(MusicSolution solution) {
         World world = new World(setup(solution, Schedule.of(1)));
-        Site site = new Site(solution, world, 1, () -> 0);
+        PlaylistSite site = new PlaylistSite(solution, world, 1, () -> 0);
         List<Item> items = IntStream.range(0, PlaylistService.MOST_ITEMS - 1).mapToObj(i -> new Item("i" + i,
                 "s")).toList();
-        site.primary.seed(Tables.PLAYLISTS, "p", new Playlist(0, items, List.of()));
-        site.edits.put("last", List.of(new Add("z", "s", null)));
+        site.primary().seed(Tables.PLAYLISTS, "p", new Playlist(0, items, List.of()));
+        site.announce("last", List.of(new Add("z", "s", null)));
         Session session = new Session();
-        Request<Long> last = site.instances[0].begin("last",
-                () -> site.services[0].edit(session, "p", "last", List.of(new Add("z", "s", null))));
+        Request<Long> last = site.instance(0).begin("last",
+                () -> site.service(0).edit(session, "p", "last", List.of(new Add("z", "s", null))));
         world.runFor(10);
-        Expect.that("limit", last.isAnswered(), "The 10,000th item is not added.");
-        refused(site, "The 10,001st item", () -> site.services[0].edit(session, "p", "more", List.of(new Add("y", "s",
+        Require.that("limit", last.isAnswered(), "The 10,000th item is not added.");
+        refused(site, "The 10,001st item", () -> site.service(0).edit(session, "p", "more", List.of(new Add("y", "s",
                 null))));
-        Expect.equal("limit", "The revision after an edit that was refused", 1L,
-                site.primary.committed(Tables.PLAYLISTS, "p").value().revision());
+        Require.equal("limit", "The revision after an edit that was refused", 1L,
+                site.primary().committed(Tables.PLAYLISTS, "p").value().revision());
         List<Edit> exchange = List.of(new Add("y", "s", null), new Remove("z"));
-        site.edits.put("exchange", exchange);
-        Request<Long> exchanged = site.instances[0].begin("add one to 10,000 items and remove one",
-                () -> site.services[0].edit(session, "p", "exchange", exchange));
+        site.announce("exchange", exchange);
+        Request<Long> exchanged = site.instance(0).begin("add one to 10,000 items and remove one",
+                () -> site.service(0).edit(session, "p", "exchange", exchange));
         world.runFor(10);
-        Expect.that("limit", exchanged.isAnswered(), "In a full playlist an item cannot be exchanged for another.");
+        Require.that("limit", exchanged.isAnswered(), "In a full playlist an item cannot be exchanged for another.");
     }
 
     // -------------------------------------------------------------------------------------------------- D6 and D7
@@ -539,19 +392,27 @@ final class Editing {
             often = often.isEmpty() || order.getValue() > counts.get(often) ? order.getKey() : often;
             seldom = seldom.isEmpty() || order.getValue() < counts.get(seldom) ? order.getKey() : seldom;
         }
-        Expect.that("fair", counts.size() == 24, "Of " + SHUFFLES + " shuffles of ABCD, the order " + often
+        Require.that("fair", counts.size() == 24,
+                "Some orders of four tracks never appeared in many shuffles.",
+                "Of " + SHUFFLES + " shuffles of ABCD, the order " + often
                 + " appears " + counts.get(often) + " times, and " + (24 - counts.size()) + " orders never.");
-        Expect.that("fair", chiSquare < MOST_CHI_SQUARE, "Of " + SHUFFLES + " shuffles of ABCD, the order " + often
+        Require.that("fair", chiSquare < MOST_CHI_SQUARE,
+                "Some orders of four tracks appeared much more often than others.",
+                "Of " + SHUFFLES + " shuffles of ABCD, the order " + often
                 + " appears " + counts.get(often) + " times, and the order " + seldom + " " + counts.get(seldom)
                 + " times.");
         List<Integer> many = shuffle.of(IntStream.range(0, 1_000).boxed().toList(), shuffles(8));
         long inOrder = IntStream.range(1, many.size()).filter(i -> many.get(i - 1) < many.get(i)).count();
-        Expect.that("fair", Math.abs(inOrder - 500) < MOST_OFF, "In a shuffled list of 1,000 tracks " + inOrder
+        Require.that("fair", Math.abs(inOrder - 500) < MOST_OFF,
+                "In a long shuffled list, far more or far fewer than half of the neighbours were in their old order.",
+                "In a shuffled list of 1,000 tracks " + inOrder
                 + " of 999 neighbours stand in the order that they had; it must be about half of them.");
         for (int n : new int[] {0, 1, 2, 1_000}) {
             List<Integer> order = new ArrayList<>(shuffle.of(IntStream.range(0, n).boxed().toList(), shuffles(7)));
             order.sort(null);
-            Expect.equal("shuffle", "A shuffled list of " + n + " tracks, sorted",
+            Require.equal("shuffle",
+                    "The set of tracks in a shuffled list",
+                    "A shuffled list of " + n + " tracks, sorted",
                     IntStream.range(0, n).boxed().toList(), order);
         }
     }
@@ -567,16 +428,16 @@ final class Editing {
         List<Integer> one = shuffle.of(tracks, shuffles(3));
         List<Integer> again = shuffle.of(tracks, shuffles(3));
         List<Integer> other = shuffle.of(tracks, shuffles(4));
-        Expect.equal("shuffle", "A second shuffle with the same random numbers", List.copyOf(one), List.copyOf(again));
-        Expect.that("shuffle", !one.equals(other), "Other random numbers give the same order.");
-        Expect.equal("shuffle", "The list that was given", before, tracks);
-        Expect.equal("shuffle", "A shuffled list in which every track is twice, sorted",
+        Require.equal("shuffle", "A second shuffle with the same random numbers", List.copyOf(one), List.copyOf(again));
+        Require.that("shuffle", !one.equals(other), "Other random numbers give the same order.");
+        Require.equal("shuffle", "The list that was given", before, tracks);
+        Require.equal("shuffle", "A shuffled list in which every track is twice, sorted",
                 before.stream().sorted().toList(),
                 one.stream().sorted().toList());
         RandomSource constant = shuffles(1);
         for (Runnable call : Arrays.<Runnable>asList(() -> shuffle.of(null, constant),
                 () -> shuffle.of(List.of(1), null))) {
-            Expect.refused("A shuffle of nothing or without chance", IllegalArgumentException.class, call);
+            Require.refused("A shuffle with a null argument", IllegalArgumentException.class, call);
         }
     }
 }

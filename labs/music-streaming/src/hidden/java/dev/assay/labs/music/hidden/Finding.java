@@ -1,8 +1,8 @@
 package dev.assay.labs.music.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Work;
 import dev.assay.labs.music.CatalogSearch;
@@ -37,7 +37,7 @@ final class Finding {
     @Test
     @Check(
             id = "E1",
-            title = "What is found, and in which order",
+            title = "The result, and in which order",
             points = 4,
             schedules = 12,
             hint = "Whole words but for the last. A song that was changed has lost its old words.")
@@ -62,7 +62,9 @@ final class Finding {
                             -random.nextInt(Math.min(3, query.length())))) : query;
                     int limit = 1 + random.nextInt(6);
                     int offset = random.chance(300) ? random.nextInt(5) : 0;
-                    Expect.equal("search", "What is found for '" + query + "', " + limit + " after " + offset,
+                    Require.equal("search",
+                            "After songs were added, replaced and removed, the result of a search",
+                            "The result for '" + query + "', " + limit + " after " + offset,
                             naive(songs, query, limit, offset),
                             search.search(query, limit, offset));
                 }
@@ -70,15 +72,25 @@ final class Finding {
         });
         CatalogSearch search = solution.search(new Alphabet());
         search.upsert(new Song("a", "Love", "Me", 1));
+        Song first = new Song("c", "Hit", "Me", Long.MAX_VALUE);
+        Song last = new Song("b", "Hit", "Me", Long.MIN_VALUE);
+        search.upsert(last);
+        search.upsert(first);
+        Require.equal(
+                "search",
+                "The order of songs with the highest and the lowest possible popularity",
+                List.of(first, last),
+                search.search("hit", 10, 0));
         for (String blank : new String[] {"", "  ", "-/-", "\u0301"}) {
-            Expect.equal("search", "What is found for a query without words", List.of(), search.search(blank, 10, 0));
+            Require.equal("search", "The result for a query without words", List.of(), search.search(blank, 10, 0));
         }
-        Expect.equal("search", "What is found far behind the last", List.of(),
+        Require.equal("search", "The result far behind the last", List.of(),
                 search.search("love", Integer.MAX_VALUE, Integer.MAX_VALUE));
         for (Runnable call : List.<Runnable>of(() -> search.search(null, 1, 0), () -> search.search("a", 0, 0),
                 () -> search.search("a", 1, -1),
                 () -> search.upsert(null), () -> search.remove(null))) {
-            Expect.refused("A search or a change with something missing", IllegalArgumentException.class, call);
+            Require.refused("A search, upsert or remove with null or a number out of range",
+                    IllegalArgumentException.class, call);
         }
     }
 
@@ -123,11 +135,11 @@ final class Finding {
     void scales(MusicSolution solution) {
         Work few = work(solution, 600);
         Work many = work(solution, 6_000);
-        Expect.that("cost", !few.isCounted() || many.stepsPerStepOf(few) <= 3,
+        Require.that("cost", !few.isCounted() || many.stepsPerStepOf(few) <= 3,
                 "Among ten times as many songs a search for rare words costs more than three times as much.");
         Work afterFew = workAfterRemoving(solution, 10);
         Work afterMany = workAfterRemoving(solution, 600);
-        Expect.that("cost", !afterFew.isCounted() || afterMany.stepsPerStepOf(afterFew) <= 3, "A search that finds one"
+        Require.that("cost", !afterFew.isCounted() || afterMany.stepsPerStepOf(afterFew) <= 3, "A search that finds one"
                 + " song costs more than three times as much after hundreds with similar words were removed.");
     }
 
@@ -156,7 +168,9 @@ final class Finding {
                         "song rare" + i + " b", "rare" + i + " song b", "the solo"}) {
                     int found = search.search(query, 10, 0).size();
                     if (found < 2) {
-                        throw new Violation("search", "For '" + query + "' " + found
+                        throw Violation.of("search",
+                                "A search for a rare word missed songs that have it.",
+                                "For '" + query + "' " + found
                                 + " songs are found; two or more have it.");
                     }
                 }
@@ -176,6 +190,7 @@ final class Finding {
     void plays(MusicSolution solution, Schedules schedules) {
         jumped(solution);
         toTheMillisecond(solution);
+        belowZero(solution);
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("plays");
             PlayCounter counter = solution.plays();
@@ -188,47 +203,61 @@ final class Finding {
                         : oracle.next(random);
                 sent.add(event);
                 Optional<CountedPlay> wanted = oracles.get(event.playId()).accept(event);
-                Expect.equal("plays", "After " + oracles.get(event.playId()).listened
+                Require.equal("plays",
+                        "In a series of pauses, jumps, repeated events and clock steps, the result of an event",
+                        "After " + oracles.get(event.playId()).listened
                         + " ms of listening to a track of "
-                        + oracles.get(event.playId()).trackMs + " ms, what comes of " + event, wanted,
+                        + oracles.get(event.playId()).trackMs + " ms, the result of " + event, wanted,
                         counter.accept(event));
             }
         });
         PlayCounter counter = solution.plays();
-        Expect.refused("An event that is null", IllegalArgumentException.class, () -> counter.accept(null));
-        Expect.refused("An event without a play", IllegalArgumentException.class,
+        Require.refused("An event that is null", IllegalArgumentException.class, () -> counter.accept(null));
+        Require.refused("An event without a play", IllegalArgumentException.class,
                 () -> counter.accept(new PlayEvent.Paused(null, 1, 1)));
-        Expect.refused("A track of 0 ms", IllegalArgumentException.class,
+        Require.refused("A track of 0 ms", IllegalArgumentException.class,
                 () -> counter.accept(new PlayEvent.Started("p", 1, 1, "u", "s", 0)));
     }
 
     private static void jumped(MusicSolution solution) {
         PlayCounter counter = solution.plays();
         counter.accept(new PlayEvent.Started("p", 1, 0, "u", "s", 200_000));
-        Expect.equal("plays", "Jumping to 0:45 after 5 s: seeking is not listening; what comes of it", Optional.empty(),
+        Require.equal("plays", "Jumping to 0:45 after 5 s: seeking is not listening; the result of it",
+                Optional.empty(),
                 counter.accept(new PlayEvent.Seeked("p", 2, 5_000, 45_000)));
-        Expect.equal("plays", "After 29.999 s of listening, what comes of a jump", Optional.empty(),
+        Require.equal("plays", "After 29.999 s of listening, the result of a jump", Optional.empty(),
                 counter.accept(new PlayEvent.Seeked("p", 3, 29_999, 0)));
-        Expect.equal("plays", "After 30 s of listening, what comes of a pause",
+        Require.equal("plays", "After 30 s of listening, the result of a pause",
                 Optional.of(new CountedPlay("p", "u", "s")),
                 counter.accept(new PlayEvent.Paused("p", 4, 30_000)));
         counter.accept(new PlayEvent.Started("q", 1, 0, "u", "s", 9_000));
-        Expect.equal("plays", "After 9 s of a track of 9 s, what comes of its end",
+        Require.equal("plays", "After 9 s of a track of 9 s, the result of its end",
                 Optional.of(new CountedPlay("q", "u", "s")),
                 counter.accept(new PlayEvent.Ended("q", 2, 9_000)));
+    }
+
+    /** Numbers and clocks may begin anywhere. */
+    private static void belowZero(MusicSolution solution) {
+        PlayCounter counter = solution.plays();
+        counter.accept(new PlayEvent.Started("p", -2, -50_000, "u", "s", 200_000));
+        Require.equal(
+                "plays",
+                "With event numbers and a clock below zero, the result of a pause after 30 s",
+                Optional.of(new CountedPlay("p", "u", "s")),
+                counter.accept(new PlayEvent.Paused("p", -1, -20_000)));
     }
 
     /** A track of one millisecond, which counts as soon as anything is taken for listening. */
     private static void toTheMillisecond(MusicSolution solution) {
         PlayCounter counter = solution.plays();
         counter.accept(new PlayEvent.Started("p", 1, 100, "u", "s", 1));
-        Expect.equal("plays", "What comes of an event whose number is that of the one before", Optional.empty(),
+        Require.equal("plays", "The result of an event whose number is that of the one before", Optional.empty(),
                 counter.accept(new PlayEvent.Seeked("p", 1, 200, 0)));
-        Expect.equal("plays", "A track of 1 ms begins and the clock steps back; what comes of a pause",
+        Require.equal("plays", "A track of 1 ms begins and the clock steps back; the result of a pause",
                 Optional.empty(), counter.accept(new PlayEvent.Paused("p", 2, 90)));
-        Expect.equal("plays", "A track of 1 ms has only stood still; what comes of going on", Optional.empty(),
+        Require.equal("plays", "A track of 1 ms has only stood still; the result of going on", Optional.empty(),
                 counter.accept(new PlayEvent.Resumed("p", 3, 300)));
-        Expect.equal("plays", "After 1 ms of a track of 1 ms, what comes of its end",
+        Require.equal("plays", "After 1 ms of a track of 1 ms, the result of its end",
                 Optional.of(new CountedPlay("p", "u", "s")), counter.accept(new PlayEvent.Ended("p", 4, 301)));
     }
 

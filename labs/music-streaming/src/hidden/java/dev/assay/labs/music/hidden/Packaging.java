@@ -1,8 +1,8 @@
 package dev.assay.labs.music.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Submission;
 import dev.assay.labs.music.AudioFormat;
@@ -13,6 +13,7 @@ import dev.assay.labs.music.SongRow;
 import dev.assay.labs.music.SongStatus;
 import dev.assay.labs.music.TranscodeJob;
 import dev.assay.labs.music.Variant;
+import dev.assay.labs.music.testbed.StrictPlaylist;
 import dev.assay.labs.music.testbed.Studio;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
@@ -65,7 +66,7 @@ final class Packaging {
                 () -> writer.planSegments(10_000_001, aac, 1_000_000),
                 () -> writer.planSegments(1, aac, 0), () -> writer.planSegments(1, aac, 3_600_000_001L),
                 () -> writer.durationsMicros(List.of(), aac), () -> writer.durationsMicros(List.of(3, 0), aac))) {
-            Expect.refused("A plan with a number out of its range", IllegalArgumentException.class, call);
+            Require.refused("A plan with a number out of its range", IllegalArgumentException.class, call);
         }
     }
 
@@ -78,13 +79,17 @@ final class Packaging {
                 + " Hz, target " + target + " us";
         List<Integer> frames = writer.planSegments(total, format, target);
         long most = Math.max(1, target * format.sampleRate() / (format.samplesPerFrame() * 1_000_000L));
-        Expect.equal("plan", "Of " + what + ", the number of segments", (int) ((total + most - 1) / most),
+        Require.equal("plan",
+                "The number of segments in a plan",
+                "Of " + what + ", the number of segments", (int) ((total + most - 1) / most),
                 frames.size());
         long sum = 0;
         for (int i = 0; i < frames.size(); i++) {
             long wanted = i < frames.size() - 1 ? most : total - sum;
             if (frames.get(i) != wanted) {
-                throw new Violation("plan", "Of " + what + ", segment " + i + " has " + frames.get(i)
+                throw Violation.of("plan",
+                        "A segment of a plan had the wrong number of frames.",
+                        "Of " + what + ", segment " + i + " has " + frames.get(i)
                         + " frames; it must have " + wanted + ".");
             }
             sum += frames.get(i);
@@ -96,12 +101,16 @@ final class Packaging {
             samples += (long) frames.get(i) * format.samplesPerFrame();
             end += durations.get(i);
             if (end != boundary(samples, format)) {
-                throw new Violation("durations", "Of " + what + ", the durations up to segment " + i + " add up to "
+                throw Violation.of("durations",
+                        "The durations of segments did not add up to the exact time of their frames, rounded half up.",
+                        "Of " + what + ", the durations up to segment " + i + " add up to "
                         + end + " us; that much sound has "
                         + boundary(samples, format) + " us.");
             }
         }
-        Expect.equal("durations", "Of " + what + ", the number of durations", frames.size(), durations.size());
+        Require.equal("durations",
+                "The number of durations",
+                "Of " + what + ", the number of durations", frames.size(), durations.size());
     }
 
     // ------------------------------------------------------------------------------------------------------- A2
@@ -139,17 +148,17 @@ final class Packaging {
             List<Variant> read = StrictPlaylist.master(writer.master(variants));
             List<Variant> wanted = new ArrayList<>(variants);
             wanted.sort((one, other) -> Integer.compare(one.bandwidthBps(), other.bandwidthBps()));
-            Expect.equal("master", "What a player reads in the master playlist", wanted, read);
+            Require.equal("master", "What a player reads in the master playlist", wanted, read);
         });
         List<Variant> least = List.of(new Variant("a", 1, "c"));
-        Expect.equal("master", "What a player reads in the master playlist of the least bandwidth", least,
+        Require.equal("master", "What a player reads in the master playlist of the least bandwidth", least,
                 StrictPlaylist.master(writer.master(least)));
         for (String text : List.of("\na", "\ra", "a\n", "a\r")) {
-            Expect.refused("A URI that begins or ends with a line break", IllegalArgumentException.class,
+            Require.refused("A URI that begins or ends with a line break", IllegalArgumentException.class,
                     () -> writer.media(List.of(new Segment(text, 5))));
         }
         for (String text : List.of("\"c", "c\"", "\nc", "\rc")) {
-            Expect.refused("A variant whose codecs have a quotation mark or a line break at one end",
+            Require.refused("A variant whose codecs have a quotation mark or a line break at one end",
                     IllegalArgumentException.class, () -> writer.master(List.of(new Variant("a", 5, text))));
         }
         for (Runnable call : List.<Runnable>of(() -> writer.media(List.of()),
@@ -165,16 +174,19 @@ final class Packaging {
                 () -> writer.master(List.of(new Variant("a", 5, "c\"d"))),
                 () -> writer.master(List.of(new Variant("a", 5, "c\nd"))),
                 () -> writer.master(List.of(new Variant("a", 5, null))))) {
-            Expect.refused("A playlist of what cannot be in one", IllegalArgumentException.class, call);
+            Require.refused("A playlist with no entries, or with an invalid URI, duration, bandwidth or codecs,",
+                    IllegalArgumentException.class, call);
         }
     }
 
     private static void media(HlsWriter writer, List<Segment> segments, long target) {
         StrictPlaylist.Media media = StrictPlaylist.media(writer.media(segments));
-        Expect.equal("target", "The target duration of segments of "
+        Require.equal("target",
+                "The target duration of a media playlist",
+                "The target duration of segments of "
                 + segments.stream().map(Segment::durationMicros).toList() + " us", target,
                 media.targetSeconds());
-        Expect.equal("media", "What a player reads in the media playlist", segments, media.segments());
+        Require.equal("media", "What a player reads in the media playlist", segments, media.segments());
     }
 
     // --------------------------------------------------------------------------------------------------- A3 to A5
@@ -190,7 +202,9 @@ final class Packaging {
 
     private static void answered(Request<Boolean> request) {
         if (!request.isAnswered()) {
-            throw new Violation("ack", "The worker does not acknowledge " + request.what() + ": it has ended with "
+            throw Violation.of("ack",
+                    "A worker never acknowledged a job, so the job would be delivered forever.",
+                    "The worker does not acknowledge " + request.what() + ": it has ended with "
                     + request.state()
                     + ", and the job would come again for ever.");
         }
@@ -198,7 +212,7 @@ final class Packaging {
 
     private static void song(Studio studio, long ready, SongStatus status, String what) {
         SongRow row = studio.song("s");
-        Expect.equal("song", what, status + " with revision " + ready + " ready",
+        Require.equal("song", what, status + " with revision " + ready + " ready",
                 row.status() + " with revision " + row.readyRevision() + " ready");
     }
 
@@ -216,7 +230,7 @@ final class Packaging {
             studio.queue().add(studio.uploaded("s", 1, "la la"));
             studio.worker("w0");
             if (!world.runUntil(() -> studio.queue().size() == 0, 200_000)) {
-                throw new Violation("ack", "200 s after the upload the job is still in the queue.");
+                throw Violation.of("ack", "200 s after the upload the job is still in the queue.");
             }
             world.runFor(15_000);
             song(studio, 1, SongStatus.READY, "The song after its job");
@@ -240,7 +254,7 @@ final class Packaging {
         answered(again);
         boolean puts = world.calls().stream().skip(before)
                 .anyMatch(call -> call.port().equals("blobs") && call.operation().startsWith("put"));
-        Expect.that("late", !puts, "The job of a revision that is ready comes again, and its blobs are put again.");
+        Require.that("late", !puts, "The job of a revision that is ready comes again, and its blobs are put again.");
     }
 
     @Test
@@ -309,9 +323,9 @@ final class Packaging {
         world.runToRest();
         answered(late);
         song(studio, 2, SongStatus.READY, "The song after the job of revision 1 came when revision 2 was ready");
-        Expect.that("late", !studio.blobs().has("hls/s/r1/master.m3u8"),
+        Require.that("late", !studio.blobs().has("hls/s/r1/master.m3u8"),
                 "Revision 1 is published although revision 2 is ready.");
-        Expect.refused("A job that is null", IllegalArgumentException.class, () -> studio.worker().handle(null));
+        Require.refused("A job that is null", IllegalArgumentException.class, () -> studio.worker().handle(null));
     }
 
     @Test
@@ -330,7 +344,7 @@ final class Packaging {
             song(studio, 0, SongStatus.FAILED, sound == null
                     ? "The song after a source that is missing"
                     : "The song after noise");
-            Expect.equal("master", "The master of a song that was never ready", "", studio.song("s").masterUri());
+            Require.equal("master", "The master of a song that was never ready", "", studio.song("s").masterUri());
         }
         World world = new World(setup(solution));
         Studio studio = studio(solution, world);
@@ -353,7 +367,7 @@ final class Packaging {
         Request<Boolean> stranger = studio.handle("w3", new TranscodeJob("nobody", 1, "uploads/nobody/1"));
         world.runToRest();
         answered(stranger);
-        Expect.that("catalog", studio.song("nobody") == null,
+        Require.that("catalog", studio.song("nobody") == null,
                 "A song that is not in the catalogue is made by a worker.");
         lateGood(solution);
         lateNoise(solution);

@@ -1,8 +1,8 @@
 package dev.assay.labs.music.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Submission;
 import dev.assay.labs.music.Abr;
@@ -119,7 +119,9 @@ final class Playing {
             Device device = device(solution, abr, segments, trace,
                     (number, rendition, segment) -> weather(seed, permille, number, rendition, segment));
             device.listen(HOUR_MS);
-            Expect.equal("progress", "Of " + segments + " segments, those that were heard", segments,
+            Require.equal("progress",
+                    "On a network with failures and missing renditions, the number of segments appended",
+                    "Of " + segments + " segments, those that were heard", segments,
                     device.appended());
         });
         // After the first segment the buffer lacks one millisecond of room for the second.
@@ -162,7 +164,7 @@ final class Playing {
         }
         shortPauses(solution);
         jumpedFar(solution);
-        Expect.refused("A jump to -1 ms", IllegalArgumentException.class, () -> {
+        Require.refused("A jump to -1 ms", IllegalArgumentException.class, () -> {
             Device device = device(solution, referenceAbr(), segments, BandwidthTrace.steady(300), Weather.FAIR);
             device.later(3_000, () -> device.seek(-1));
             device.listen(HOUR_MS);
@@ -185,7 +187,7 @@ final class Playing {
     private static void jumpedFar(MusicSolution solution) {
         Device device = device(solution, new Stubborn(2, -1), 3, BandwidthTrace.steady(300), Weather.FAIR);
         device.later(2_000, () -> device.seek(OFFER.segmentMs() << Integer.SIZE));
-        device.beforeEvent(number -> Expect.that("end", device.fetched() <= 1,
+        device.beforeEvent(number -> Require.that("end", device.fetched() <= 1,
                 "After a jump far behind the end of the track, by more segments than an int counts, one is fetched."));
         device.listen(HOUR_MS);
     }
@@ -223,7 +225,7 @@ final class Playing {
         }
         device.listen(HOUR_MS);
         if (fetchedBefore[0] > 0 && device.fetched() > fetchedBefore[0]) {
-            throw new Violation("end", "After a jump to the end of the track a segment is fetched.");
+            throw Violation.of("end", "After a jump to the end of the track a segment is fetched.");
         }
     }
 
@@ -244,7 +246,9 @@ final class Playing {
                     (number, rendition, segment) -> rendition == gone
                     ? Optional.of(new Trouble(FetchError.NOT_FOUND, 40)) : Optional.empty());
             device.listen(HOUR_MS);
-            Expect.equal("missing", "With every segment missing at rendition " + gone + ", those of 6 that were heard",
+            Require.equal("missing",
+                    "With one rendition missing for every segment, the number of segments appended",
+                    "With every segment missing at rendition " + gone + ", those of 6 that were heard",
                     6, device.appended());
         }
         unavailable(solution);
@@ -261,7 +265,8 @@ final class Playing {
 
     private static void failedOnce(MusicSolution solution) {
         device(solution, new Stubborn(2, -1), 4, BandwidthTrace.steady(700), (number, rendition, segment) -> {
-            Expect.equal("choice", "The rendition of a fetch, with rendition 2 chosen and no two failures in a row,", 2,
+            Require.equal("choice", "The rendition of a fetch, with rendition 2 chosen and no two failures in a row,",
+                    2,
                     rendition);
             return number % 2 == 0 ? Optional.of(new Trouble(FetchError.SERVER_ERROR, 50)) : Optional.empty();
         }).listen(HOUR_MS);
@@ -280,13 +285,13 @@ final class Playing {
                 (number, rendition, segment) -> segment == 3 ? Optional.of(new Trouble(FetchError.NOT_FOUND, 40))
                 : Optional.empty());
         device.listen(HOUR_MS);
-        Expect.equal("fail", "What the player says when segment 3 is nowhere", Optional.of("segment 3 unavailable"),
+        Require.equal("fail", "What the player says when segment 3 is nowhere", Optional.of("segment 3 unavailable"),
                 device.failure());
         int fetched = device.fetched();
-        Expect.equal("missing", "Fetches up to then, with two renditions", 5, fetched);
+        Require.equal("missing", "The number of fetches before the player gave up on a missing segment", 5, fetched);
         device.seek(0);
         device.resume();
-        Expect.equal("fail", "Fetches after the player has failed", fetched, device.fetched());
+        Require.equal("fail", "The number of fetches after the player has failed", fetched, device.fetched());
     }
 
     private static void choices(MusicSolution solution) {
@@ -296,7 +301,7 @@ final class Playing {
             fetched.add(rendition);
             return Optional.empty();
         }).listen(HOUR_MS);
-        Expect.equal("choice", "The renditions of the fetches, with the other of two chosen each time,",
+        Require.equal("choice", "The sequence of renditions fetched, with the other of two chosen each time,",
                 List.of(0, 1, 0, 1, 0, 1, 0, 1), fetched);
     }
 
@@ -311,11 +316,15 @@ final class Playing {
             return isOut ? Optional.of(new Trouble(error, afterMs)) : Optional.empty();
         });
         now[0].listen(HOUR_MS);
-        Expect.equal("progress", "After an outage of " + lengthMs / 1_000 + " s, the segments of 10 that were heard",
+        Require.equal("progress",
+                "After an outage, the number of segments appended",
+                "After an outage of " + lengthMs / 1_000 + " s, the segments of 10 that were heard",
                 10, now[0].appended());
-        Expect.that("retry", failures[0] >= 1, "During an outage of " + lengthMs / 1_000
+        Require.that("retry", failures[0] >= 1,
+                "The player fetched nothing during an outage.",
+                "During an outage of " + lengthMs / 1_000
                 + " s the player asked for nothing.");
-        Expect.equal("choice", "The rendition of the last segment, long after an outage, with rendition 2 chosen", 2,
+        Require.equal("choice", "The rendition of the last segment, long after an outage, with rendition 2 chosen", 2,
                 lastRendition[0]);
     }
 
@@ -326,7 +335,9 @@ final class Playing {
         Stubborn abr = new Stubborn(2, 1_000);
         List<Integer> fetched = new ArrayList<>();
         Device device = device(solution, abr, 4, BandwidthTrace.steady(80), (number, rendition, segment) -> {
-            Expect.that("abandon", number < 2 || segment > 0, "A fetch was given up, and the one at the lowest"
+            Require.that("abandon", number < 2 || segment > 0,
+                    "The fetch that replaced an abandoned one was abandoned too.",
+                    "A fetch was given up, and the one at the lowest"
                     + " rendition after it is given up too: segment " + segment + " is fetched " + (number + 1)
                     + " times.");
             fetched.add(rendition);
@@ -334,10 +345,11 @@ final class Playing {
         });
         abr.device = device;
         device.listen(HOUR_MS);
-        Expect.equal("abandon", "The renditions of the fetches, each at 2 first and given up after a second",
+        Require.equal("abandon", "The sequence of renditions fetched, each at 2 first and given up after a second",
                 List.of(2, 0, 2, 0, 2, 0, 2, 0), fetched);
-        Expect.equal("abandon", "How many fetches onDownload() has heard of", 8, abr.heard);
-        Expect.that("abandon", abr.asked >= 8,
+        Require.equal("abandon", "How many fetches onDownload() has heard of", 8, abr.heard);
+        Require.that("abandon", abr.asked >= 8,
+                "abandon was not asked every 500 ms of a fetch.",
                 "Of four fetches that were given up after a second, abandon() was asked only " + abr.asked + " times.");
     }
 
@@ -362,7 +374,7 @@ final class Playing {
                 isDue[0] = false;
                 abr.lastElapsedMs = 0;
                 int before = abr.calls;
-                abr.device.later(Listening.ASK_EVERY_MS + TOLERANCE_MS, () -> Expect.that("abandon",
+                abr.device.later(Listening.ASK_EVERY_MS + TOLERANCE_MS, () -> Require.that("abandon",
                         abr.calls > before, "A fetch was given up, and then the listener jumped: of the next fetch"
                                 + " abandon() is not asked."));
             }
@@ -394,7 +406,9 @@ final class Playing {
         @Override
         public void onDownload(long bytes, long elapsedMs) {
             if (device != null && Math.abs(bytes - due(elapsedMs)) > BYTES_A_MS) {
-                throw new Violation("abandon", "onDownload() is told " + bytes + " bytes in " + elapsedMs + " ms; "
+                throw Violation.of("abandon",
+                        "onDownload was told other bytes than had arrived in the time that it was told.",
+                        "onDownload() is told " + bytes + " bytes in " + elapsedMs + " ms; "
                         + due(elapsedMs) + " have come.");
             }
             heard++;
@@ -404,7 +418,7 @@ final class Playing {
         @Override
         public int choose(long bufferedMs, int lastRendition) {
             if (device != null) {
-                Expect.equal("choice", "The length of the buffer that choose() is told, in ms,", device.bufferedMs(),
+                Require.equal("choice", "The length of the buffer that choose() is told, in ms,", device.bufferedMs(),
                         bufferedMs);
             }
             lastElapsedMs = 0;
@@ -424,7 +438,9 @@ final class Playing {
                 long since = elapsedMs - lastElapsedMs;
                 boolean isEarly = since < Listening.ASK_EVERY_MS - TOLERANCE_MS;
                 if (isEarly || since > Listening.ASK_EVERY_MS + TOLERANCE_MS) {
-                    throw new Violation("abandon", "abandon() is asked " + elapsedMs
+                    throw Violation.of("abandon",
+                            "abandon was not asked every 500 ms, counted from the beginning of each fetch.",
+                            "abandon() is asked " + elapsedMs
                             + " ms after a fetch began, and before that at " + lastElapsedMs
                             + " ms; it must be asked every 500 ms of each fetch.");
                 }
@@ -432,7 +448,9 @@ final class Playing {
                 boolean isSegment = bytesTotal == OFFER.kbps().get(of) * 6_000L / 8
                         || bytesTotal == OFFER.kbps().get(of) * 2_500L / 8;
                 if (Math.abs(bytesDone - due) > 1 || bufferedMs != device.bufferedMs() || !isSegment) {
-                    throw new Violation("abandon", "abandon() is told " + bytesDone + " of " + bytesTotal
+                    throw Violation.of("abandon",
+                            "abandon was told the wrong number of bytes or the wrong length of the buffer.",
+                            "abandon() is told " + bytesDone + " of " + bytesTotal
                             + " bytes and " + bufferedMs
                             + " ms of buffer; " + due + " bytes have come and " + device.bufferedMs()
                             + " ms are buffered.");
@@ -469,9 +487,10 @@ final class Playing {
     }
 
     private static void silence(Score score, double most) {
-        Expect.that(
+        Require.that(
                 "silence",
                 score.silence() <= most,
+                "The chosen bit rates caused too much silence over the eight kinds of networks.",
                 String.format(
                         Locale.ROOT,
                         "Eight kinds of networks: %.1f s of silence in all, at most %.0f s are tolerated. The longest"
@@ -482,7 +501,9 @@ final class Playing {
     }
 
     private static void worth(Score score, double least) {
-        Expect.that("worth", score.worth() >= least, String.format(Locale.ROOT,
+        Require.that("worth", score.worth() >= least,
+                "What listeners heard was worth too little compared with perfect foresight.",
+                String.format(Locale.ROOT,
                 "What listeners hear is worth %.2f of what perfect foresight makes of the networks; it must be %.2f.",
                 score.worth(), least));
     }
@@ -516,7 +537,7 @@ final class Playing {
                 () -> abr.abandon(1, -1, 2, 500, 0), () -> abr.abandon(1, 1, 2, 0, 0),
                 () -> abr.abandon(-1, 1, 2, 500, 0), () -> abr.abandon(1, 0, 0, 500, 0),
                 () -> abr.abandon(1, 1, 2, 500, -1))) {
-            Expect.refused("A number out of its range", IllegalArgumentException.class, call);
+            Require.refused("A number out of its range", IllegalArgumentException.class, call);
         }
     }
 
@@ -525,7 +546,10 @@ final class Playing {
             abr.abandon(abr.choose(0, -1), 1, 1, 1, 0);
             abr.onDownload(1, 0);
         } catch (IllegalArgumentException | ArithmeticException thrown) {
-            throw new Violation("abr", "A fetch may have a single byte, all bytes may have come after 1 ms, and a"
+            throw Violation.of("abr",
+                    "Abr refused a legal value: a fetch may have one byte, may be complete after 1 ms, and a download"
+                            + " may take 0 ms.",
+                    "A fetch may have a single byte, all bytes may have come after 1 ms, and a"
                     + " download may take 0 ms; one of these throws " + thrown.getClass().getSimpleName() + ".");
         }
     }
@@ -554,9 +578,10 @@ final class Playing {
     void collapse(MusicSolution solution) {
         for (int percent : new int[] {10, 25, 50}) {
             long silence = Collapse.longest(() -> solution.abr(OFFER), OFFER, percent);
-            Expect.that(
+            Require.that(
                     "collapse",
                     silence <= MOST_AFTER_COLLAPSE * 1_000,
+                    "The network collapsed during a large segment, and the listener heard more than 4 s of silence.",
                     String.format(
                             Locale.ROOT,
                             "The network collapses to 80 kbit/s when %d %% of a large segment are there: %.1f s of"

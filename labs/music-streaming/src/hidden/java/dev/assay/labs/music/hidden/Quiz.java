@@ -1,8 +1,8 @@
 package dev.assay.labs.music.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.labs.music.Estimates;
 import dev.assay.labs.music.MusicSolution;
 import java.util.List;
@@ -14,7 +14,9 @@ import org.junit.jupiter.api.Test;
 final class Quiz {
     private static void within(String what, double wanted, double given, double tolerance) {
         if (!(Math.abs(given - wanted) <= tolerance * wanted)) {
-            Expect.equal("estimate", what, given < wanted ? "more" : "less", String.format(Locale.ROOT, "%.4g", given));
+            Require.equal("estimate", "An estimate", what, given < wanted ? "more" : "less", String.format(Locale.ROOT,
+                    "%.4g",
+                    given));
         }
     }
 

@@ -1,6 +1,6 @@
-package dev.assay.labs.music.hidden;
+package dev.assay.labs.music.testbed;
 
-import dev.assay.exam.Expect;
+import dev.assay.exam.Require;
 import dev.assay.labs.music.Segment;
 import dev.assay.labs.music.Variant;
 import dev.assay.simulator.Violation;
@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * Reads playlists of HTTP Live Streaming, and complains about all that a player could stumble over (RFC 8216, sections
  * 4.1 to 4.3).
  */
-final class StrictPlaylist {
+public final class StrictPlaylist {
     private static final Pattern TARGET = Pattern.compile("#EXT-X-TARGETDURATION:([0-9]{1,10})");
     private static final Pattern EXTINF = Pattern.compile("#EXTINF:([0-9]+)\\.([0-9]{6}),");
     private static final Pattern STREAM = Pattern
@@ -28,18 +28,20 @@ final class StrictPlaylist {
      *
      * @param targetSeconds the target duration
      */
-    record Media(long targetSeconds, List<Segment> segments) {}
+    public record Media(long targetSeconds, List<Segment> segments) {}
 
     private StrictPlaylist(String text) {
         if (text == null || !text.endsWith("\n")) {
-            throw new Violation("playlist", "A playlist must end with a line break: " + shown(text));
+            throw Violation.of("playlist",
+                    "A playlist did not end with a line break.",
+                    "A playlist must end with a line break: " + shown(text));
         }
         this.text = text;
         this.lines = List.of(text.substring(0, text.length() - 1).split("\n", -1));
     }
 
     /** Reads a media playlist. */
-    static Media media(String text) {
+    public static Media media(String text) {
         StrictPlaylist playlist = new StrictPlaylist(text);
         playlist.line("The first line of a playlist", "#EXTM3U");
         playlist.line("The second line of a media playlist", "#EXT-X-VERSION:3");
@@ -53,20 +55,22 @@ final class StrictPlaylist {
             long micros = Long.parseLong(duration.group(1)) * 1_000_000 + Long.parseLong(duration.group(2));
             segments.add(new Segment(playlist.uri(), micros));
             if ((micros + 500_000) / 1_000_000 > target) {
-                throw new Violation("playlist", "A target duration of " + target + " s is less than a segment of "
+                throw Violation.of("playlist",
+                        "The target duration was less than a segment's duration rounded to whole seconds.",
+                        "A target duration of " + target + " s is less than a segment of "
                         + micros + " us rounds to.");
             }
         }
         playlist.line("The last line of a media playlist", "#EXT-X-ENDLIST");
         playlist.end();
         if (segments.isEmpty()) {
-            throw new Violation("playlist", "In a media playlist there is no segment.");
+            throw Violation.of("playlist", "In a media playlist there is no segment.");
         }
         return new Media(target, segments);
     }
 
     /** Reads a master playlist. */
-    static List<Variant> master(String text) {
+    public static List<Variant> master(String text) {
         StrictPlaylist playlist = new StrictPlaylist(text);
         playlist.line("The first line of a playlist", "#EXTM3U");
         List<Variant> variants = new ArrayList<>();
@@ -83,7 +87,7 @@ final class StrictPlaylist {
     }
 
     private void line(String what, String wanted) {
-        Expect.equal("playlist", what, wanted, shown(next()));
+        Require.equal("playlist", what, wanted, shown(next()));
     }
 
     private long targetSeconds() {
@@ -95,20 +99,21 @@ final class StrictPlaylist {
         String line = next();
         Matcher matcher = pattern.matcher(line);
         if (!matcher.matches()) {
-            Expect.equal("playlist", what, example, shown(line));
+            Require.equal("playlist", what, example, shown(line));
         }
         return matcher;
     }
 
     private String uri() {
         String line = next();
-        Expect.that("playlist", !line.isBlank() && !line.startsWith("#") && line.indexOf('\r') < 0,
+        Require.that("playlist", !line.isBlank() && !line.startsWith("#") && line.indexOf('\r') < 0,
+                "A playlist had a blank line, a tag or a carriage return where a URI belongs.",
                 "Where a playlist must have a URI, it has this line: " + shown(line));
         return line;
     }
 
     private void end() {
-        Expect.that("playlist", at == lines.size(), "A media playlist goes on after #EXT-X-ENDLIST.");
+        Require.that("playlist", at == lines.size(), "A media playlist goes on after #EXT-X-ENDLIST.");
     }
 
     private static String shown(String text) {
