@@ -1,6 +1,5 @@
 package dev.assay.labs.raftlog.stress;
 
-import dev.assay.exam.Require;
 import dev.assay.labs.raftlog.AppendEntries;
 import dev.assay.labs.raftlog.AppendEntriesReply;
 import dev.assay.labs.raftlog.HardState;
@@ -8,6 +7,7 @@ import dev.assay.labs.raftlog.RaftMessage;
 import dev.assay.labs.raftlog.RaftNode;
 import dev.assay.labs.raftlog.RaftSolution;
 import dev.assay.labs.raftlog.testbed.Bench;
+import dev.assay.labs.raftlog.testbed.RaftCluster;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.Monitor;
 import dev.assay.simulator.RandomStream;
@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
  */
 final class RandomFollowers {
     private static final int STEPS = 60;
+    private static final int DELAYED_PERMILLE = 200;
 
     private enum Step {
         NONE,
@@ -42,8 +43,6 @@ final class RandomFollowers {
     private final int size;
     /** For each follower, how much of the leader's log it has. */
     private final long[] stored;
-    /** For each follower, the highest index that it has acknowledged in the current term and that has arrived. */
-    private final long[] acknowledged;
     /** For each follower, the latest request that it has not handled; null if there is none. */
     private final AppendEntries[] inbox;
 
@@ -57,7 +56,6 @@ final class RandomFollowers {
         random = schedule.stream("followers");
         size = 2 + random.nextInt(5);
         stored = new long[size];
-        acknowledged = new long[size];
         inbox = new AppendEntries[size];
         long[] log = new long[Draw.scaled(random, 0, 150)];
         Arrays.fill(log, 1);
@@ -77,20 +75,43 @@ final class RandomFollowers {
         bench.boot();
         for (int number = 0; number < STEPS; number++) {
             random = schedule.stream("step", number);
-            if (!bench.cluster().leads(0)) {
-                term = bench.makeLeader();
-                Arrays.fill(acknowledged, 0);
-            }
+            elect();
             take(Step.values()[schedule.choose(Step.values().length, "step", number)]);
         }
+        requireProgress();
+    }
+
+    private void elect() {
+        if (!bench.cluster().leads(0)) {
+            term = bench.makeLeader();
+        }
+    }
+
+    /** From now on a bare majority answers everything, so a new command has to be committed. */
+    private void requireProgress() {
+        long index = 0;
+        for (int round = 0; round < RaftCluster.PROGRESS_WITHIN_MILLIS / 10; round++) {
+            if (index == 0 || !bench.cluster().leads(0)) {
+                elect();
+                index = bench.submit(bench.cluster().command());
+            }
+            IntStream.rangeClosed(1, size / 2).forEach(follower -> serve(follower, 0));
+            bench.runFor(10);
+            if (bench.cluster().applied(0) >= index) {
+                return;
+            }
+        }
+        throw Violation.of("progress", "A leader did not apply a new command in 30 s, although a majority answered.");
     }
 
     private void take(Step step) {
         switch (step) {
             case NONE -> {}
             case SUBMIT -> bench.submit(bench.cluster().command());
-            case SERVE_ONE -> serve(1 + random.nextInt(size - 1));
-            case SERVE_SOME -> IntStream.range(1, size).filter(id -> random.chance(500)).forEach(this::serve);
+            case SERVE_ONE -> serve(1 + random.nextInt(size - 1), DELAYED_PERMILLE);
+            case SERVE_SOME -> IntStream.range(1, size)
+                    .filter(follower -> random.chance(500))
+                    .forEach(follower -> serve(follower, DELAYED_PERMILLE));
             case OLD_ANSWER -> {
                 if (!answers.isEmpty()) {
                     deliver(answers.get(answers.size() - 1 - Draw.scaled(random, 0, answers.size() - 1)));
@@ -101,20 +122,12 @@ final class RandomFollowers {
                     depose();
                 }
             }
-            case WAIT -> {
-                long due = majorityOf(acknowledged);
-                bench.cluster().world().runUntil(() -> !isCommittable(due), 1_000);
-                Require.that(
-                        "commit",
-                        !isCommittable(due),
-                        "A leader did not commit an entry of its term that a majority had acknowledged.");
-                bench.runFor(random.nextLong(0, 120));
-            }
+            case WAIT -> bench.runFor(random.nextLong(0, 250));
         }
         requireSafeCommit();
     }
 
-    private void serve(int follower) {
+    private void serve(int follower, int delayedPermille) {
         AppendEntries request = inbox[follower];
         inbox[follower] = null;
         if (request == null || request.term() != term) {
@@ -125,42 +138,34 @@ final class RandomFollowers {
                 : new AppendEntriesReply(term, false, request.prevLogIndex(), 0, 0, stored[follower] + 1);
         stored[follower] = Math.max(stored[follower], reply.matchIndex());
         answers.add(new Answer(follower, reply));
-        if (random.chance(800)) { // The others are delayed.
+        if (!random.chance(delayedPermille)) {
             deliver(answers.getLast());
         }
     }
 
     private void deliver(Answer answer) {
-        AppendEntriesReply reply = answer.reply();
-        if (reply.term() == term) {
-            acknowledged[answer.follower()] = Math.max(acknowledged[answer.follower()], reply.matchIndex());
-        }
-        bench.deliver(answer.follower(), reply);
+        bench.deliver(answer.follower(), answer.reply());
         requireSafeCommit();
     }
 
     /** A rival wins the next term, and replaces entries that no majority has with one of its own. */
     private void depose() {
-        long kept = Math.max(bench.status().commitIndex(), majorityOf(stored));
+        long kept = Math.max(bench.status().commitIndex(), majorityIndex());
         long rivalTerm = bench.status().term() + 1;
         bench.deliver(1, Bench.append(rivalTerm, kept, bench.disk().termAt(kept), 0, rivalTerm));
         Arrays.setAll(stored, id -> Math.min(stored[id], kept));
     }
 
-    /** The highest index that a majority has, if the followers have so much and the leader has everything. */
-    private long majorityOf(long[] indexes) {
-        long[] followers = Arrays.copyOfRange(indexes, 1, size);
+    /** The highest index that a majority has; the leader has everything. */
+    private long majorityIndex() {
+        long[] followers = Arrays.copyOfRange(stored, 1, size);
         Arrays.sort(followers);
         return followers[followers.length - size / 2];
     }
 
-    private boolean isCommittable(long index) {
-        return bench.cluster().leads(0) && index > bench.status().commitIndex() && bench.disk().termAt(index) == term;
-    }
-
     private void requireSafeCommit() {
         long index = bench.status().commitIndex();
-        long majority = majorityOf(stored);
+        long majority = majorityIndex();
         boolean isEverywhere = Arrays.stream(stored).skip(1).allMatch(has -> has >= index);
         if (index > committed && !isEverywhere && (index > majority || bench.disk().termAt(majority) != term)) {
             throw Violation.of(

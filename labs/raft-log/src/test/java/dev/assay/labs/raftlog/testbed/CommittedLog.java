@@ -17,7 +17,7 @@ import java.util.List;
  *
  * <ul>
  *   <li>M11, State Machine Safety: nobody applies another command as an entry than others have.
- *   <li>M12, Leader Completeness: who begins to lead has every committed entry.
+ *   <li>M12, Leader Completeness: a new leader has every entry that was committed in an earlier term.
  *   <li>M14: an entry is committed when a majority has it on disk with an entry of the leader's own term at it or after
  *       it (Raft paper, section 5.4.2), or when everybody has it.
  *   <li>M15: nobody's commitIndex falls while it runs.
@@ -29,6 +29,8 @@ final class CommittedLog implements Monitor<RaftMessage> {
     /** What stands for the state after each entry; the first is that of an empty log. */
     private final List<Long> states = new ArrayList<>(List.of(0L));
 
+    /** For each entry, the term in which it was committed. */
+    private final List<Long> commitTerms = new ArrayList<>();
     private final long[] commitIndex;
     /** The term in which a server was last seen to lead, or -1. */
     private final long[] ledTerm;
@@ -114,7 +116,8 @@ final class CommittedLog implements Monitor<RaftMessage> {
         ledTerm[id] = term;
         Disk disk = cluster.disk(id);
         for (long index = disk.firstLogIndex(); index <= size(); index++) {
-            if (!disk.has(index, entry(index).term())) {
+            // Late votes can elect a server after a later term has begun without its knowledge.
+            if (commitTerms.get((int) index - 1) <= term && !disk.has(index, entry(index).term())) {
                 throw Violation.of(
                         "M12",
                         "A server became leader although its log lacks a committed entry.",
@@ -210,6 +213,7 @@ final class CommittedLog implements Monitor<RaftMessage> {
         for (long index = size() + 1; index <= last; index++) {
             LogEntry entry = disk.entry(index);
             entries.add(entry);
+            commitTerms.add(disk.hardState().term());
             states.add(Mix.mix(states.getLast(), entry.command().hashCode()));
         }
     }

@@ -36,12 +36,12 @@ final class RandomControllers {
     void run() {
         RandomStream random = schedule.stream("first");
         Participant<Controller> first = next();
-        if (schedule.choose(2, "loss in initialize") > 0) {
-            first.failAt(random.nextInt(8), Draw.from(random, ShardedSystem.LOSSES));
-        }
         Configuration initial = withRandomOwners(1, ShardedSystem.FIRST, random);
         Request<?> initializing = first.begin("initialize", controller -> controller.initialize(initial));
-        if (schedule.choose(15, "outage in initialize") == 1) {
+        int trouble = schedule.choose(15, "trouble in initialize");
+        if (trouble > 7) {
+            first.failAt(random.nextInt(8), Draw.from(random, ShardedSystem.LOSSES));
+        } else if (trouble == 1) {
             Fault outage = Draw.from(random, ShardedSystem.OUTAGES);
             RetryPace.watch(system, ShardedSystem.outageOf(initial.owner(0), outage), initializing);
         }
