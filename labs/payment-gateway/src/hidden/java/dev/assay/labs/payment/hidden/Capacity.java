@@ -11,8 +11,11 @@ import org.junit.jupiter.api.Test;
 final class Capacity {
     private static void near(String what, double expected, double tolerance, double answer) {
         if (!(Math.abs(answer - expected) <= expected * tolerance)) {
-            throw new Violation("estimate", "Your answer, " + answer + " " + what + ", is off by more than "
-                    + Math.round(tolerance * 100) + " %.");
+            throw Violation.of(
+                    "estimate",
+                    "An estimate is outside the tolerance that Estimates states for it.",
+                    "Your answer, " + answer + " " + what + ", is off by more than " + Math.round(tolerance * 100)
+                            + " %.");
         }
     }
 

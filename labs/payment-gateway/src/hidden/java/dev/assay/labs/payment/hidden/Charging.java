@@ -1,8 +1,8 @@
 package dev.assay.labs.payment.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.payment.OrderSpec;
 import dev.assay.labs.payment.OrderStatus;
@@ -61,19 +61,31 @@ final class Charging {
                 OrderStatus status = i == 2 ? OrderStatus.FAILED : OrderStatus.SUCCESS;
                 shop.audit().requireStatus("oc" + i + "_0", status);
                 boolean isBooked = shop.ledger().committed(Schema.JOURNAL, "pay:oc" + i + "_0") != null;
-                Expect.that("deadline", isBooked == (i != 2), "11 s after order oc" + i + "_0 became " + status
-                        + " the ledger has "
-                        + (isBooked ? "an" : "no") + " entry of it.");
+                Require.that(
+                        "deadline",
+                        isBooked == (i != 2),
+                        "Without faults, a SUCCESS order had no journal entry after ten seconds, or a FAILED order had"
+                                + " one.",
+                        "11 s after order oc" + i + "_0 became " + status + " the ledger has "
+                                + (isBooked ? "an" : "no") + " entry of it.");
             }
-            Expect.equal("reason", "The reason of a declined order", Cards.CODE, shop.audit().view("oc2_0").reason());
+            Require.equal("reason", "The reason of a declined order", Cards.CODE, shop.audit().view("oc2_0").reason());
             shop.settle(120_000);
             shop.audit().creates(1, 3);
             for (int feeBps : new int[] {0, 275, 10_000}) {
                 Shop other = Orders.plan(solution, schedule).config(Orders.keeping(feeBps)).open();
                 other.pay(Orders.single("c1", Cards.GOOD, "s1", "5.00"));
+                other.pay(largest());
                 other.settle(120_000);
             }
         });
+    }
+
+    /** The longest names, with every kind of character, and the largest amount. */
+    private static PaymentRequest largest() {
+        String name = "-.Z_9".repeat(12) + "name";
+        return new PaymentRequest(name, name, Cards.GOOD,
+                List.of(new OrderSpec(name, name, "999999999999.999", "KWD")));
     }
 
     private static void priced(Shop shop, PaymentRequest request) {
@@ -87,19 +99,30 @@ final class Charging {
             int before = shop.world().calls().size();
             Request<PayReply> pay = shop.payAt(0, request);
             shop.world().runUntil(() -> pay.state() != Request.State.RUNNING, 60_000);
-            Expect.that("answer", pay.isAnswered(), "pay(" + request.checkoutId() + ") without any trouble is "
-                    + pay.state() + ".");
+            Require.that(
+                    "answer",
+                    pay.isAnswered(),
+                    "pay failed or did not return, although no fault was injected.",
+                    "pay(" + request.checkoutId() + ") without any trouble is " + pay.state() + ".");
             var calls = shop.world().calls().subList(before, shop.world().calls().size());
             long psp = calls.stream().filter(call -> call.port().equals("psp")).count();
             long stores = calls.size() - psp;
             int orders = request.orders().size();
             long most = time == 1 ? 5L + 3L * orders : 24L * orders;
-            Expect.that("cost", stores <= most, (time == 1 ? "repeated " : "") + "pay(" + request.checkoutId()
-                    + ") with " + orders + " orders: "
-                    + stores + " store calls, limit " + most + ".");
-            Expect.that("cost", psp <= (time == 1 ? 0 : 3 * orders), (time == 1 ? "repeated " : "") + "pay("
-                    + request.checkoutId() + "): " + psp
-                    + " calls of the provider.");
+            Require.that(
+                    "cost",
+                    stores <= most,
+                    time == 1 ? "A repeated pay for n finished orders made more than 5 + 3n database calls."
+                            : "pay made more than 24 database calls per order, without faults.",
+                    (time == 1 ? "repeated " : "") + "pay(" + request.checkoutId() + ") with " + orders + " orders: "
+                            + stores + " store calls, limit " + most + ".");
+            Require.that(
+                    "cost",
+                    psp <= (time == 1 ? 0 : 3 * orders),
+                    time == 1 ? "A repeated pay for finished orders called the provider."
+                            : "pay made more than three provider calls per order, without faults.",
+                    (time == 1 ? "repeated " : "") + "pay(" + request.checkoutId() + "): " + psp + " calls of the"
+                            + " provider.");
         }
     }
 
@@ -142,11 +165,20 @@ final class Charging {
         }
         shop.world().runFor(1_000);
         for (int i = 0; i < all.size(); i++) {
-            Expect.equal("invalid", "The answer to " + all.get(i), new PayReply.Rejected(PayReply.Code.INVALID),
+            Require.equal(
+                    "invalid",
+                    "The answer to an invalid payment request",
+                    "The answer to " + all.get(i),
+                    new PayReply.Rejected(PayReply.Code.INVALID),
                     Shop.answer(asked.get(i)));
         }
-        Expect.equal("invalid", "status of an order that came in invalid requests only", null, Shop.answer(status));
-        unnamed.forEach(one -> Expect.equal("invalid", one.what(), null, Shop.answer(one)));
+        Require.equal(
+                "invalid",
+                "The result of status() for an order that appeared only in invalid requests",
+                null,
+                Shop.answer(status));
+        unnamed.forEach(one -> Require.equal(
+                "invalid", "The result of status() for a null or malformed name", one.what(), null, Shop.answer(one)));
         shop.pay(Orders.single("cx", Cards.GOOD, "s1", "1.00")); // its name is free
         shop.world().runFor(1_000);
     }
@@ -204,7 +236,8 @@ final class Charging {
     }
 
     private static PayReply answer(Client.Conversation<PayReply> conversation, String who) {
-        return conversation.answer().orElseThrow(() -> new Violation("answer", "pay(" + who + ") has no answer."));
+        return conversation.answer().orElseThrow(() -> Violation.of(
+                "answer", "A client kept repeating pay and never got an answer.", "pay(" + who + ") has no answer."));
     }
 
     private static boolean isRejected(PayReply reply, PayReply.Code code) {
@@ -231,8 +264,12 @@ final class Charging {
             shop.settle(300_000);
             PayReply[] replies = {answer(one, "c1"), answer(other, "c1")};
             long accepted = Arrays.stream(replies).filter(reply -> reply instanceof PayReply.Accepted).count();
-            Expect.that("name", accepted == 1 && Arrays.stream(replies).anyMatch(reply -> isRejected(reply,
-                    PayReply.Code.KEY_REUSED)),
+            Require.that(
+                    "name",
+                    accepted == 1 && Arrays.stream(replies)
+                            .anyMatch(reply -> isRejected(reply, PayReply.Code.KEY_REUSED)),
+                    "Of two different requests with the same checkout id, one must be accepted and the other rejected"
+                            + " with KEY_REUSED. The answers were different.",
                     "Two different requests for the checkout c1 were answered " + replies[0] + " and " + replies[1]
                             + "; one has to be accepted, and the other is KEY_REUSED.");
             others(shop, random);
@@ -257,8 +294,12 @@ final class Charging {
         shop.settle(300_000);
         PayReply[] replies = {answer(one, "d1"), answer(other, "d2")};
         boolean isFirst = replies[0] instanceof PayReply.Accepted;
-        Expect.that("order", isFirst != replies[1] instanceof PayReply.Accepted && isRejected(replies[isFirst ? 1 : 0],
-                PayReply.Code.ORDER_EXISTS),
+        Require.that(
+                "order",
+                isFirst != replies[1] instanceof PayReply.Accepted
+                        && isRejected(replies[isFirst ? 1 : 0], PayReply.Code.ORDER_EXISTS),
+                "Of two checkouts that share an order, one must be accepted and the other rejected with ORDER_EXISTS."
+                        + " The answers were different.",
                 "Two checkouts with the same order were answered " + replies[0] + " and " + replies[1]
                         + "; one has to be accepted, and the other is ORDER_EXISTS.");
         String loser = isFirst ? "d2" : "d1";
@@ -266,10 +307,18 @@ final class Charging {
         var again = shop.pay(new PaymentRequest(loser, "b1", Cards.GOOD, List.of(new OrderSpec("fresh", "s2", "4.00",
                 "USD"))));
         shop.settle(300_000);
-        Expect.equal("order", "status of the other order of a checkout that was ORDER_EXISTS", null, Shop.answer(left));
-        Expect.that("order", answer(again, loser) instanceof PayReply.Accepted,
-                "A checkout that was ORDER_EXISTS, asked again with another order, is "
-                + answer(again, loser) + "; nothing of it was to be stored.");
+        Require.equal(
+                "order",
+                "The result of status() for the other order of a checkout that was rejected with ORDER_EXISTS",
+                null,
+                Shop.answer(left));
+        Require.that(
+                "order",
+                answer(again, loser) instanceof PayReply.Accepted,
+                "A checkout that had been rejected with ORDER_EXISTS was sent again with a new order and was not"
+                        + " accepted. A rejected request must store nothing.",
+                "A checkout that was ORDER_EXISTS, asked again with another order, is " + answer(again, loser)
+                        + "; nothing of it was to be stored.");
     }
 
     // ----------------------------------------------------------------------------------------------------------- B4
@@ -317,9 +366,12 @@ final class Charging {
             if (pay.isAnswered()) { // the provider's exception may escape
                 OrderStatus answered = shop.audit().view("oc1_0").status();
                 OrderView stored = Shop.answer(status);
-                Expect.that("answer", stored != null && stored.status() == answered, "pay answers that an order is "
-                        + answered + ", but has left it as " + stored
-                        + "; the answer shows what is stored at the end.");
+                Require.that(
+                        "answer",
+                        stored != null && stored.status() == answered,
+                        "After a refused provider call, pay reported a status other than the one that it had stored.",
+                        "pay answers that an order is " + answered + ", but has left it as " + stored + "; the answer"
+                                + " shows what is stored at the end.");
             }
         }
     }

@@ -1,8 +1,8 @@
 package dev.assay.labs.payment.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.kit.port.PspPayment;
 import dev.assay.labs.payment.OrderStatus;
@@ -14,6 +14,7 @@ import dev.assay.labs.payment.WebhookReply;
 import dev.assay.labs.payment.testbed.Cards;
 import dev.assay.labs.payment.testbed.Shop;
 import dev.assay.labs.payment.testbed.Trouble;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Fault;
@@ -57,8 +58,11 @@ final class Events {
             shop.audit().requireStatus("oc1_0", OrderStatus.SUCCESS);
             shop.audit().requireStatus("oc2_0", OrderStatus.FAILED);
             shop.audit().requireStatus("oc3_0", OrderStatus.SUCCESS);
-            Expect.equal("redirect", "The page to which the buyer of order oc5_0 is sent, for which the provider needs"
-                    + " nobody", "", shop.audit().view("oc5_0").redirectUrl());
+            Require.equal(
+                    "redirect",
+                    "The redirect URL of a pending order that needs no action from the buyer",
+                    "",
+                    shop.audit().view("oc5_0").redirectUrl());
             redirected(solution, schedule);
         });
     }
@@ -72,13 +76,19 @@ final class Events {
         shop.runFor(3_000);
         shop.audit().requireStatus("oc1_0", OrderStatus.PENDING);
         String page = shop.psp().payments().getFirst().redirectUrl();
-        Expect.equal("redirect", "The page to which the buyer of order oc1_0 is sent", page, shop.audit().view("oc1_0")
-                .redirectUrl());
+        Require.equal(
+                "redirect",
+                "The redirect URL of an order that waits for the buyer",
+                page,
+                shop.audit().view("oc1_0").redirectUrl());
         shop.runFor(10_000);
         shop.settle(60_000);
         shop.audit().requireStatus("oc1_0", OrderStatus.SUCCESS);
-        Expect.equal("redirect", "The page to which the buyer of order oc1_0 is sent when it is paid", "", shop.audit()
-                .view("oc1_0").redirectUrl());
+        Require.equal(
+                "redirect",
+                "The redirect URL of an order that has been paid",
+                "",
+                shop.audit().view("oc1_0").redirectUrl());
     }
 
     private static WebhookReply reply(Shop shop, Request<WebhookReply> request) {
@@ -86,10 +96,14 @@ final class Events {
         return Shop.answer(request);
     }
 
-    private static void says(Shop shop, WebhookReply expected, String what, int instance, long timestamp,
-            String signature, String body) {
+    /** The event is described by the fixed text {@code kind}. */
+    private static void says(
+            Shop shop, WebhookReply expected, String kind, int instance, long timestamp, String signature,
+                    String body) {
+        long ageMillis = clock(shop, instance) - timestamp;
         WebhookReply reply = reply(shop, shop.webhook(instance, timestamp, signature, body));
-        Expect.equal("webhook", "The answer to " + what, expected, reply);
+        Require.equal("webhook", FixedText.of("The answer to ", kind),
+                "The answer to " + kind + ", sent " + ageMillis + " ms ago,", expected, reply);
     }
 
     @Test
@@ -133,12 +147,12 @@ final class Events {
                 says(shop, bad, "an event without body (null)", instance, now, shop.signature(now, captured), null);
                 for (long age : new long[] {tolerance + 1, tolerance + 10_000, -tolerance - 1_000, 86_400_000}) {
                     long then = clock(shop, instance) - age;
-                    says(shop, bad, "an event with a time that is " + age + " ms old", instance, then,
+                    says(shop, bad, "an event whose time is too far in the past or future", instance, then,
                             shop.signature(then, captured), captured);
                 }
                 for (long age : new long[] {tolerance - 1_000, -tolerance, 0}) {
                     long then = clock(shop, instance) - age;
-                    says(shop, WebhookReply.OK, "an event with a time that is " + age + " ms old", instance,
+                    says(shop, WebhookReply.OK, "an event whose time is just within the tolerance", instance,
                             then,
                             shop.signature(then, processing), processing);
                 }
@@ -151,7 +165,10 @@ final class Events {
                 }
                 now = clock(shop, instance);
                 WebhookReply toNull = reply(shop, shop.webhook(instance, now, shop.signature(now, "null"), null));
-                Expect.that("webhook", toNull == bad || toNull == WebhookReply.OK,
+                Require.that(
+                        "webhook",
+                        toNull == bad || toNull == WebhookReply.OK,
+                        "An event with a null body was answered with neither BAD_SIGNATURE nor OK.",
                         "The answer to a body that is null, signed as the text 'null', is " + toNull + ".");
                 String other = new WebhookEvent("e4", "payment.disputed", "oc1_0", "pay_0", 1_200, "USD").body();
                 now = clock(shop, instance);
@@ -221,7 +238,7 @@ final class Events {
                     Orders.Spot spot = new Orders.Spot("a", first + k);
                     Shop.Plan plan = Orders.plan(solution, schedule).instances(2).eventsTo(1);
                     plan.trouble().whenever(spot.hit(), new Fault.Pause(4_000));
-                    spot.in("an event was handled by b while a stood before", () -> {
+                    spot.in("one instance handled an event while another was paused before", () -> {
                         Shop shop = plan.open();
                         shop.payAt(0, request);
                         shop.runFor(10_000);

@@ -1,9 +1,18 @@
 package dev.assay.labs.payment.hidden;
 
+import static dev.assay.labs.payment.testbed.LedgerChecks.cannotChange;
+import static dev.assay.labs.payment.testbed.LedgerChecks.entries;
+import static dev.assay.labs.payment.testbed.LedgerChecks.refused;
+import static dev.assay.labs.payment.testbed.LedgerChecks.trial;
+import static dev.assay.labs.payment.testbed.MoneyChecks.fee;
+import static dev.assay.labs.payment.testbed.MoneyChecks.parses;
+import static dev.assay.labs.payment.testbed.MoneyChecks.refuses;
+import static dev.assay.labs.payment.testbed.MoneyChecks.split;
+import static dev.assay.labs.payment.testbed.MoneyChecks.writes;
+
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
-import dev.assay.exam.Returned;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.kit.port.Money;
 import dev.assay.labs.payment.Currencies;
@@ -14,11 +23,9 @@ import dev.assay.labs.payment.MoneyCodec;
 import dev.assay.labs.payment.PaymentSolution;
 import dev.assay.labs.payment.Posted;
 import dev.assay.labs.payment.testbed.Refusal;
+import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
-import dev.assay.simulator.Violation;
 import java.math.BigDecimal;
-import java.math.BigInteger;
-import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -31,32 +38,6 @@ import org.junit.jupiter.api.Test;
 @Part(id = "A", title = "Money and double entry")
 final class MoneyAndBooks {
     private static final List<String> CURRENCIES = Currencies.DECIMALS.keySet().stream().sorted().toList();
-
-    private static void parses(MoneyCodec money, String text, String currency) {
-        long minor = new BigDecimal(text).movePointRight(Currencies.DECIMALS.get(currency)).longValueExact();
-        Money read;
-        try {
-            read = money.parse(text, currency);
-        } catch (IllegalArgumentException e) {
-            throw new Violation("parse", "parse(\"" + text + "\", \"" + currency + "\") must be " + minor
-                    + " minor units, but was refused.");
-        }
-        Expect.equal("parse", "parse(\"" + text + "\", \"" + currency + "\")", "Money[minor=" + minor + ", currency="
-                + currency + "]",
-                String.valueOf(read));
-    }
-
-    private static void refuses(MoneyCodec money, String text, String currency) {
-        String call = "parse(" + (text == null ? "null" : "\"" + text + "\"") + ", " + (currency == null ? "null"
-                : "\"" + currency + "\"") + ")";
-        Money read;
-        try {
-            read = money.parse(text, currency);
-        } catch (IllegalArgumentException expected) {
-            return;
-        }
-        throw new Violation("parse", call + ": expected IllegalArgumentException, got " + read + ".");
-    }
 
     @Test
     @Check(
@@ -100,28 +81,15 @@ final class MoneyAndBooks {
             RandomStream random = schedule.stream("amounts");
             String currency = CURRENCIES.get(random.nextInt(CURRENCIES.size()));
             int decimals = Currencies.DECIMALS.get(currency);
-            String text = digits(random, 1 + random.nextInt(12));
+            String text = Draw.text(random, "0123456789", 1 + random.nextInt(12));
             int fraction = random.nextInt(decimals + 1);
-            parses(money, fraction == 0 ? text : text + "." + digits(random, fraction), currency);
-            refuses(money, text + "." + digits(random, decimals + 1), currency);
+            parses(money, fraction == 0 ? text : text + "." + Draw.text(random, "0123456789", fraction), currency);
+            refuses(money, text + "." + Draw.text(random, "0123456789", decimals + 1), currency);
             long minor = random.nextLong(0, 1_000_000_000_000L);
             String written = BigDecimal.valueOf(minor, decimals).toPlainString();
             writes(money, minor, currency, written);
             parses(money, written, currency);
         });
-    }
-
-    private static void writes(MoneyCodec money, long minor, String currency, String expected) {
-        Expect.equal("format", "format of " + minor + " minor units of " + currency, expected,
-                money.format(new Money(minor, currency)));
-    }
-
-    private static String digits(RandomStream random, int count) {
-        StringBuilder text = new StringBuilder();
-        for (int i = 0; i < count; i++) {
-            text.append((char) ('0' + random.nextInt(10)));
-        }
-        return text.toString();
     }
 
     @Test
@@ -140,22 +108,22 @@ final class MoneyAndBooks {
         fee(money, 1_000_000_000_000_000L, 10_000);
         fee(money, 999_999_999_999_999L, 9_999);
         Money hundred = new Money(100, "USD");
-        Refusal.of("a fee of -1 bps", () -> money.fee(hundred, -1));
-        Refusal.of("a fee of 10,001 bps", () -> money.fee(hundred, 10_001));
-        Refusal.of("a fee of a negative amount", () -> money.fee(new Money(-1, "USD"), 10));
-        Refusal.of("a fee of no amount", () -> money.fee(null, 10));
-        Refusal.of("a split by no weights", () -> money.split(hundred, List.of()));
-        Refusal.of("a split by null", () -> money.split(hundred, null));
-        Refusal.of("a split by weights of 0", () -> money.split(hundred, List.of(0, 0)));
-        Refusal.of("a split by a negative weight", () -> money.split(hundred, List.of(3, -1)));
-        Refusal.of("a split of a negative amount", () -> money.split(new Money(-1, "USD"), List.of(1)));
+        Refusal.of("A fee of -1 bps", () -> money.fee(hundred, -1));
+        Refusal.of("A fee of 10,001 bps", () -> money.fee(hundred, 10_001));
+        Refusal.of("A fee of a negative amount", () -> money.fee(new Money(-1, "USD"), 10));
+        Refusal.of("A fee of no amount", () -> money.fee(null, 10));
+        Refusal.of("A split by no weights", () -> money.split(hundred, List.of()));
+        Refusal.of("A split by null", () -> money.split(hundred, null));
+        Refusal.of("A split by weights of 0", () -> money.split(hundred, List.of(0, 0)));
+        Refusal.of("A split by a negative weight", () -> money.split(hundred, List.of(3, -1)));
+        Refusal.of("A split of a negative amount", () -> money.split(new Money(-1, "USD"), List.of(1)));
         Money tooMuch = new Money(1_000_000_000_000_001L, "USD");
-        Refusal.of("a fee of more than 10^15", () -> money.fee(tooMuch, 10));
-        Refusal.of("a split of more than 10^15", () -> money.split(tooMuch, List.of(1)));
-        Refusal.of("a split of no amount", () -> money.split(null, List.of(1)));
-        Refusal.of("a split by a weight of 1,000,001", () -> money.split(hundred, List.of(1, 1_000_001)));
-        Refusal.of("a split by a weight that is null", () -> money.split(hundred, Arrays.asList(1, null)));
-        Refusal.of("a split by 1,001 weights", () -> money.split(hundred, Collections.nCopies(1_001, 1)));
+        Refusal.of("A fee of more than 10^15", () -> money.fee(tooMuch, 10));
+        Refusal.of("A split of more than 10^15", () -> money.split(tooMuch, List.of(1)));
+        Refusal.of("A split of no amount", () -> money.split(null, List.of(1)));
+        Refusal.of("A split by a weight of 1,000,001", () -> money.split(hundred, List.of(1, 1_000_001)));
+        Refusal.of("A split by a weight that is null", () -> money.split(hundred, Arrays.asList(1, null)));
+        Refusal.of("A split by 1,001 weights", () -> money.split(hundred, Collections.nCopies(1_001, 1)));
         split(money, 1_000_000_000_000_000L, Collections.nCopies(1_000, 1_000_000));
         split(money, 100, List.of(1, 1, 1));
         split(money, 101, List.of(1, 1, 1));
@@ -177,58 +145,6 @@ final class MoneyAndBooks {
         });
     }
 
-    private static void fee(MoneyCodec money, long minor, int bps) {
-        BigInteger expected = BigInteger.valueOf(minor).multiply(BigInteger.valueOf(bps))
-                .divide(BigInteger.valueOf(10_000));
-        Expect.equal("fee", "fee of " + minor + " minor units at " + bps + " bps", "Money[minor=" + expected
-                + ", currency=USD]",
-                String.valueOf(money.fee(new Money(minor, "USD"), bps)));
-    }
-
-    private static void split(MoneyCodec money, long total, List<Integer> weights) {
-        List<Money> parts = Returned.list("A split", Money.class, money.split(new Money(total, "USD"),
-                Collections.unmodifiableList(weights)));
-        BigInteger sum = BigInteger.ZERO;
-        for (Money part : parts) {
-            sum = sum.add(BigInteger.valueOf(part.minor()));
-            Expect.equal("split", "The currency of a part", "USD", part.currency());
-        }
-        String what = "split of " + total + " minor units over " + (weights.size() > 8 ? weights.size() + " weights"
-                : weights);
-        Expect.equal("split", "The number of parts of the " + what, weights.size(), parts.size());
-        if (!sum.equals(BigInteger.valueOf(total))) {
-            throw new Violation("split", "The " + what + ": parts sum to " + sum + ".");
-        }
-        List<Long> expected = largestRemainder(total, weights);
-        for (int i = 0; i < expected.size(); i++) {
-            Expect.equal("split", "Part " + i + " of the " + what, expected.get(i) + " units", parts.get(i).minor()
-                    + " units");
-        }
-    }
-
-    private static List<Long> largestRemainder(long total, List<Integer> weights) {
-        BigDecimal sum = BigDecimal.valueOf(weights.stream().mapToLong(Integer::longValue).sum());
-        List<Long> parts = new ArrayList<>();
-        List<BigDecimal> rests = new ArrayList<>();
-        long left = total;
-        for (int weight : weights) {
-            BigDecimal share = BigDecimal.valueOf(total).multiply(BigDecimal.valueOf(weight));
-            BigDecimal floor = share.divide(sum, 0, RoundingMode.DOWN);
-            parts.add(floor.longValueExact());
-            rests.add(share.subtract(floor.multiply(sum)));
-            left -= floor.longValueExact();
-        }
-        for (; left > 0; left--) {
-            int best = 0;
-            for (int i = 1; i < rests.size(); i++) {
-                best = rests.get(i).compareTo(rests.get(best)) > 0 ? i : best;
-            }
-            parts.set(best, parts.get(best) + 1);
-            rests.set(best, BigDecimal.valueOf(-1));
-        }
-        return parts;
-    }
-
     // ------------------------------------------------------------------------------------------------------- books
 
     private static Leg leg(String account, long minor, String currency) {
@@ -237,36 +153,6 @@ final class MoneyAndBooks {
 
     private static JournalEntry entry(String id, Leg... legs) {
         return new JournalEntry(id, Arrays.asList(legs), 7);
-    }
-
-    private static List<JournalEntry> entries(Ledger ledger) {
-        return Returned.list("entries()", JournalEntry.class, ledger.entries());
-    }
-
-    private static Map<String, Long> trial(Ledger ledger, String currency) {
-        return new TreeMap<>(Returned.map("trialBalance(" + currency + ")", String.class, Long.class,
-                ledger.trialBalance(currency)));
-    }
-
-    /** Refused, and nothing is different from before. */
-    private static void refused(Ledger ledger, String what, Class<? extends RuntimeException> type,
-            JournalEntry entry) {
-        List<JournalEntry> before = entries(ledger);
-        Map<String, Long> balances = trial(ledger, "USD");
-        try {
-            ledger.post(entry);
-        } catch (RuntimeException thrown) {
-            if (type.isInstance(thrown)) {
-                if (!before.equals(entries(ledger)) || !balances.equals(trial(ledger, "USD"))) {
-                    throw new Violation("ledger", what + " was refused, and has changed the books all the same.");
-                }
-                return;
-            }
-            throw new Violation("ledger", what + " must be refused with " + type.getSimpleName() + ", but threw "
-                    + thrown.getClass().getSimpleName()
-                    + ".");
-        }
-        throw new Violation("ledger", what + " was accepted.");
     }
 
     @Test
@@ -298,11 +184,11 @@ final class MoneyAndBooks {
         refused(ledger, "an entry whose sum overflows to zero", type, entry("e1", leg("a", Long.MAX_VALUE, "USD"),
                 leg("b", Long.MAX_VALUE, "USD"),
                 leg("c", 2, "USD")));
-        refused(ledger, "an entry whose sum overflows to zero, of accounts that are new,", type,
+        refused(ledger, "an entry whose sum overflows to zero, of accounts that are new", type,
                 entry("e1", leg("x", Long.MAX_VALUE, "USD"), leg("y", Long.MAX_VALUE, "USD"), leg("z", 2, "USD")));
         refused(ledger, "an entry that is balanced but for a leg at which its sum overflows", type,
                 entry("e1", leg("x", Long.MAX_VALUE, "USD"), leg("y", 1, "USD"), leg("z", -Long.MAX_VALUE, "USD")));
-        Expect.equal("ledger", "The answer to an entry in two currencies, balanced in each", Posted.POSTED,
+        Require.equal("ledger", "The answer to an entry in two currencies, balanced in each", Posted.POSTED,
                 ledger.post(entry("e1", leg("a", 3, "USD"), leg("b", -3, "USD"), leg("a", 4, "EUR"),
                         leg("c", -4, "EUR"))));
         schedules.forEach(schedule -> {
@@ -333,11 +219,19 @@ final class MoneyAndBooks {
                 }
             }
             expected.forEach((currency, balances) -> {
-                balances.forEach((account, balance) -> Expect.equal("ledger", "balance(" + account + ", " + currency
-                        + ")", balance,
+                balances.forEach((account, balance) -> Require.equal(
+                        "ledger",
+                        "The balance of an account after several entries",
+                        "balance(" + account + ", " + currency + ")",
+                        balance,
                         books.balance(account, currency)));
                 balances.values().removeIf(balance -> balance == 0);
-                Expect.equal("ledger", "The trial balance in " + currency, balances, trial(books, currency));
+                Require.equal(
+                        "ledger",
+                        "The trial balance after several entries",
+                        "The trial balance in " + currency,
+                        balances,
+                        trial(books, currency));
             });
         });
     }
@@ -358,15 +252,24 @@ final class MoneyAndBooks {
                     "USD"), leg("platform:fees", -1, "USD")));
             JournalEntry first = new JournalEntry("e1", legs, 5);
             JournalEntry same = new JournalEntry("e1", List.copyOf(legs), 5);
-            Expect.equal("ledger", "The answer to a new entry", Posted.POSTED, ledger.post(first));
+            Require.equal("ledger", "The answer to a new entry", Posted.POSTED, ledger.post(first));
             legs.set(0, leg("buyer:b", 1, "USD"));
             legs.remove(2);
-            Expect.equal("ledger", "balance(buyer:b) after the caller has changed its list of legs", amount,
+            Require.equal(
+                    "ledger",
+                    "The balance of an account after the caller had changed its list of legs",
+                    amount,
                     ledger.balance("buyer:b", "USD"));
-            Expect.equal("ledger", "balance(platform:fees) after the caller has changed its list of legs", -1L,
+            Require.equal(
+                    "ledger",
+                    "The balance of an account after the caller had changed its list of legs",
+                    -1L,
                     ledger.balance("platform:fees", "USD"));
-            Expect.equal("ledger", "The answer to the same entry again", Posted.ALREADY_POSTED, ledger.post(same));
-            Expect.equal("ledger", "balance(seller:s1) after posting the same entry twice", 1 - amount,
+            Require.equal("ledger", "The answer to the same entry again", Posted.ALREADY_POSTED, ledger.post(same));
+            Require.equal(
+                    "ledger",
+                    "The balance of an account after the same entry was posted twice",
+                    1 - amount,
                     ledger.balance("seller:s1", "USD"));
             refused(ledger, "another entry with the same id", IllegalStateException.class,
                     entry("e1", leg("buyer:b", amount + 1, "USD"), leg("seller:s1", -amount - 1, "USD")));
@@ -375,36 +278,27 @@ final class MoneyAndBooks {
             List<JournalEntry> before = ledger.entries();
             entries(ledger);
             JournalEntry reversal = ledger.reversal("e1", "e0", 9); // a name that sorts before e1
-            Expect.equal("ledger", "The reversal", new JournalEntry("e0", List.of(leg("buyer:b", -amount, "USD"),
+            Require.equal("ledger", "The reversal", new JournalEntry("e0", List.of(leg("buyer:b", -amount, "USD"),
                     leg("seller:s1", amount - 1, "USD"), leg("platform:fees", 1, "USD")), 9), reversal);
-            Expect.equal("ledger", "The number of entries after asking for a reversal", 1, entries(ledger).size());
-            Refusal.of("the reversal of an unknown entry", () -> ledger.reversal("e9", "e3", 0));
-            Refusal.of("a reversal with a blank id", () -> ledger.reversal("e1", " ", 0));
-            Refusal.of("a reversal without id (null)", () -> ledger.reversal("e1", null, 0));
+            Require.equal("ledger", "The number of entries after asking for a reversal", 1, entries(ledger).size());
+            Refusal.of("The reversal of an unknown entry", () -> ledger.reversal("e9", "e3", 0));
+            Refusal.of("A reversal with a blank id", () -> ledger.reversal("e1", " ", 0));
+            Refusal.of("A reversal without id (null)", () -> ledger.reversal("e1", null, 0));
             ledger.post(reversal);
-            Expect.equal("ledger", "The trial balance after a reversal", Map.of(), trial(ledger, "USD"));
-            Expect.equal("ledger", "The order of entries", List.of("e1", "e0"), entries(ledger).stream()
+            Require.equal("ledger", "The trial balance after a reversal", Map.of(), trial(ledger, "USD"));
+            Require.equal("ledger", "The order of entries", List.of("e1", "e0"), entries(ledger).stream()
                     .map(JournalEntry::id).toList());
-            Expect.equal("ledger", "The number of entries in a list from before the reversal", 1, before.size());
-            Expect.equal("ledger", "balance of an unknown account", 0L, ledger.balance("nobody", "USD"));
+            Require.equal("ledger", "The number of entries in a list from before the reversal", 1, before.size());
+            Require.equal("ledger", "The balance of an unknown account", 0L, ledger.balance("nobody", "USD"));
             Refusal.of("balance of no account", () -> ledger.balance(null, "USD"));
             Refusal.of("balance in no currency", () -> ledger.balance("buyer:b", null));
-            Refusal.of("a trial balance of no currency", () -> ledger.trialBalance(null));
+            Refusal.of("A trial balance of no currency", () -> ledger.trialBalance(null));
             cannotChange("entries()", () -> ledger.entries().clear());
             cannotChange("the legs of entries()", () -> ledger.entries().getFirst().legs().clear());
             cannotChange("trialBalance()", () -> ledger.trialBalance("USD").put("x", 1L));
-            Expect.equal("ledger", "The number of entries at the end", 2, entries(ledger).size());
-            Expect.equal("ledger", "The number of legs of the first entry at the end", 3, entries(ledger).getFirst()
+            Require.equal("ledger", "The number of entries at the end", 2, entries(ledger).size());
+            Require.equal("ledger", "The number of legs of the first entry at the end", 3, entries(ledger).getFirst()
                     .legs().size());
         });
-    }
-
-    private static void cannotChange(String what, Runnable change) {
-        try {
-            change.run();
-        } catch (UnsupportedOperationException expected) {
-            return;
-        }
-        throw new Violation("ledger", what + " can be changed by whoever asks for it.");
     }
 }

@@ -7,6 +7,7 @@ import dev.assay.labs.payment.PaymentConfig;
 import dev.assay.labs.payment.PaymentRequest;
 import dev.assay.labs.payment.PaymentSolution;
 import dev.assay.labs.payment.testbed.Shop;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
@@ -126,10 +127,12 @@ final class Orders {
             try {
                 run.run();
             } catch (Violation violation) {
-                String where = call == null ? "" : " (" + what + " " + call.port() + "." + call.operation()
-                        + ", call #" + call.index() + " of "
-                        + call.instance() + ")";
-                throw violation.saying(violation.sentence() + where);
+                if (call == null) {
+                    throw violation;
+                }
+                String where = call.port() + "." + call.operation() + ", call #" + call.index() + " of "
+                        + call.instance();
+                throw violation.during(FixedText.of(what, " a port call"), what + " " + where);
             }
         }
     }

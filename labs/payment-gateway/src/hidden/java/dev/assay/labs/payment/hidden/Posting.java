@@ -1,8 +1,8 @@
 package dev.assay.labs.payment.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.kit.port.Money;
 import dev.assay.labs.payment.OrderSpec;
@@ -10,6 +10,7 @@ import dev.assay.labs.payment.PaymentRequest;
 import dev.assay.labs.payment.PaymentSolution;
 import dev.assay.labs.payment.PayoutStatus;
 import dev.assay.labs.payment.Schema;
+import dev.assay.labs.payment.testbed.Backoff;
 import dev.assay.labs.payment.testbed.Cards;
 import dev.assay.labs.payment.testbed.Refusal;
 import dev.assay.labs.payment.testbed.Shop;
@@ -34,8 +35,6 @@ final class Posting {
     private static final int MOST_CALLS = 50;
     private static final int MOST_TRANSFERS = 20;
     private static final long DAY_MILLIS = 86_400_000;
-    /** A try can begin with calls of databases, which take more or less time. */
-    private static final long CALLS_MILLIS = 50;
 
     private static Money usd(long minor) {
         return new Money(minor, "USD");
@@ -80,7 +79,7 @@ final class Posting {
             shop.fund("s0", usd(900));
             var full = shop.server(0).request("balance", service -> service.balance("s0", "USD"));
             shop.world().runFor(1_000);
-            Expect.equal("balance", "The balance of a wallet with 9.00", usd(900), Shop.answer(full));
+            Require.equal("balance", "The balance of a funded wallet", usd(900), Shop.answer(full));
             List<Client.Conversation<PayoutStatus>> answers = new ArrayList<>();
             for (int i = 0; i < 6; i++) {
                 for (int twice = 0; twice < 2; twice++) {
@@ -90,12 +89,20 @@ final class Posting {
             }
             shop.settle(300_000);
             long paid = shop.psp().transfers().size();
-            Expect.that("payouts", paid == 3, paid
-                    + " payouts of 3.00 were transferred from a wallet with 9.00; it was to be 3.");
+            Require.that(
+                    "payouts",
+                    paid == 3,
+                    "Several payouts competed for one wallet, and the number transferred was not the number that the"
+                            + " wallet could pay.",
+                    paid + " payouts of 3.00 were transferred from a wallet with 9.00; it was to be 3.");
             for (var answer : answers) {
                 PayoutStatus status = answer.answer().orElse(null);
-                Expect.that("payouts", status == PayoutStatus.PAID || status == PayoutStatus.IN_PROGRESS
-                        || status == PayoutStatus.INSUFFICIENT_FUNDS,
+                Require.that(
+                        "payouts",
+                        status == PayoutStatus.PAID || status == PayoutStatus.IN_PROGRESS
+                                || status == PayoutStatus.INSUFFICIENT_FUNDS,
+                        "A valid payout to a good account was answered with something other than PAID, IN_PROGRESS or"
+                                + " INSUFFICIENT_FUNDS.",
                         "A payout was answered " + status + ".");
             }
             String known = shop.psp().transfers().getFirst().reference();
@@ -105,15 +112,18 @@ final class Posting {
                             new Money(300, "EUR")));
             var again = shop.payoutAt(1, known, "s0", "bank", usd(300));
             shop.world().runFor(1_000);
-            other.forEach(one -> Expect.equal("payouts", "The answer to a known payout with other arguments",
+            other.forEach(one -> Require.equal("payouts", "The answer to a known payout with other arguments",
                     PayoutStatus.REJECTED, Shop.answer(one)));
-            Expect.equal("payouts", "The answer to a payout that was paid", PayoutStatus.PAID, Shop.answer(again));
+            Require.equal("payouts", "The answer to a payout that was paid", PayoutStatus.PAID, Shop.answer(again));
             var balance = shop.server(0).request("balance", service -> service.balance("s0", "USD"));
             var nothing = shop.server(0).request("balance", service -> service.balance("s9", "JPY"));
             shop.settle(60_000);
-            Expect.equal("balance", "The balance of a wallet with 9.00 after three payouts of 3.00", usd(0),
+            Require.equal(
+                    "balance",
+                    "The balance of a wallet that had been paid out completely",
+                    usd(0),
                     Shop.answer(balance));
-            Expect.equal("balance", "The balance of a seller without wallet", new Money(0, "JPY"),
+            Require.equal("balance", "The balance of a seller without wallet", new Money(0, "JPY"),
                     Shop.answer(nothing));
             String poor = List.of("p0", "p1", "p2", "p3", "p4", "p5").stream()
                     .filter(name -> shop.psp().transfers().stream().noneMatch(one -> one.reference().equals(name)))
@@ -128,14 +138,20 @@ final class Posting {
             var asked = shop.payoutAt(0, poor, "s0", "bank", usd(300));
             var refused = shop.payoutAt(1, "refused", "s0", Cards.NO_ACCOUNT, usd(300));
             shop.settle(60_000);
-            Expect.equal("payouts", "The answer to a payout of EUR from a seller who has USD",
-                    PayoutStatus.INSUFFICIENT_FUNDS, Shop.answer(euros));
-            Expect.equal("payouts", "The answer to a payout that the bank has refused", PayoutStatus.FAILED,
+            Require.equal(
+                    "payouts",
+                    "The answer to a payout in a currency that the seller does not have",
+                    PayoutStatus.INSUFFICIENT_FUNDS,
+                    Shop.answer(euros));
+            Require.equal("payouts", "The answer to a payout that the bank has refused", PayoutStatus.FAILED,
                     Shop.answer(refused));
-            Expect.that("payouts", richer.answer().isPresent() && Shop.answer(asked) == PayoutStatus.PAID,
-                    "A payout that was INSUFFICIENT_FUNDS, asked for "
-                    + "again when there is money, is answered " + richer.answer().orElse(null) + " and "
-                            + Shop.answer(asked) + ".");
+            Require.that(
+                    "payouts",
+                    richer.answer().isPresent() && Shop.answer(asked) == PayoutStatus.PAID,
+                    "A payout that had been answered INSUFFICIENT_FUNDS was repeated when the money was there, and was"
+                            + " not paid.",
+                    "A payout that was INSUFFICIENT_FUNDS, asked for again when there is money, is answered "
+                            + richer.answer().orElse(null) + " and " + Shop.answer(asked) + ".");
         });
     }
 
@@ -160,11 +176,19 @@ final class Posting {
             return null;
         });
         shop.world().runFor(1_000);
-        asked.forEach((what, one) -> Expect.equal("payouts", "The answer to " + what, PayoutStatus.REJECTED,
+        asked.forEach((what, one) -> Require.equal(
+                "payouts",
+                "The answer to a payout with an invalid argument",
+                "The answer to " + what,
+                PayoutStatus.REJECTED,
                 Shop.answer(one)));
-        Expect.equal("payouts", "The answer to a payout of a seller without wallet", PayoutStatus.INSUFFICIENT_FUNDS,
+        Require.equal("payouts", "The answer to a payout of a seller without wallet", PayoutStatus.INSUFFICIENT_FUNDS,
                 Shop.answer(poor));
-        Expect.that("answer", balance.isAnswered(), "balance() with bad arguments is " + balance.state() + ".");
+        Require.that(
+                "answer",
+                balance.isAnswered(),
+                "balance() with invalid arguments failed with a port's exception or did not return.",
+                "balance() with bad arguments is " + balance.state() + ".");
     }
 
     @Test
@@ -212,9 +236,14 @@ final class Posting {
         shop.payout("p1", "s0", "bank", usd(400));
         shop.world().runFor(300_000);
         List<Long> times = transferTimes(shop);
-        Expect.that("backoff", times.size() >= 49, "The provider refused every transfer for 300 s, and was asked "
-                + times.size() + " times; with waits of " + cap + " ms at most, and a tick, it is at least 49.");
-        requireWaits(times, base, cap);
+        Require.that(
+                "backoff",
+                times.size() >= 49,
+                "While the provider refused every transfer, a payout was retried less often than the configured waits"
+                        + " require.",
+                "The provider refused every transfer for 300 s, and was asked " + times.size() + " times; with waits"
+                        + " of " + cap + " ms at most, and a tick, it is at least 49.");
+        Backoff.require(times, shop.config(), 0, "was refused");
     }
 
     /** The first three tries, far below the cap, with two instances that tick at the same moments. */
@@ -231,22 +260,12 @@ final class Posting {
             shop.tick(1);
             shop.world().runFor(1_000);
         }
-        requireWaits(transferTimes(shop), base, cap);
+        Backoff.require(transferTimes(shop), shop.config(), 0, "was refused");
     }
 
     private static List<Long> transferTimes(Shop shop) {
         return shop.psp().asked().stream().filter(call -> call.operation().equals("transfer"))
                 .map(SimulatedPsp.Asked::atMillis).toList();
-    }
-
-    private static void requireWaits(List<Long> times, long base, long cap) {
-        for (int n = 1; n < times.size(); n++) {
-            long wait = times.get(n) - times.get(n - 1);
-            long agreed = Math.min(cap, base << Math.min(n - 1, 30));
-            Expect.that("backoff", wait >= agreed / 2 - CALLS_MILLIS && wait <= agreed + 2_000, "Try " + (n + 1)
-                    + " of a payout came " + wait + " ms after try " + n + ", which was refused; expected " + agreed / 2
-                    + " to " + (agreed + 2_000) + ".");
-        }
     }
 
     /** A transfer that arrives, gets no answer, is refused for minutes, and is asked for again on the next day. */
@@ -261,8 +280,12 @@ final class Posting {
         shop.payout("p1", "s0", "bank", usd(400));
         shop.world().runFor(198_000);
         long asked = shop.psp().asked().size();
-        Expect.that("payouts", asked <= MOST_TRANSFERS, "The provider was asked " + asked
-                + " times in 200 s for a payout that got no answer; every wait is to be longer than the last.");
+        Require.that(
+                "payouts",
+                asked <= MOST_TRANSFERS,
+                "A payout that got no answer was retried more often than exponential backoff allows.",
+                "The provider was asked " + asked + " times in 200 s for a payout that got no answer; every wait is"
+                        + " to be longer than the last.");
         shop.server(0).downFor(DAY_MILLIS + 3_600_000);
         shop.world().runFor(DAY_MILLIS + 3_601_000);
         shop.settle(120_000);
@@ -297,11 +320,16 @@ final class Posting {
                         shop.fund("s0", usd(1_000));
                         var answer = shop.payout("p1", "s0", bank, usd(400));
                         shop.settle(310_000);
-                        Expect.that("payouts", answer.answer().isPresent(),
-                                "The payout p1, asked for up to ten times, has no answer.");
-                        Expect.that("payouts", shop.ledger().committed(Schema.JOURNAL, "payout:p1") != null,
-                                "The payout p1 was answered "
-                                + answer.answer().orElse(null) + " and never taken from the wallet.");
+                        Require.that(
+                                "payouts",
+                                answer.answer().isPresent(),
+                                "A client repeated a payout after a crash and never got an answer.");
+                        Require.that(
+                                "payouts",
+                                shop.ledger().committed(Schema.JOURNAL, "payout:p1") != null,
+                                "A payout was answered after a crash, but was never taken from the wallet.",
+                                "The payout p1 was answered " + answer.answer().orElse(null) + " and never taken from"
+                                        + " the wallet.");
                     });
                 }
             }
@@ -364,7 +392,7 @@ final class Posting {
             Shop shop = plan.open();
             shop.fund("s0", usd(1_000));
             int before = shop.server(0).instance().calls();
-            spot.in("a stood for 40 s before", () -> {
+            spot.in("an instance paused for longer than its lease before", () -> {
                 Request<PayoutStatus> running = shop.payoutAt(0, "p1", "s0", bank, usd(700));
                 shop.server(1).tickEvery(1_000);
                 shop.world().runUntil(() -> running.state() != Request.State.RUNNING, 60_000);
@@ -389,13 +417,16 @@ final class Posting {
             PaymentRequest request = Orders.single("c2", Cards.GOOD, "s0", "5.00");
             sleeping(solution, schedule, Cards.NO_ACCOUNT);
             sleeping(solution, schedule, "bank");
-            between(solution, schedule, "b ticked while a's tick stood before", shop -> shop.tick(0),
+            between(solution, schedule, "another instance ticked while a tick was paused before", shop -> shop.tick(0),
                     shop -> shop.tick(1));
-            between(solution, schedule, "b paid out while a's tick stood before", shop -> shop.tick(0),
+            between(solution, schedule, "another instance paid out while a tick was paused before", shop ->
+                    shop.tick(0),
                     shop -> shop.payoutAt(1, "p1", "s0", "bank", usd(700)));
-            between(solution, schedule, "b ticked while a's payment stood before", shop -> shop.payAt(0, request),
+            between(solution, schedule, "another instance ticked while a payment was paused before", shop ->
+                    shop.payAt(0, request),
                     shop -> shop.tick(1));
-            between(solution, schedule, "b paid out while a's payout stood before", shop -> shop.payoutAt(0, "p1",
+            between(solution, schedule, "another instance paid out while a payout was paused before", shop ->
+                    shop.payoutAt(0, "p1",
                     "s0", "bank", usd(700)),
                     shop -> shop.payoutAt(1, "p2", "s0", Cards.NO_ACCOUNT, usd(700)));
         });

@@ -1,8 +1,8 @@
 package dev.assay.labs.payment.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.kit.port.LogEntry;
 import dev.assay.kit.port.Money;
@@ -14,6 +14,7 @@ import dev.assay.labs.payment.PaymentConfig;
 import dev.assay.labs.payment.PaymentRequest;
 import dev.assay.labs.payment.PaymentSolution;
 import dev.assay.labs.payment.Schema;
+import dev.assay.labs.payment.testbed.Backoff;
 import dev.assay.labs.payment.testbed.Cards;
 import dev.assay.labs.payment.testbed.Shop;
 import dev.assay.simulator.RandomStream;
@@ -33,8 +34,6 @@ final class Retrying {
     private static final long HOUR = 60 * MINUTE;
     /** A process that has died is back by then. */
     private static final long RESTART_MILLIS = 8_000;
-    /** A try can begin with calls of databases, which take more or less time. */
-    private static final long CALLS_MILLIS = 50;
     private static final PaymentConfig AGREED =
             new PaymentConfig(290, 3_000, 10_000, 5, 13_000, 86_400_000, "whsec_lab", 300_000);
     /** So many tries that doubling the wait each time does not fit a {@code long}. */
@@ -62,7 +61,8 @@ final class Retrying {
         RandomStream random = schedule.stream("outage");
         Shop.Plan plan = Orders.plan(solution, schedule).instances(1 + random.nextInt(2))
                 .events(new Webhooks.Manner(MINUTE, MINUTE, 1));
-        plan.trouble().whenever(call -> call.port().equals("log") && plan.now() < 4 * MINUTE, new Fault.Refused())
+        Fault atLog = last == OrderStatus.SUCCESS ? new Fault.LostRequest() : new Fault.Refused();
+        plan.trouble().whenever(call -> call.port().equals("log") && plan.now() < 4 * MINUTE, atLog)
                 .whenever(call -> call.operation().startsWith("create oc2_0"), fault);
         Shop shop = plan.open();
         shop.pay(Orders.single("c1", Cards.GOOD, "s1", "5.00"));
@@ -70,22 +70,38 @@ final class Retrying {
         shop.pay(Orders.single("c2", card, "s1", "7.00"));
         shop.runFor(5 * MINUTE);
         shop.audit().requireStatus("oc2_0", OrderStatus.NEEDS_REVIEW);
-        Expect.equal("tries", "The calls of create for an order that got no answer", 6, shop.audit().creates("oc2_0"));
+        Require.equal(
+                "tries",
+                "The number of create calls for an order that got no answer",
+                6,
+                shop.audit().creates("oc2_0"));
         shop.runFor(3 * MINUTE);
         shop.audit().requireStatus("oc2_0", OrderStatus.NEEDS_REVIEW);
         List<DeadLetter> letters = shop.log().entries(Schema.DLQ, 0).stream().map(LogEntry::value).toList();
-        Expect.that("letters", letters.stream().anyMatch(letter -> "oc2_0".equals(letter.orderId())),
-                "Order oc2_0 was given up, and no dead letter tells of it.");
+        Require.that(
+                "letters",
+                letters.stream().anyMatch(letter -> "oc2_0".equals(letter.orderId())),
+                "An order was given up while the log was failing, and no dead letter was written for it afterwards.");
         for (DeadLetter letter : letters) {
-            Expect.that("letters", "oc2_0".equals(letter.orderId()), "There is a dead letter of order "
-                    + letter.orderId() + ", which was not given up.");
-            Expect.that("letters", letter.attempts() == 6 && letter.lastError() != null,
+            Require.that(
+                    "letters",
+                    "oc2_0".equals(letter.orderId()),
+                    "A dead letter was written for an order that had not been given up.",
+                    "There is a dead letter of order " + letter.orderId() + ", which was not given up.");
+            Require.that(
+                    "letters",
+                    letter.attempts() == 6 && letter.lastError() != null,
+                    "A dead letter had the wrong number of attempts, or a null lastError.",
                     "The dead letter of an order that was tried 6 times is " + letter + ".");
         }
         shop.world().runFor(17 * MINUTE);
         shop.settle(5 * MINUTE);
         shop.audit().requireStatus("oc2_0", last);
-        Expect.equal("tries", "The calls of create in all", 6, shop.audit().creates("oc2_0"));
+        Require.equal(
+                "tries",
+                "The total number of create calls for an order that had been given up",
+                6,
+                shop.audit().creates("oc2_0"));
     }
 
     @Test
@@ -129,14 +145,14 @@ final class Retrying {
             int before = shop.server(0).instance().calls();
             Request<?> running = shop.payAt(0, Orders.single("c1", Cards.GOOD, "s1", "5.00"));
             shop.server(1).tickEvery(1_000);
-            spot.in("a stood for 15 s before",
+            spot.in("an instance paused for longer than its lease before",
                     () -> shop.world().runUntil(() -> running.state() != Request.State.RUNNING, MINUTE));
             if (k < 0) {
                 first = before;
                 calls = Math.min(20, shop.server(0).instance().calls() - before);
             }
             shop.server(0).tickEvery(1_000);
-            spot.in("a stood for 15 s before", () -> {
+            spot.in("an instance paused for longer than its lease before", () -> {
                 shop.settle(5 * MINUTE);
                 shop.audit().creates(0, 1);
             });
@@ -155,10 +171,14 @@ final class Retrying {
             shop.runFor(500 + random.nextInt(3_000));
             OrderView view = shop.audit().view("oc1_0");
             boolean wasAsked = shop.world().nowMillis() > 13_000 && !(fault instanceof Fault.CrashBefore);
-            Expect.that("status", view == null || view.status() != OrderStatus.PENDING
-                    && !(wasAsked && view.status() == OrderStatus.NOT_STARTED),
-                    "Order oc1_0 is " + (view == null ? null : view.status())
-                            + ", and the provider was asked and has never answered.");
+            Require.that(
+                    "status",
+                    view == null || view.status() != OrderStatus.PENDING
+                            && !(wasAsked && view.status() == OrderStatus.NOT_STARTED),
+                    "An order whose provider calls were never answered was reported as PENDING or NOT_STARTED instead"
+                            + " of EXECUTING.",
+                    "Order oc1_0 is " + (view == null ? null : view.status()) + ", and the provider was asked and has"
+                            + " never answered.");
             shop.pay(request); // an impatient client makes nothing go faster
         }
         shop.runFor(3 * MINUTE);
@@ -170,17 +190,12 @@ final class Retrying {
     private static void requireWaits(Shop shop, long lasts, String what) {
         PaymentConfig config = shop.config();
         List<Long> times = shop.psp().asked().stream().map(SimulatedPsp.Asked::atMillis).toList();
-        Expect.equal("tries", "The calls of create for an order that was never answered", config.maxAttempts(),
+        Require.equal(
+                "tries",
+                "The number of create calls for an order that was never answered",
+                config.maxAttempts(),
                 times.size());
-        for (int n = 1; n < times.size(); n++) {
-            long wait = times.get(n) - times.get(n - 1);
-            long agreed = Math.min(config.retryCapMillis(), config.retryBaseMillis() << Math.min(n - 1, 30));
-            long most = agreed + 2_000 + lasts;
-            String sentence = "Try " + (n + 1) + " came " + wait + " ms after try " + n + " had begun, which " + what;
-            Expect.that("backoff", wait >= agreed / 2 - CALLS_MILLIS, sentence + "; expected at least " + agreed / 2
-                    + ".");
-            Expect.that("backoff", wait <= most, sentence + "; expected at most " + most + ".");
-        }
+        Backoff.require(times, config, lasts, what);
     }
 
     @Test
@@ -242,17 +257,7 @@ final class Retrying {
             }
             shop.world().runFor(30_000);
             shop.settle(5 * MINUTE);
-            shop.server(0).tickEvery(0);
-            shop.world().runFor(20_000);
-            int calls = shop.world().calls().size();
-            long rows = shop.payments().rowsRead() + shop.ledger().rowsRead();
-            Request<Object> tick = shop.tick(0);
-            shop.world().runFor(10_000);
-            calls = shop.world().calls().size() - calls;
-            rows = shop.payments().rowsRead() + shop.ledger().rowsRead() - rows;
-            Expect.that("answer", tick.isAnswered(), "A tick with nothing due is " + tick.state() + ".");
-            Expect.that("cost", calls <= 4, "An idle tick made " + calls + " port calls, limit 4.");
-            Expect.that("cost", rows <= 10, "An idle tick read " + rows + " rows, limit 10.");
+            shop.requireCheapTick();
         });
     }
 }
