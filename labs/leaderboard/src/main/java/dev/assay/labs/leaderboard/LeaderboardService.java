@@ -32,6 +32,7 @@ import java.util.Set;
  *   <li>A batch of n entries costs an instance n + 4 statements of the store at most. A read takes what is there, or at
  *       least 25 entries of it.
  *   <li>After a start, the log is read from about where the store says that it was read to, not from its beginning.
+ *       The tests allow 300 entries to be read a second time after each start.
  *   <li>Queries call no port, and wait for nobody who does: they are answered at once.
  * </ul>
  *

@@ -5,7 +5,7 @@ import dev.assay.kit.port.Topic;
 
 /** What is stored, and where. A service may keep other tables of its own. */
 public final class Schema {
-    /** Wins, by user: all events of a user are in one partition. */
+    /** Wins, by user: all events of a user are in one partition. The log keeps every entry. */
     public static final Topic<ScoreEvent> GAME_SCORE = new Topic<>("game_score", ScoreEvent.class, 4);
 
     /** One row for each counted event; the id is the event's. */

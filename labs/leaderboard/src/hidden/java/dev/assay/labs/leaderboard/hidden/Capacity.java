@@ -1,9 +1,10 @@
 package dev.assay.labs.leaderboard.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.labs.leaderboard.LeaderboardSolution;
+import dev.assay.simulator.FixedText;
 import org.junit.jupiter.api.Test;
 
 /** The capacity questions. */
@@ -11,9 +12,13 @@ import org.junit.jupiter.api.Test;
 final class Capacity {
     private static void near(String what, double expected, double percent, double actual) {
         boolean isNear = Math.abs(actual - expected) <= expected * percent / 100;
-        Expect.that("estimate", isNear, what + " is not right: "
-                + (actual > expected ? "too large" : actual < expected ? "too small" : "not a number")
-                + (actual > 2 * expected || actual < expected / 2 ? ", by more than a factor of 2." : "."));
+        Require.that(
+                "estimate",
+                isNear,
+                FixedText.of(what, " is outside its tolerance."),
+                what + " is not right: " + (actual > expected ? "too large" : actual < expected ? "too small"
+                        : "not a number") + (actual > 2 * expected
+                        || actual < expected / 2 ? ", by more than a factor of 2." : "."));
     }
 
     @Test
@@ -45,6 +50,6 @@ final class Capacity {
     void fanOut(LeaderboardSolution solution) {
         near("messagesPerSecond()", 200_000, 0, solution.estimates().messagesPerSecond());
         double servers = solution.estimates().serversAskedForRank();
-        Expect.that("estimate", servers == 16 || servers == 17, "serversAskedForRank() is not right.");
+        Require.that("estimate", servers == 16 || servers == 17, "serversAskedForRank() is not right.");
     }
 }

@@ -1,8 +1,8 @@
 package dev.assay.labs.leaderboard.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Submission;
 import dev.assay.labs.leaderboard.LeaderboardConfig;
@@ -12,6 +12,8 @@ import dev.assay.labs.leaderboard.LeaderboardSolution;
 import dev.assay.labs.leaderboard.Ranked;
 import dev.assay.labs.leaderboard.ScoreEvent;
 import dev.assay.labs.leaderboard.testbed.Arena;
+import dev.assay.labs.leaderboard.testbed.Misuse;
+import dev.assay.labs.leaderboard.testbed.Truth;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Fault;
@@ -118,19 +120,8 @@ final class Counting {
         }
         arena.counting("a");
         arena.world().runFor(6_000);
-        long statements = arena.world().calls().stream().filter(call -> call.port().equals("store")).count();
         Truth.of(arena).requireAtRest(arena, "6 s after 240 events at once");
-        // Reads of 25 are 13 at most: 9 full ones, and the rest of each partition.
-        Expect.that("batches", arena.entriesRead() >= 18 * arena.batches(),
-                "Of 240 events that were there to read, a read took "
-                + arena.entriesRead() / Math.max(1, arena.batches())
-                + " on average; it takes what is there, or at least 25.");
-        // What start() needs, and whoever looks for a position when there is nothing to read, is not meant: 100
-        // statements for that.
-        long allowed = arena.entriesRead() + 4L * arena.batches() + 100;
-        Expect.that("budget", statements <= allowed, "For " + arena.entriesRead() + " entries in " + arena.batches()
-                + " batches the store got "
-                + statements + " statements; n + 4 a batch would be " + (allowed - 100) + ".");
+        arena.requireBatches();
     }
 
     @Test
@@ -283,19 +274,26 @@ final class Counting {
             arena.append(new ScoreEvent("first", "u1", 4, february));
             arena.append(new ScoreEvent("leap", "u2", 4, 1_709_251_199_999L)); // 2024-02-29T23:59:59.999Z
             arena.append(new ScoreEvent("old", "u2", 4, 946_684_800_000L)); // 2000-01-01T00:00Z
+            arena.append(new ScoreEvent("new", "u2", 4, 4_102_444_799_999L)); // 2099-12-31T23:59:59.999Z
             arena.append(new ScoreEvent("most", "champion", (1 << 21) - 1, february - 1)); // the largest score
             arena.world().runFor(3_100);
             Truth truth = Truth.of(arena);
             truth.requireAtRest(arena, "3 s after the last event");
             Server<LeaderboardService> server = arena.servers().getFirst();
-            Expect.equal("month", "The board of a month without wins", List.of(),
+            Require.equal("month", "The board of a month without wins", List.of(),
                     Truth.ask(arena, server, "top", s -> s.top("2026-03", 10)));
-            Expect.equal("month", "A rank in a month without wins", -1L,
+            Require.equal("month", "A rank in a month without wins", -1L,
                     Truth.ask(arena, server, "rank", s -> s.rank("2026-03", "u1")));
             List<Ranked> leap = truth.board("2024-02");
-            Expect.equal("month", "The neighbours of u2 in a month in which nobody else has won", leap,
+            Require.equal(
+                    "month",
+                    "The result of around() for an earlier month in which only that user has won",
+                    leap,
                     Truth.ask(arena, server, "around", s -> s.around("2024-02", "u2", 2, 2)));
-            Expect.equal("month", "The best of u1 and u2 in a month in which only u2 has won", leap,
+            Require.equal(
+                    "month",
+                    "The result of friends() for an earlier month in which only one of them has won",
+                    leap,
                     Truth.ask(arena, server, "friends", s -> s.friends("2024-02", Set.of("u1", "u2"), 2)));
         });
     }
@@ -388,7 +386,7 @@ final class Counting {
                     arena.world().runFor(10);
                     if (isDown && a.isUp()) {
                         Truth.requireFresh(arena, JANUARY);
-                        requirePages(arena, calls);
+                        arena.requirePages(calls);
                     }
                     arena.win(id(random, i) + "round" + round, user(random, 40), 1 + random.nextInt(5));
                 }
@@ -402,24 +400,14 @@ final class Counting {
                                         ? "After a crash, and a start that failed half-way before one that did not"
                                         : "After a crash, and a start while another instance went on counting");
             }
-            Expect.that(
+            Require.that(
                     "positions",
                     arena.entriesRead() - entriesRead <= 1_000,
-                    "After two restarts "
-                            + (arena.entriesRead() - entriesRead)
-                            + " entries of the log were read, and only 200 were new: read on from where the store says"
-                            + " that you were.");
+                    "After a restart, many entries that had already been stored were read again. Reading must resume"
+                            + " near the stored position.",
+                    "After two restarts " + (arena.entriesRead() - entriesRead) + " entries of the log were read, and"
+                            + " only 200 were new: read on from where the store says that you were.");
         });
-    }
-
-    /** A start has just ended, and there are more than 1,200 rows. */
-    private static void requirePages(Arena arena, int from) {
-        long pages = arena.world().calls().stream()
-                .skip(from)
-                .filter(call -> call.instance().equals("a") && call.operation().contains("scan user_score "))
-                .count();
-        Expect.that("pages", pages >= 2, "A start has read more than 1,200 rows of USER_SCORE in " + pages
-                + " scan; a page has 1,000 at most.");
     }
 
     @Test
@@ -448,56 +436,64 @@ final class Counting {
                 }
                 int k = random.nextInt(5);
                 List<Ranked> circle = Truth.of(arena).board(JANUARY, friends::contains);
-                Expect.equal("friends", "The best " + k + " of " + friends.stream().sorted().toList(),
+                Require.equal(
+                        "friends",
+                        "The result of friends()",
+                        "The best " + k + " of " + friends.stream().sorted().toList(),
                         circle.subList(0, Math.min(k, circle.size())),
                         Truth.ask(arena, server, "friends", s -> s.friends(JANUARY, friends, k)));
                 int own = random.nextInt(board.size());
                 int above = random.nextInt(4);
                 int below = random.nextInt(4);
                 String user = board.get(own).userId();
-                Expect.equal("around", "around(" + user + ", " + above + ", " + below + ")",
+                Require.equal(
+                        "around",
+                        "The result of around()",
+                        "around(" + user + ", " + above + ", " + below + ")",
                         board.subList(Math.max(0, own - above), Math.min(board.size(), own + below + 1)),
                         Truth.ask(arena, server, "around", s -> s.around(JANUARY, user, above, below)));
-                Expect.equal("top", "top(" + k + ")", board.subList(0, Math.min(k, board.size())),
+                Require.equal(
+                        "top",
+                        "The result of top()",
+                        "top(" + k + ")",
+                        board.subList(0, Math.min(k, board.size())),
                         Truth.ask(arena, server, "top", s -> s.top(JANUARY, k)));
             }
             int most = Integer.MAX_VALUE;
             Set<String> all = board.stream().map(Ranked::userId).collect(Collectors.toSet());
             String last = board.getLast().userId();
-            Expect.equal("top", "top(" + most + ")", board,
+            Require.equal(
+                    "top",
+                    "The result of top() for a very large k",
+                    "top(" + most + ")",
+                    board,
                     Truth.ask(arena, server, "top", s -> s.top(JANUARY, most)));
-            Expect.equal("friends", "The best " + most + " of everybody", board,
+            Require.equal(
+                    "friends",
+                    "The result of friends() for a very large k",
+                    "The best " + most + " of everybody",
+                    board,
                     Truth.ask(arena, server, "friends", s -> s.friends(JANUARY, all, most)));
-            Expect.equal("around", "around(" + last + ", " + most + ", " + most + ")", board,
+            Require.equal(
+                    "around",
+                    "The result of around() for very large counts",
+                    "around(" + last + ", " + most + ", " + most + ")",
+                    board,
                     Truth.ask(arena, server, "around", s -> s.around(JANUARY, last, most, most)));
-            Expect.equal("around", "The neighbours of somebody who has won nothing", List.of(),
+            Require.equal(
+                    "around",
+                    "The result of around() for a user without wins",
+                    List.of(),
                     Truth.ask(arena, server, "around", s -> s.around(JANUARY, "nobody", 2, 2)));
-            Expect.equal("rank", "The rank of somebody who has won nothing", -1L,
+            Require.equal(
+                    "rank",
+                    "The rank of a user without wins",
+                    -1L,
                     Truth.ask(arena, server, "rank", s -> s.rank(JANUARY, "nobody")));
-            Truth.ask(arena, server, "what it has to refuse", s -> refuses(s));
+            Truth.ask(arena, server, "what it has to refuse", Misuse::ofService);
             // Nobody has started this one: a port that is called now says so.
             solution.service(new LeaderboardPorts(arena.store(), arena.log(), (to, frame) -> { },
                     server.instance().time(), arena.config()), Submission.reference(LeaderboardSolution.class));
         });
-    }
-
-    private static boolean refuses(LeaderboardService service) {
-        Expect.refused("top() of no month", IllegalArgumentException.class, () -> service.top(null, 1));
-        Expect.refused("top(-1)", IllegalArgumentException.class, () -> service.top(JANUARY, -1));
-        Expect.refused("rank() of no month", IllegalArgumentException.class, () -> service.rank(null, "u1"));
-        Expect.refused("rank() of nobody", IllegalArgumentException.class, () -> service.rank(JANUARY, null));
-        Expect.refused("around() of no month", IllegalArgumentException.class, () -> service.around(null, "u1", 1, 1));
-        Expect.refused("around() of nobody", IllegalArgumentException.class, () -> service.around(JANUARY, null, 1, 1));
-        Expect.refused("around() with -1 above", IllegalArgumentException.class,
-                () -> service.around(JANUARY, "u1", -1, 1));
-        Expect.refused("around() with -1 below", IllegalArgumentException.class,
-                () -> service.around(JANUARY, "u1", 1, -1));
-        Expect.refused("friends() of no month", IllegalArgumentException.class,
-                () -> service.friends(null, Set.of(), 1));
-        Expect.refused("friends() without a set", IllegalArgumentException.class,
-                () -> service.friends(JANUARY, null, 1));
-        Expect.refused("friends() with -1", IllegalArgumentException.class,
-                () -> service.friends(JANUARY, Set.of("u1"), -1));
-        return true;
     }
 }

@@ -1,8 +1,8 @@
 package dev.assay.labs.leaderboard.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.leaderboard.LeaderboardSolution;
 import dev.assay.labs.leaderboard.ScoreCodec;
@@ -94,10 +94,16 @@ final class Packing {
                 int expected = score != other ? Long.compare(score, other)
                         : Long.compare(period.tick(then), period.tick(time));
                 int actual = Double.compare(codec.pack(score, time), codec.pack(other, then));
-                Expect.that("order", Integer.signum(actual) == expected, "In " + period.inWords() + ", "
-                        + shown(score, time, period) + " must order "
-                        + (expected > 0 ? "above " : expected < 0 ? "below " : "like ") + shown(other, then, period)
-                                + ".");
+                Require.that(
+                        "order",
+                        Integer.signum(actual) == expected,
+                        score != other ? "A higher score was not packed into a larger number." : expected == 0
+                                ? "The same score in the same tick was packed into different numbers."
+                                : "Of two equal scores, the one reached in an earlier tick was not packed into the"
+                                + " larger number.",
+                        "In " + period.inWords() + ", " + shown(score, time, period) + " must order "
+                                + (expected > 0 ? "above " : expected < 0 ? "below " : "like ")
+                                + shown(other, then, period) + ".");
             }
         });
     }
@@ -124,23 +130,40 @@ final class Packing {
             RandomStream random = schedule.stream("values");
             Period period = Period.random(random);
             ScoreCodec codec = period.codec(solution);
-            Expect.equal("limit", "The largest score in " + period.inWords(), period.maxScore(), codec.maxScore());
+            Require.equal(
+                    "limit",
+                    "The result of maxScore()",
+                    "The largest score in " + period.inWords(),
+                    period.maxScore(),
+                    codec.maxScore());
             for (int i = 0; i < 20; i++) {
                 long score = period.anyScore(random);
                 long time = period.anyTime(random);
                 double packed = codec.pack(score, time);
-                Expect.that("exact", packed >= 0 && packed < END && packed == Math.rint(packed),
+                Require.that(
+                        "exact",
+                        packed >= 0 && packed < END && packed == Math.rint(packed),
+                        "pack() returned something other than a whole number from 0 to 2^53 - 1.",
                         "A packed number must be a whole number from 0 to 2^53 - 1, but is " + packed + ".");
-                Expect.equal("round trip", "The score of " + shown(score, time, period), score, codec.score(packed));
-                Expect.equal("round trip", "The time of " + shown(score, time, period) + " in a period from "
-                        + period.start, period.start + period.tick(time) * period.resolution, codec.reachedAt(packed));
+                Require.equal(
+                        "round trip",
+                        "The score read from a packed number",
+                        "The score of " + shown(score, time, period),
+                        score,
+                        codec.score(packed));
+                Require.equal(
+                        "round trip",
+                        "The time read from a packed number",
+                        "The time of " + shown(score, time, period) + " in a period from " + period.start,
+                        period.start + period.tick(time) * period.resolution,
+                        codec.reachedAt(packed));
             }
-            Expect.refused("A score of -1", IllegalArgumentException.class, () -> codec.pack(-1, period.start));
-            Expect.refused("A score above the largest", IllegalArgumentException.class,
+            Require.refused("A score of -1", IllegalArgumentException.class, () -> codec.pack(-1, period.start));
+            Require.refused("A score above the largest", IllegalArgumentException.class,
                     () -> codec.pack(period.maxScore() + 1, period.start));
-            Expect.refused("A time before the period", IllegalArgumentException.class,
+            Require.refused("A time before the period", IllegalArgumentException.class,
                     () -> codec.pack(1, period.start - 1));
-            Expect.refused("A time at the period's end", IllegalArgumentException.class,
+            Require.refused("A time at the period's end", IllegalArgumentException.class,
                     () -> codec.pack(1, period.end));
         });
         refusals(solution);
@@ -148,11 +171,25 @@ final class Packing {
 
     private static void limit(LeaderboardSolution solution, Period period, long maxScore, String what) {
         ScoreCodec codec = period.codec(solution);
-        Expect.equal("limit", "maxScore for " + what, maxScore, codec.maxScore());
+        Require.equal(
+                "limit",
+                "The result of maxScore() for a period at a boundary (a power of two, a single tick, or a partial last"
+                        + " tick)",
+                "maxScore for " + what,
+                maxScore,
+                codec.maxScore());
         double best = codec.pack(maxScore, period.start);
-        Expect.equal("limit", "The largest score that can be packed for " + what + ", read again", maxScore,
+        Require.equal(
+                "limit",
+                "The largest score, packed and read again,",
+                "The largest score that can be packed for " + what + ", read again",
+                maxScore,
                 codec.score(best));
-        Expect.that("limit", best < END, "What is packed for " + what + " is 2^53 or more: not exact any longer.");
+        Require.that(
+                "limit",
+                best < END,
+                "The largest score was packed into 2^53 or more, where doubles are no longer exact.",
+                "What is packed for " + what + " is 2^53 or more: not exact any longer.");
     }
 
     /** 33 ticks take 6 bits, which hold 64 numbers. Which of them mean no time is the codec's own business. */
@@ -165,8 +202,11 @@ final class Packing {
         for (double other = 0; other < 64; other++) {
             double number = other;
             if (!packed.contains(number)) {
-                Expect.refused("With 33 ticks the time of " + number + ", which no score and time are packed into,",
-                        IllegalArgumentException.class, () -> codec.reachedAt(number));
+                Require.refused(
+                        "reachedAt() of a number whose time lies outside the period",
+                        "With 33 ticks the time of " + number + ", which no score and time are packed into,",
+                        IllegalArgumentException.class,
+                        () -> codec.reachedAt(number));
             }
         }
     }
@@ -175,20 +215,28 @@ final class Packing {
         for (double packed :
                 new double[] {-1, 0.5, END, Double.NaN, Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY, 1e300}) {
             ScoreCodec codec = solution.codec(0, 32, 1);
-            Expect.refused("The score of " + packed, IllegalArgumentException.class, () -> codec.score(packed));
-            Expect.refused("The time of " + packed, IllegalArgumentException.class, () -> codec.reachedAt(packed));
+            Require.refused(
+                    "score() of a number that is not a whole number from 0 to 2^53 - 1",
+                    "The score of " + packed,
+                    IllegalArgumentException.class,
+                    () -> codec.score(packed));
+            Require.refused(
+                    "reachedAt() of a number that is not a whole number from 0 to 2^53 - 1",
+                    "The time of " + packed,
+                    IllegalArgumentException.class,
+                    () -> codec.reachedAt(packed));
         }
         noTime(solution.codec(0, 33, 1));
-        Expect.refused("An empty period", IllegalArgumentException.class, () -> solution.codec(5, 5, 1));
-        Expect.refused("A period that ends before it starts", IllegalArgumentException.class,
+        Require.refused("An empty period", IllegalArgumentException.class, () -> solution.codec(5, 5, 1));
+        Require.refused("A period that ends before it starts", IllegalArgumentException.class,
                 () -> solution.codec(5, 4, 1));
-        Expect.refused("A period that ends so long before it starts that its length overflows",
+        Require.refused("A period that ends so long before it starts that its length overflows",
                 IllegalArgumentException.class, () -> solution.codec(Long.MAX_VALUE, Long.MIN_VALUE, 1));
-        Expect.refused("A resolution of 0", IllegalArgumentException.class, () -> solution.codec(0, 5, 0));
-        Expect.refused("A resolution of -1", IllegalArgumentException.class, () -> solution.codec(0, 5, -1));
-        Expect.refused("A period that leaves no bit", IllegalArgumentException.class,
+        Require.refused("A resolution of 0", IllegalArgumentException.class, () -> solution.codec(0, 5, 0));
+        Require.refused("A resolution of -1", IllegalArgumentException.class, () -> solution.codec(0, 5, -1));
+        Require.refused("A period that leaves no bit", IllegalArgumentException.class,
                 () -> solution.codec(0, (1L << 52) + 1, 1));
-        Expect.refused("A period longer than a long", IllegalArgumentException.class,
+        Require.refused("A period longer than a long", IllegalArgumentException.class,
                 () -> solution.codec(Long.MIN_VALUE, Long.MAX_VALUE, 1));
     }
 }

@@ -1,21 +1,25 @@
 package dev.assay.labs.leaderboard.hidden;
 
+import static dev.assay.labs.leaderboard.testbed.Pushes.pushedAfter;
+import static dev.assay.labs.leaderboard.testbed.Pushes.requireCurrent;
+import static dev.assay.labs.leaderboard.testbed.Pushes.requireOrderly;
+import static dev.assay.labs.leaderboard.testbed.Pushes.requireTrue;
+import static dev.assay.labs.leaderboard.testbed.Pushes.shownAfter;
+
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Submission;
-import dev.assay.kit.port.Row;
 import dev.assay.labs.leaderboard.LeaderboardConfig;
 import dev.assay.labs.leaderboard.LeaderboardService;
 import dev.assay.labs.leaderboard.LeaderboardSolution;
 import dev.assay.labs.leaderboard.Ranked;
 import dev.assay.labs.leaderboard.Schema;
 import dev.assay.labs.leaderboard.Snapshot;
-import dev.assay.labs.leaderboard.SnapshotRow;
 import dev.assay.labs.leaderboard.UserRow;
 import dev.assay.labs.leaderboard.testbed.Arena;
-import dev.assay.labs.leaderboard.testbed.Arena.Frame;
+import dev.assay.labs.leaderboard.testbed.Truth;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Fault;
@@ -51,88 +55,6 @@ final class Publishing {
         return arena(solution, schedule, Faults.none(), Arena.MID_JANUARY, config);
     }
 
-    /** How long a change of the board may take until it is pushed. */
-    private static long shownAfter(Arena arena) {
-        return arena.config().throttleMillis() + 1_000 + 100;
-    }
-
-    private static long pushedAfter(Arena arena) {
-        return 3_000 + shownAfter(arena);
-    }
-
-    // ------------------------------------------------------------------------------------------------------- judging
-
-    /** What holds for all pushes, whatever happened. */
-    private static void requireOrderly(Arena arena, String when) {
-        Frame before = null;
-        for (Frame frame : arena.frames()) {
-            Expect.that("version", frame.snapshot().version() > 0, when + ", version "
-                    + frame.snapshot().version() + " was pushed; 0 is what clients have before the first push.");
-            if (before != null) {
-                Expect.that("version", frame.snapshot().version() > before.snapshot().version(), when
-                        + ", version went from "
-                        + before.snapshot().version() + " to " + frame.snapshot().version()
-                        + (frame.life() == before.life() ? "." : " after a restart."));
-            }
-            if (before != null && frame.life() == before.life()) {
-                long gap = frame.calledAt() - before.calledAt();
-                Expect.that("throttle", gap >= arena.config().throttleMillis(), when + ", two pushes were within " + gap
-                        + " ms.");
-                boolean isSame = frame.snapshot().period().equals(before.snapshot().period())
-                        && frame.snapshot().rows().equals(before.snapshot().rows());
-                Expect.that("repeated", !isSame, when + ", the same rows were pushed twice in a row.");
-            }
-            before = frame;
-        }
-    }
-
-    private static List<SnapshotRow> expectedRows(Arena arena, String period) {
-        List<Ranked> board = Truth.of(arena).board(period);
-        return board.subList(0, Math.min(arena.config().topK(), board.size())).stream().map(one -> {
-            Row<UserRow> user = arena.store().committed(Schema.USERS, one.userId());
-            return new SnapshotRow(one.rank(), one.userId(), user == null ? one.userId() : user.value().nickname(),
-                    one.score());
-        }).toList();
-    }
-
-    /** It is quiet: the last push has to be the truth, and what the service itself says is no older. */
-    private static void requireTrue(Arena arena, String when) {
-        Expect.that("pushed", !arena.frames().isEmpty(), when + ", nothing has been pushed.");
-        String period = Truth.month(arena.now());
-        Snapshot last = arena.frames().getLast().snapshot();
-        Expect.equal("period", when + ", the last push's period", period, last.period());
-        List<SnapshotRow> expected = expectedRows(arena, period);
-        if (!expected.equals(last.rows())) {
-            Expect.equal("stale", when + ", the last push ("
-                    + (arena.world().nowMillis() - arena.frames().getLast().calledAt())
-                    + " ms old) and nothing after it: its rows", expected, last.rows());
-        }
-        requireCurrent(arena, when);
-        Server<LeaderboardService> publisher = arena.servers().getFirst();
-        if (publisher.isUp()) {
-            Expect.equal("current", when + ", the rows of current()", expected,
-                    Truth.ask(arena, publisher, "current", LeaderboardService::current).rows());
-        }
-        for (Server<LeaderboardService> server : arena.servers()) {
-            Expect.that("loops", server.endedLoops().isEmpty(), when
-                    + ", publish() or consume() has ended. They run for ever.");
-        }
-    }
-
-    private static void requireCurrent(Arena arena, String when) {
-        Server<LeaderboardService> server = arena.servers().getFirst();
-        if (server.isUp()) {
-            Snapshot current = Truth.ask(arena, server, "current", LeaderboardService::current);
-            Expect.that("current", current != null, when + ", current() is null.");
-            int life = arena.lives() - 1;
-            arena.frames().stream().filter(frame -> frame.life() == life).reduce((one,
-                    other) -> other).ifPresent(last -> Expect.that("current",
-                    current.version() >= last.snapshot().version(), when + ", current() has version "
-                            + current.version() + ", but version "
-                            + last.snapshot().version() + " was pushed before."));
-        }
-    }
-
     // --------------------------------------------------------------------------------------------------------- tests
 
     @Test
@@ -150,12 +72,15 @@ final class Publishing {
             Server<LeaderboardService> server = arena.servers().getFirst();
             arena.world().runUntil(server::isUp, 5_000);
             Snapshot first = Truth.ask(arena, server, "current", LeaderboardService::current);
-            Expect.that("current", first != null && first.period().equals("2026-01") && first.rows().isEmpty(),
+            Require.that("current", first != null && first.period().equals("2026-01") && first.rows().isEmpty(),
                     "Before anybody has won, current() must be a snapshot of this month without rows.");
             arena.world().runFor(shownAfter(arena));
             int from = arena.frames().size();
-            Expect.that("first push", from > 0, "1.9 s after a start nothing has been pushed; the first push comes"
-                    + " also if nothing has changed.");
+            Require.that(
+                    "first push",
+                    from > 0,
+                    "Nothing had been pushed throttle + 1 s after a start. The first push is due even if nothing has"
+                            + " changed.");
             for (int i = 0; i < 300; i++) {
                 arena.world().runFor(random.nextInt(40));
                 arena.win("e" + i, "u" + random.nextInt(30), 1 + random.nextInt(9));
@@ -168,8 +93,11 @@ final class Publishing {
             requireOrderly(arena, "Under load");
             requireTrue(arena, "After 6 s of load and 4.9 s of quiet");
             // At least one in throttle + 1 s, and twice that for a start and for wins that come in batches.
-            Expect.that("often", pushes >= 2, "In 6 s in which the top changed all the time there were " + pushes
-                    + " pushes.");
+            Require.that(
+                    "often",
+                    pushes >= 2,
+                    "While the top changed all the time, pushes came less often than once in throttle + 1 s.",
+                    "In 6 s in which the top changed all the time there were " + pushes + " pushes.");
         });
     }
 
@@ -334,7 +262,9 @@ final class Publishing {
         Server<LeaderboardService> server = arena.counting("a");
         arena.win("e1", "u1", 5);
         arena.world().runFor(1_100);
-        Expect.equal("current", "Where nothing has been pushed, current() after the month's end",
+        Require.equal(
+                "current",
+                "The result of current() in a new month, on an instance that has never pushed,",
                 new Snapshot(0, "2026-02", List.of()),
                 Truth.ask(arena, server, "current", LeaderboardService::current));
     }
@@ -397,12 +327,13 @@ final class Publishing {
         requireOrderly(arena, when);
         requireTrue(arena, when);
         int last = arena.lives() - 1;
-        Expect.that(
+        Require.that(
                 "first push",
                 arena.frames().stream().anyMatch(frame -> frame.life() == last),
-                when
-                        + ", the new process has pushed nothing in the first seconds: clients that have missed the"
-                        + " last push wait for the next change.");
+                "A restarted publisher pushed nothing. The first push after a start is due even if nothing has"
+                        + " changed.",
+                when + ", the new process has pushed nothing in the first seconds: clients that have missed the last"
+                        + " push wait for the next change.");
         return calls;
     }
 }

@@ -1,19 +1,19 @@
 package dev.assay.labs.leaderboard.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Footprint;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Work;
 import dev.assay.labs.leaderboard.LeaderboardSolution;
 import dev.assay.labs.leaderboard.Ranked;
 import dev.assay.labs.leaderboard.RankedSet;
+import dev.assay.labs.leaderboard.testbed.Costs;
 import dev.assay.labs.leaderboard.testbed.SortedList;
-import dev.assay.simulator.Mix;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
 import java.util.List;
-import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -23,8 +23,6 @@ final class RankedSets {
     private static final int FEW = 1 << 10;
     private static final int SOME = 1 << 14;
     private static final int MANY = 1 << 17;
-    private static final int OPERATIONS = 400;
-    private static final int LITTLE = 150;
 
     private static List<Long> ranks(RankedSet set, String... members) {
         return Stream.of(members).map(set::rank).toList();
@@ -43,43 +41,61 @@ final class RankedSets {
             keeps = "the example that everybody can follow by hand")
     void byHand(LeaderboardSolution solution) {
         RankedSet set = solution.rankedSet();
-        Expect.equal("empty", "The size of a set without members", 0, set.size());
-        Expect.equal("empty", "The rank of somebody in a set without members", -1L, set.rank("a"));
+        Require.equal("empty", "The size of a set without members", 0, set.size());
+        Require.equal("empty", "The rank of an unknown member in an empty set", -1L, set.rank("a"));
         set.set("a", 5);
         set.set("d", 7);
         set.set("c", 5);
         set.set("b", 5);
         set.set("e", -3);
-        Expect.equal("ranks", "With scores of 7, three times 5, and -3, the ranks", List.of(1L, 2L, 2L, 2L, 5L),
+        Require.equal(
+                "ranks",
+                "The list of ranks in a set with tied scores",
+                List.of(1L, 2L, 2L, 2L, 5L),
                 ranks(set, "d", "a", "b", "c", "e"));
-        Expect.equal("order", "With scores of d 7, a, b and c 5, e -3, the order", List.of("d", "c", "b", "a", "e"),
-                order(set));
-        Expect.equal("above", "How many are above 5", 1L, set.countAbove(5));
-        Expect.equal("above", "How many are above 4", 4L, set.countAbove(4));
-        Expect.equal("above", "How many are above 6", 1L, set.countAbove(6));
-        Expect.equal("above", "How many are above 7", 0L, set.countAbove(7));
-        Expect.equal("above", "How many are above the smallest long", 5L, set.countAbove(Long.MIN_VALUE));
-        Expect.equal("above", "How many are above the largest long", 0L, set.countAbove(Long.MAX_VALUE));
-        Expect.equal("add", "The sum of 5 and 4", 9L, set.add("b", 4));
-        Expect.equal("ranks", "When b has gone from 5 to 9, the ranks of b, d, a, c, e", List.of(1L, 2L, 3L, 3L, 5L),
+        Require.equal("order", "The order of a set with tied scores", List.of("d", "c", "b", "a", "e"), order(set));
+        Require.equal("above", "The result of countAbove() in a set with tied scores", 1L, set.countAbove(5));
+        Require.equal("above", "The result of countAbove() in a set with tied scores", 4L, set.countAbove(4));
+        Require.equal("above", "The result of countAbove() in a set with tied scores", 1L, set.countAbove(6));
+        Require.equal("above", "The result of countAbove() in a set with tied scores", 0L, set.countAbove(7));
+        Require.equal("above", "The result of countAbove(Long.MIN_VALUE)", 5L, set.countAbove(Long.MIN_VALUE));
+        Require.equal("above", "The result of countAbove(Long.MAX_VALUE)", 0L, set.countAbove(Long.MAX_VALUE));
+        Require.equal("add", "The new score that add() returned", 9L, set.add("b", 4));
+        Require.equal(
+                "ranks",
+                "The list of ranks after add() raised a score",
+                List.of(1L, 2L, 3L, 3L, 5L),
                 ranks(set, "b", "d", "a", "c", "e"));
-        Expect.equal("add", "The sum of 9 and -13", -4L, set.add("b", -13));
-        Expect.equal("ranks", "When b has gone from 9 to -4, the ranks of d, a, c, e, b", List.of(1L, 2L, 2L, 4L, 5L),
+        Require.equal("add", "The new score that add() returned", -4L, set.add("b", -13));
+        Require.equal(
+                "ranks",
+                "The list of ranks after add() lowered a score",
+                List.of(1L, 2L, 2L, 4L, 5L),
                 ranks(set, "d", "a", "c", "e", "b"));
-        Expect.equal("remove", "Removing d", true, set.remove("d"));
-        Expect.equal("remove", "Removing d again", false, set.remove("d"));
-        Expect.equal("score", "The score of a removed member", null, set.score("d"));
-        Expect.equal("ranks", "When d is gone, the ranks of d, a, c, e, b", List.of(-1L, 1L, 1L, 3L, 4L),
+        Require.equal("remove", "The result of removing a member", true, set.remove("d"));
+        Require.equal("remove", "The result of removing a member again", false, set.remove("d"));
+        Require.equal("score", "The score of a removed member", null, set.score("d"));
+        Require.equal(
+                "ranks",
+                "The list of ranks after a removal",
+                List.of(-1L, 1L, 1L, 3L, 4L),
                 ranks(set, "d", "a", "c", "e", "b"));
-        Expect.equal("size", "The size when one of five is gone", 4, set.size());
-        Expect.equal("add", "The score of somebody who comes back with 2", 2L, set.add("d", 2));
-        Expect.equal("order", "When d has come back with 2, the order", List.of("c", "a", "d", "e", "b"), order(set));
+        Require.equal("size", "The size after a removal", 4, set.size());
+        Require.equal("add", "The result of add() for a member that had been removed", 2L, set.add("d", 2));
+        Require.equal(
+                "order",
+                "The order after a removed member was added again",
+                List.of("c", "a", "d", "e", "b"),
+                order(set));
         set.set("A", 5);
         set.set("_", 5);
         set.set("9", 5);
         set.set("aa", 5);
-        Expect.equal("order", "Of equal scores the larger name comes first; the order",
-                List.of("c", "aa", "a", "_", "A", "9", "d", "e", "b"), order(set));
+        Require.equal(
+                "order",
+                "The order of members with equal scores, where the larger name comes first,",
+                List.of("c", "aa", "a", "_", "A", "9", "d", "e", "b"),
+                order(set));
     }
 
     @Test
@@ -101,7 +117,7 @@ final class RankedSets {
                 String done = operation(random, set, list, members, scores);
                 compare("op " + i + ": after " + done, random, set, list, members, scores);
             }
-            Expect.equal("order", "After 300 operations, the whole set", list.range(0, 400), set.range(0, 400));
+            Require.equal("order", "The whole set after many random operations", list.range(0, 400), set.range(0, 400));
         });
     }
 
@@ -116,12 +132,22 @@ final class RankedSets {
             }
             case 4, 5, 6 -> {
                 String what = "add(" + member + ", " + score + ")";
-                Expect.equal("add", what, list.add(member, score), set.add(member, score));
+                Require.equal(
+                        "add",
+                        "The result of add() during random operations",
+                        what,
+                        list.add(member, score),
+                        set.add(member, score));
                 return what;
             }
             default -> {
                 String what = "remove(" + member + ")";
-                Expect.equal("remove", what, list.remove(member), set.remove(member));
+                Require.equal(
+                        "remove",
+                        "The result of remove() during random operations",
+                        what,
+                        list.remove(member),
+                        set.remove(member));
                 return what;
             }
         }
@@ -135,72 +161,47 @@ final class RankedSets {
             long from = random.nextInt(members);
             int count = random.nextInt(6);
             switch (random.nextInt(6)) {
-                case 0 -> Expect.equal("rank", after + " rank(" + member + ")", list.rank(member), set.rank(member));
-                case 1 -> Expect.equal("above", after + " countAbove(" + score + ")", list.countAbove(score),
+                case 0 -> Require.equal(
+                        "rank",
+                        "The result of rank() after random operations",
+                        after + " rank(" + member + ")",
+                        list.rank(member),
+                        set.rank(member));
+                case 1 -> Require.equal(
+                        "above",
+                        "The result of countAbove() after random operations",
+                        after + " countAbove(" + score + ")",
+                        list.countAbove(score),
                         set.countAbove(score));
-                case 2 -> Expect.equal("range", after + " range(" + from + ", " + count + ")", list.range(from, count),
+                case 2 -> Require.equal(
+                        "range",
+                        "The result of range() after random operations",
+                        after + " range(" + from + ", " + count + ")",
+                        list.range(from, count),
                         set.range(from, count));
-                case 3 -> Expect.equal("around", after + " around(" + member + ", 2, " + count + ")",
+                case 3 -> Require.equal(
+                        "around",
+                        "The result of around() after random operations",
+                        after + " around(" + member + ", 2, " + count + ")",
                         list.around(member, 2, count),
                         set.around(member, 2, count));
-                case 4 -> Expect.equal("score", after + " score(" + member + ")", list.score(member),
+                case 4 -> Require.equal(
+                        "score",
+                        "The result of score() after random operations",
+                        after + " score(" + member + ")",
+                        list.score(member),
                         set.score(member));
-                default -> Expect.equal("size", after + " size()", list.size(), set.size());
+                default -> Require.equal(
+                        "size",
+                        "The result of size() after random operations",
+                        after + " size()",
+                        list.size(),
+                        set.size());
             }
         }
     }
 
     // ---------------------------------------------------------------------------------------------------------- cost
-
-    /** What each kind of operation costs in a set of n, by the grader's counters. */
-    private record Costs(Work set, Work add, Work remove, Work rank, Work above, Work range, Work around) {
-        static Costs of(RankedSet set, int n, int scores) {
-            return new Costs(
-                    many(i -> set.set("n" + any(i, 1, n), any(i, 2, scores))),
-                    many(i -> set.add("n" + any(i, 3, n), 1 + any(i, 4, 50))),
-                    many(i -> {
-                        String member = "n" + any(i, 9, n);
-                        set.remove(member);
-                        set.set(member, any(i, 2, scores));
-                    }),
-                    many(i -> set.rank("n" + any(i, 5, n))),
-                    many(i -> set.countAbove(any(i, 6, scores))),
-                    many(i -> set.range(any(i, 7, n), 5)),
-                    many(i -> set.around("n" + any(i, 8, n), 3, 3)));
-        }
-
-        private static Work many(IntConsumer operation) {
-            return Work.of(() -> {
-                for (int i = 0; i < OPERATIONS; i++) {
-                    operation.accept(i);
-                }
-            });
-        }
-
-        void requireGrowth(Costs few, int times, String where) {
-            grown("set()", set, few.set, times, where);
-            grown("add()", add, few.add, times, where);
-            grown("remove() and set()", remove, few.remove, times, where);
-            grown("rank()", rank, few.rank, times, where);
-            grown("countAbove()", above, few.above, times, where);
-            grown("range()", range, few.range, times, where);
-            grown("around()", around, few.around, times, where);
-        }
-
-        private static void grown(String what, Work many, Work few, int members, String where) {
-            // Where an operation is very cheap, as of a set of which all have the same score, a few levels more are not
-            // growth.
-            Expect.that("cost", !few.isCounted() || many.steps() <= 3 * few.steps() + LITTLE * OPERATIONS, what
-                    + " costs "
-                    + (long) many.stepsPerStepOf(few) + " times as much with " + members + " times as many members"
-                            + where
-                    + "; O(log n) would be less than 2 times.");
-        }
-    }
-
-    private static int any(int i, int what, int bound) {
-        return (int) Mix.bounded(Mix.of(7, "cost", i, what), bound);
-    }
 
     @Test
     @Check(
@@ -238,10 +239,15 @@ final class RankedSets {
         for (int order : orders) {
             Work few = Work.of(() -> fill(solution, FEW, order));
             Work many = Work.of(() -> fill(solution, FEW * 8, order));
-            Expect.that("cost", !few.isCounted() || many.stepsPerStepOf(few) <= 24,
+            Require.that(
+                    "cost",
+                    !few.isCounted() || many.stepsPerStepOf(few) <= 24,
+                    FixedText.of("Inserting members ",
+                            List.of("in ascending", "in descending", "in zig-zag").get(order),
+                            " order cost more than O(log n) each."),
                     "Inserting 8 times as many members "
-                            + List.of("in ascending", "in descending", "in zig-zag").get(order)
-                            + " order costs more than 24 times as much.");
+                            + List.of("in ascending", "in descending", "in zig-zag").get(order) + " order costs more"
+                            + " than 24 times as much.");
         }
         RankedSet busy = fill(solution, 64, 0);
         long before = Footprint.slots(busy).orElse(0);
@@ -250,17 +256,24 @@ final class RankedSets {
         }
         busy.set("n7", 8_000);
         long after = Footprint.slots(busy).orElse(0);
-        Expect.that("memory", after <= 2 * before + 200, "After 5,000 updates of one of 64 members the set takes "
-                + after / Math.max(1, before) + " times as much memory.");
+        Require.that(
+                "memory",
+                after <= 2 * before + 200,
+                "The set's memory grew with the number of updates of one member.",
+                "After 5,000 updates of one of 64 members the set takes " + after / Math.max(1, before)
+                        + " times as much memory.");
         for (int i = 0; i < 5_000; i++) {
             busy.set("guest" + i, i);
             busy.remove("guest" + i);
         }
         long emptied = Footprint.slots(busy).orElse(0);
-        Expect.that("memory", emptied <= 3 * before + 200,
-                "After 5,000 guests who came and left a set of 64 members takes "
-                + emptied / Math.max(1, before) + " times as much memory.");
-        Expect.equal("rank", "After all that, the best one's rank", 1L, busy.rank("n7"));
+        Require.that(
+                "memory",
+                emptied <= 3 * before + 200,
+                "The set's memory grew with the number of members that had been added and removed again.",
+                "After 5,000 guests who came and left a set of 64 members takes " + emptied / Math.max(1, before)
+                        + " times as much memory.");
+        Require.equal("rank", "The rank of the best member after many updates and removals", 1L, busy.rank("n7"));
     }
 
     private static RankedSet tied(LeaderboardSolution solution, int n) {
@@ -303,22 +316,29 @@ final class RankedSets {
             }
             for (int from = 0; from <= n + 1; from++) {
                 for (int count : new int[] {0, 1, 3, n, Integer.MAX_VALUE}) {
-                    Expect.equal("range", "With " + n + " members range(" + from + ", " + count + ")",
+                    Require.equal(
+                            "range",
+                            "The result of range() near the end of the set, or with a count of 0 or Integer.MAX_VALUE,",
+                            "With " + n + " members range(" + from + ", " + count + ")",
                             list.range(from, Math.min(count, 100)),
                             set.range(from, count));
                 }
             }
-            Expect.equal("range", "range() far past the end", List.of(), set.range(Long.MAX_VALUE, 10));
+            Require.equal("range", "range() far past the end", List.of(), set.range(Long.MAX_VALUE, 10));
             for (int i = 0; i < n; i++) {
                 int above = random.nextInt(4);
                 int below = random.nextInt(4);
-                Expect.equal("around", "With " + n + " members around(u" + i + ", " + above + ", " + below + ")",
-                        list.around("u" + i, above, below), set.around("u" + i, above, below));
+                Require.equal(
+                        "around",
+                        "The result of around() in a small set",
+                        "With " + n + " members around(u" + i + ", " + above + ", " + below + ")",
+                        list.around("u" + i, above, below),
+                        set.around("u" + i, above, below));
             }
-            Expect.equal("around", "around() with more neighbours than there are", list.range(0, n),
+            Require.equal("around", "around() with more neighbours than there are", list.range(0, n),
                     set.around("u0", Integer.MAX_VALUE, Integer.MAX_VALUE));
-            Expect.equal("around", "The neighbours of somebody who is not there", List.of(),
-                    set.around("nobody", 3, 3));
+            Require.equal(
+                    "around", "The result of around() for an unknown member", List.of(), set.around("nobody", 3, 3));
         });
         arguments(solution);
     }
@@ -328,25 +348,49 @@ final class RankedSets {
         String longest = "A-Z_09".repeat(11).substring(0, 64);
         set.set(longest, Long.MIN_VALUE);
         set.set("max", Long.MAX_VALUE);
-        Expect.equal("rank", "The rank of a name of 64 characters below another one", 2L, set.rank(longest));
-        Expect.equal("above", "How many are above the smallest long", 1L, set.countAbove(Long.MIN_VALUE));
-        Expect.refused("A sum beyond the largest long", ArithmeticException.class, () -> set.add("max", 1));
-        Expect.refused("A sum below the smallest long", ArithmeticException.class, () -> set.add(longest, -1));
-        Expect.equal("add", "The score after a sum that was refused", Long.MAX_VALUE, set.score("max"));
-        Expect.equal("rank", "The rank after a sum that was refused", 1L, set.rank("max"));
+        Require.equal("rank", "The rank of a name of 64 characters below another one", 2L, set.rank(longest));
+        Require.equal("above", "The result of countAbove(Long.MIN_VALUE)", 1L, set.countAbove(Long.MIN_VALUE));
+        Require.refused("A sum beyond the largest long", ArithmeticException.class, () -> set.add("max", 1));
+        Require.refused("A sum below the smallest long", ArithmeticException.class, () -> set.add(longest, -1));
+        Require.equal("add", "The score after a sum that was refused", Long.MAX_VALUE, set.score("max"));
+        Require.equal("rank", "The rank after a sum that was refused", 1L, set.rank("max"));
         for (String name : new String[] {null, "", longest + "x", "a b", "ä", "a:b", "a\u0000"}) {
             String what = "The name '" + name + "' in ";
-            Expect.refused(what + "set()", IllegalArgumentException.class, () -> set.set(name, 1));
-            Expect.refused(what + "add()", IllegalArgumentException.class, () -> set.add(name, 1));
-            Expect.refused(what + "remove()", IllegalArgumentException.class, () -> set.remove(name));
-            Expect.refused(what + "score()", IllegalArgumentException.class, () -> set.score(name));
-            Expect.refused(what + "rank()", IllegalArgumentException.class, () -> set.rank(name));
-            Expect.refused(what + "around()", IllegalArgumentException.class, () -> set.around(name, 1, 1));
+            Require.refused(
+                    "set() with an invalid name",
+                    what + "set()",
+                    IllegalArgumentException.class,
+                    () -> set.set(name, 1));
+            Require.refused(
+                    "add() with an invalid name",
+                    what + "add()",
+                    IllegalArgumentException.class,
+                    () -> set.add(name, 1));
+            Require.refused(
+                    "remove() with an invalid name",
+                    what + "remove()",
+                    IllegalArgumentException.class,
+                    () -> set.remove(name));
+            Require.refused(
+                    "score() with an invalid name",
+                    what + "score()",
+                    IllegalArgumentException.class,
+                    () -> set.score(name));
+            Require.refused(
+                    "rank() with an invalid name",
+                    what + "rank()",
+                    IllegalArgumentException.class,
+                    () -> set.rank(name));
+            Require.refused(
+                    "around() with an invalid name",
+                    what + "around()",
+                    IllegalArgumentException.class,
+                    () -> set.around(name, 1, 1));
         }
-        Expect.refused("A range from -1", IllegalArgumentException.class, () -> set.range(-1, 1));
-        Expect.refused("A range of -1", IllegalArgumentException.class, () -> set.range(0, -1));
-        Expect.refused("-1 neighbours above", IllegalArgumentException.class, () -> set.around("max", -1, 1));
-        Expect.refused("-1 neighbours below", IllegalArgumentException.class, () -> set.around("max", 1, -1));
-        Expect.equal("size", "The size after arguments that were refused", 2, set.size());
+        Require.refused("A range from -1", IllegalArgumentException.class, () -> set.range(-1, 1));
+        Require.refused("A range of -1", IllegalArgumentException.class, () -> set.range(0, -1));
+        Require.refused("-1 neighbours above", IllegalArgumentException.class, () -> set.around("max", -1, 1));
+        Require.refused("-1 neighbours below", IllegalArgumentException.class, () -> set.around("max", 1, -1));
+        Require.equal("size", "The size after arguments that were refused", 2, set.size());
     }
 }

@@ -1,6 +1,6 @@
-package dev.assay.labs.leaderboard.hidden;
+package dev.assay.labs.leaderboard.testbed;
 
-import dev.assay.exam.Expect;
+import dev.assay.exam.Require;
 import dev.assay.kit.port.LogEntry;
 import dev.assay.kit.port.Row;
 import dev.assay.labs.leaderboard.LeaderboardService;
@@ -8,7 +8,8 @@ import dev.assay.labs.leaderboard.Ranked;
 import dev.assay.labs.leaderboard.Schema;
 import dev.assay.labs.leaderboard.ScoreEvent;
 import dev.assay.labs.leaderboard.UserScoreRow;
-import dev.assay.labs.leaderboard.testbed.Arena;
+import dev.assay.simulator.Blame;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Request;
 import dev.assay.simulator.service.Server;
@@ -25,7 +26,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** What the boards have to be, by the log alone. */
-final class Truth {
+public final class Truth {
     /** An event that counts, and where it was first. */
     record Counted(ScoreEvent event, int partition, long offset) {}
 
@@ -72,7 +73,7 @@ final class Truth {
     }
 
     /** By all that is in the log. */
-    static Truth of(Arena arena) {
+    public static Truth of(Arena arena) {
         return new Truth(arena, entry -> true);
     }
 
@@ -81,7 +82,8 @@ final class Truth {
         return new Truth(arena, entry -> entry.timestamp() <= millis);
     }
 
-    static String month(long millis) {
+    /** The period of a time in milliseconds since 1970. */
+    public static String month(long millis) {
         LocalDateTime time = LocalDateTime.ofEpochSecond(Math.floorDiv(millis, 1_000L), 0, ZoneOffset.UTC);
         return String.format(Locale.ROOT, "%04d-%02d", time.getYear(), time.getMonthValue());
     }
@@ -91,12 +93,12 @@ final class Truth {
     }
 
     /** The whole board of a month. */
-    List<Ranked> board(String month) {
+    public List<Ranked> board(String month) {
         return ranked(totals(month));
     }
 
     /** The board of some users in a month. */
-    List<Ranked> board(String month, Predicate<String> users) {
+    public List<Ranked> board(String month, Predicate<String> users) {
         return ranked(totals(month).stream().filter(total -> users.test(total.userId())).toList());
     }
 
@@ -122,37 +124,53 @@ final class Truth {
                 .orElse(0);
     }
 
-    List<String> monthsWithWins() {
+    /** The periods in which an event counts, ascending. */
+    public List<String> monthsWithWins() {
         return months.keySet().stream().sorted().toList();
     }
 
     // ------------------------------------------------------------------------------------------------------ judging
 
     /** Asks an instance something that it has to know without asking anybody. */
-    static <R> R ask(Arena arena, Server<LeaderboardService> server, String what, Function<LeaderboardService,
+    public static <R> R ask(Arena arena, Server<LeaderboardService> server, String what, Function<LeaderboardService,
             R> question) {
         Request<R> request = server.request(what, question);
         arena.world().runFor(0);
         if (!request.isAnswered()) {
-            throw new Violation("queries", "The instance " + server.instance().name() + " does not answer " + what
-                    + " at once ("
-                    + request.state() + "): queries call no port.");
+            throw Violation.of(
+                    "queries",
+                    "A query was not answered at once. Queries must not call a port or wait for a lock that is held"
+                            + " during one.",
+                    "The instance " + server.instance().name() + " does not answer " + what + " at once ("
+                            + request.state() + "): queries call no port.");
         }
         return request.result();
     }
 
     /** Everything is at rest, and nothing fails any longer: the rows and each instance's boards have to be right. */
-    void requireAtRest(Arena arena, String when) {
+    public void requireAtRest(Arena arena, String when) {
+        arena.namingFaults(() -> requireEverything(arena, when));
+    }
+
+    private void requireEverything(Arena arena, String when) {
         for (Server<LeaderboardService> server : arena.servers()) {
             if (!server.endedLoops().isEmpty()) {
                 Request<?> ended = server.endedLoops().getFirst();
-                throw new Violation("loops", when + ", " + ended.what() + "() of the instance "
-                        + server.instance().name() + " has ended"
-                        + (ended.failure() == null ? "" : ": " + ended.failure().getClass().getSimpleName()
-                                + " escaped") + ". It runs for ever.");
+                throw Violation.of(
+                        "loops",
+                        FixedText.of(ended.what().equals("publish") ? "publish()" : "consume()",
+                                ended.failure() == null ? " returned"
+                                : FixedText.of(" ended with ", Blame.kind(ended.failure())), ". It must run for ever."),
+                        when + ", " + ended.what() + "() of the instance " + server.instance().name() + " has ended"
+                                + (ended.failure() == null ? ""
+                                : ": " + ended.failure().getClass().getSimpleName() + " escaped") + ". It runs for"
+                                + " ever.");
             }
-            Expect.that("start", server.isUp(), when + ", the instance " + server.instance().name()
-                    + " has not come up again.");
+            Require.that(
+                    "start",
+                    server.isUp(),
+                    "An instance had not come up again after the last fault.",
+                    when + ", the instance " + server.instance().name() + " has not come up again.");
         }
         requireRows(arena, when);
         for (Server<LeaderboardService> server : arena.servers()) {
@@ -164,17 +182,28 @@ final class Truth {
         Map<String, UserScoreRow> rows = new HashMap<>();
         for (Row<UserScoreRow> row : arena.store().rows(Schema.USER_SCORE)) {
             rows.put(row.id(), row.value());
-            Expect.that("rows", counted.containsKey(row.id()), when + ", USER_SCORE has a row '" + row.id()
-                    + "', which is the id of no event that counts.");
+            Require.that(
+                    "rows",
+                    counted.containsKey(row.id()),
+                    "USER_SCORE has a row whose id is not that of a valid event.",
+                    when + ", USER_SCORE has a row '" + row.id() + "', which is the id of no event that counts.");
         }
         requireNoneStopped(rows, when);
         counted.forEach((id, one) -> {
             UserScoreRow expected = new UserScoreRow(one.event().userId(), one.event().points(),
                     one.event().createdAt());
-            Expect.that("rows", rows.containsKey(id), when + ", event " + id + " (partition " + one.partition()
-                    + ", offset " + one.offset()
-                    + ") has no row in USER_SCORE: it is lost as soon as the processes die.");
-            Expect.equal("rows", when + ", the row of event " + id, expected, rows.get(id));
+            Require.that(
+                    "rows",
+                    rows.containsKey(id),
+                    "A valid event in the log had no row in USER_SCORE when it was overdue.",
+                    when + ", event " + id + " (partition " + one.partition() + ", offset " + one.offset()
+                            + ") has no row in USER_SCORE: it is lost as soon as the processes die.");
+            Require.equal(
+                    "rows",
+                    "The row of an event in USER_SCORE, which must be the first valid copy in the log,",
+                    when + ", the row of event " + id,
+                    expected,
+                    rows.get(id));
         });
     }
 
@@ -186,9 +215,11 @@ final class Truth {
                             && one.getValue().offset() > bad.offset())
                     .map(Map.Entry::getKey)
                     .toList();
-            Expect.that("malformed", behind.isEmpty() || behind.stream().anyMatch(rows::containsKey), when
-                    + ", partition " + bad.partition()
-                    + " has stopped at the malformed entry " + bad.offset()
+            Require.that(
+                    "malformed",
+                    behind.isEmpty() || behind.stream().anyMatch(rows::containsKey),
+                    "A partition stopped at an invalid entry: nothing behind it was stored.",
+                    when + ", partition " + bad.partition() + " has stopped at the malformed entry " + bad.offset()
                             + ": nothing behind it has a row in USER_SCORE.");
         }
     }
@@ -201,11 +232,20 @@ final class Truth {
             for (Ranked one : expected) {
                 requireSum(month, name, one, actual, when);
             }
-            Expect.equal("board", when + ", the board " + month + " of instance " + name, expected, actual);
+            Require.equal(
+                    "board",
+                    "A month's board, with its order and ranks,",
+                    when + ", the board " + month + " of instance " + name,
+                    expected,
+                    actual);
             for (Ranked one : expected) {
                 long rank = ask(arena, server, "rank", service -> service.rank(month, one.userId()));
-                Expect.equal("rank", when + ", the rank of " + one.userId() + " on the board " + month
-                        + " of instance " + name, one.rank(), rank);
+                Require.equal(
+                        "rank",
+                        "The result of rank() for a user with wins",
+                        when + ", the rank of " + one.userId() + " on the board " + month + " of instance " + name,
+                        one.rank(),
+                        rank);
             }
         }
     }
@@ -232,13 +272,17 @@ final class Truth {
                         : ": event " + one.event().eventId() + " was counted twice (offsets " + one.offset() + " and "
                                 + copies.get(one.event().eventId()) + ")")
                 .orElse("");
-        throw new Violation("sum", when + ", " + user + " has " + sum + " points on the board " + month
-                + " of instance " + instance
-                + ", and should have " + expected.score() + guess + ".");
+        throw Violation.of(
+                "sum",
+                difference < 0 ? "A user had fewer points on an instance's board than that month's events in the log"
+                        + " give." : "A user had more points on an instance's board than that month's distinct events"
+                        + " in the log give.",
+                when + ", " + user + " has " + sum + " points on the board " + month + " of instance " + instance
+                        + ", and should have " + expected.score() + guess + ".");
     }
 
     /** While events still come: a board has at least what is 3 s old, and no more than there is. */
-    static void requireFresh(Arena arena, String month) {
+    public static void requireFresh(Arena arena, String month) {
         Truth old = before(arena, arena.world().nowMillis() - 3_000);
         Truth newest = of(arena);
         for (Server<LeaderboardService> server : arena.servers()) {
@@ -249,13 +293,18 @@ final class Truth {
                         .mapToLong(Ranked::score)
                         .findFirst()
                         .orElse(0);
-                Expect.that("fresh", sum >= old.points(month, one.userId()), one.userId() + " has " + sum
-                        + " points on the board of instance "
-                        + server.instance().name() + ", and had " + old.points(month, one.userId())
-                                + " in the log 3 s ago.");
-                Expect.that("sum", sum <= one.score(), one.userId() + " has " + sum
-                        + " points on the board of instance "
-                        + server.instance().name() + "; all that is in the log is " + one.score() + ".");
+                Require.that(
+                        "fresh",
+                        sum >= old.points(month, one.userId()),
+                        "An event was missing from an instance's board more than 3 s after it was appended.",
+                        one.userId() + " has " + sum + " points on the board of instance " + server.instance().name()
+                                + ", and had " + old.points(month, one.userId()) + " in the log 3 s ago.");
+                Require.that(
+                        "sum",
+                        sum <= one.score(),
+                        "A user had more points on a board than all distinct events in the log give.",
+                        one.userId() + " has " + sum + " points on the board of instance " + server.instance().name()
+                                + "; all that is in the log is " + one.score() + ".");
             }
         }
     }
