@@ -2,6 +2,7 @@ package adclick;
 
 import dev.assay.kit.port.Fenced;
 import dev.assay.kit.port.LogEntry;
+import dev.assay.kit.port.OffsetOutOfRange;
 import dev.assay.kit.port.OutcomeUnknown;
 import dev.assay.kit.port.Unavailable;
 import dev.assay.kit.port.VersionConflict;

@@ -2,6 +2,7 @@ package adclick;
 
 import dev.assay.kit.port.Fenced;
 import dev.assay.kit.port.LogEntry;
+import dev.assay.kit.port.OffsetOutOfRange;
 import dev.assay.kit.port.OutcomeUnknown;
 import dev.assay.kit.port.Unavailable;
 import dev.assay.kit.port.VersionConflict;
@@ -82,6 +83,16 @@ final class ExactlyOnceWorker implements AggregationWorker {
         }
 
         void work() {
+            while (true) {
+                try {
+                    consume();
+                } catch (OffsetOutOfRange trimmed) {
+                    ports.time().sleep(WAIT_MS); // the log was trimmed behind a newer checkpoint, so begin again
+                }
+            }
+        }
+
+        private void consume() {
             committed = retry.idempotent(() -> ports.results().open(ports.resultTopic(), partition, epoch));
             restore();
             while (true) {

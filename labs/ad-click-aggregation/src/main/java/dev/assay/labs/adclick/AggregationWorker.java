@@ -13,6 +13,8 @@ package dev.assay.labs.adclick;
  * <li>Without faults it saves a checkpoint at least every 1,000 records, at most {@code records / 100 + virtual seconds
  *     / 10}; after a restart it reads at most 1,000 records and one batch again, never the whole log: old entries are
  *     not kept.
+ * <li>The log may drop every record that a start from the newest checkpoint does not need. If a read throws {@link
+ *     dev.assay.kit.port.OffsetOutOfRange}, an older owner has saved a newer checkpoint meanwhile: go on from that one.
  * <li>Without faults a row is committed within 30,000 ms after its last record could be read.
  * <li>With a backlog it makes at most one port call for every two records: it reads and commits batches.
  * </ul>

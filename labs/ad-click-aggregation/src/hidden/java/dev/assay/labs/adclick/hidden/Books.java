@@ -1,8 +1,8 @@
 package dev.assay.labs.adclick.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.kit.port.LogEntry;
 import dev.assay.labs.adclick.AdClickSolution;
@@ -14,6 +14,7 @@ import dev.assay.labs.adclick.Heartbeat;
 import dev.assay.labs.adclick.LogEvent;
 import dev.assay.labs.adclick.Reconciler;
 import dev.assay.labs.adclick.RowKey;
+import dev.assay.labs.adclick.testbed.Oracle;
 import dev.assay.simulator.RandomStream;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -133,8 +134,9 @@ final class Books {
                 long from = time == 0 ? first : first + random.nextInt((int) (last - first) + 1);
                 long to = time == 0 ? last + 3_000_000 : from + random.nextInt((int) (last - first) + 1);
                 Reconciler reconciler = solution.reconciler();
-                Expect.equal(
+                Require.equal(
                         "corrections",
+                        "The list of corrections for shuffled logs with duplicates and rejected records",
                         "The corrections in [" + from + ", " + to + ")",
                         corrections(CONFIG, truth, served, from, to),
                         reconciler.reconcile(CONFIG, List.copyOf(all), Map.copyOf(served), from, to));
@@ -149,9 +151,9 @@ final class Books {
         solution.reconciler()
                 .reconcile(CONFIG, all, served, from, to)
                 .forEach(one -> corrected.put(one.key(), one.truth()));
-        Expect.equal(
+        Require.equal(
                 "corrections",
-                "The corrections after all were applied",
+                "The list of corrections after all corrections had been applied",
                 List.of(),
                 solution.reconciler().reconcile(CONFIG, all, corrected, from, to));
     }
@@ -189,16 +191,18 @@ final class Books {
             {0, Long.MAX_VALUE / 2}
         };
         for (long[] range : ranges) {
-            Expect.equal(
+            Require.equal(
                     "corrections",
+                    "The list of corrections for duplicates across partitions, in a range that begins or ends near a"
+                            + " window's edge,",
                     "The corrections in [" + range[0] + ", " + range[1] + ")",
                     corrections(PLAIN, truth, served, range[0], range[1]),
                     solution.reconciler().reconcile(PLAIN, log, served, range[0], range[1]));
         }
         Reconciler reconciler = solution.reconciler();
-        refused("No configuration", () -> reconciler.reconcile(null, log, served, 0, 1));
-        refused("No log", () -> reconciler.reconcile(PLAIN, null, served, 0, 1));
-        refused("Nothing served", () -> reconciler.reconcile(PLAIN, log, null, 0, 1));
+        refused("A null configuration", () -> reconciler.reconcile(null, log, served, 0, 1));
+        refused("A null log", () -> reconciler.reconcile(PLAIN, null, served, 0, 1));
+        refused("A null map of served counts", () -> reconciler.reconcile(PLAIN, log, null, 0, 1));
         refused("A range that ends before it begins", () -> reconciler.reconcile(PLAIN, log, served, 1, 0));
         barelyValid(solution);
     }
@@ -212,9 +216,9 @@ final class Books {
                 entry(0, 3, 0, click(null, HOUR)),
                 entry(0, 4, 0, new Click("no ad", 0, null, HOUR, "u-1", null, "DE")),
                 entry(0, 5, 0, new Click("blank ad", 0, " ", HOUR, "u-1", null, "DE")));
-        Expect.equal(
+        Require.equal(
                 "corrections",
-                "The corrections for a click at time 0, one just maxFutureSkewMs ahead, and four that are rejected",
+                "The list of corrections for clicks that are just valid or just rejected",
                 List.of(new Correction(key(0), 0, 1), new Correction(key(HOUR + 180_000), 0, 1)),
                 solution.reconciler().reconcile(PLAIN, log, Map.of(), 0, 2 * HOUR));
     }
@@ -234,6 +238,6 @@ final class Books {
     }
 
     private static void refused(String what, Runnable call) {
-        Expect.refused(what, IllegalArgumentException.class, call);
+        Require.refused(what, IllegalArgumentException.class, call);
     }
 }

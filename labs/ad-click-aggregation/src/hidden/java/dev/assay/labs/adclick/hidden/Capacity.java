@@ -1,17 +1,22 @@
 package dev.assay.labs.adclick.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.labs.adclick.AdClickSolution;
 import dev.assay.labs.adclick.Estimates;
+import dev.assay.simulator.FixedText;
 import org.junit.jupiter.api.Test;
 
 /** The same questions with other numbers. */
 @Part(id = "Q", title = "Capacity")
 final class Capacity {
     private static void near(String what, double expected, double actual) {
-        Expect.that("estimate", Math.abs(actual - expected) <= expected / 100, what + " is not within 1 %.");
+        Require.that(
+                "estimate",
+                Math.abs(actual - expected) <= expected / 100,
+                FixedText.of(what, "() is not within 1 % of the right value."),
+                what + " is not within 1 %.");
     }
 
     @Test

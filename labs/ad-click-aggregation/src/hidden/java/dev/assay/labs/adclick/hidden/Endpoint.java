@@ -1,14 +1,15 @@
 package dev.assay.labs.adclick.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.adclick.AdClickSolution;
 import dev.assay.labs.adclick.Click;
 import dev.assay.labs.adclick.ClickRequest;
 import dev.assay.labs.adclick.ClickResponse;
 import dev.assay.labs.adclick.testbed.Entrance;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Client;
@@ -25,7 +26,6 @@ import org.junit.jupiter.api.Test;
 /** The click endpoint: the browser always goes on, and who says "tracked" has the click in the log. */
 @Part(id = "D", title = "The click endpoint")
 final class Endpoint {
-    private static final long NANOS_PER_MILLI = 1_000_000;
     private static final long MOST_MILLIS = 2_000;
     private static final long DAY = 86_400_000;
     private static final int CALLS = 7;
@@ -41,38 +41,6 @@ final class Endpoint {
     /** Not where the log itself would put the impression as a key. */
     private static int partitionOf(String impression) {
         return Math.floorMod(impression.hashCode() + 1, 4);
-    }
-
-    /** Every answer is a redirect, in time; who says tracked has the click in the log at that moment. */
-    private static Request<ClickResponse> judged(
-            Entrance entrance, Request<ClickResponse> request, String impression, String ad) {
-        entrance.world().runUntil(() -> request.state() != Request.State.RUNNING, 10_000);
-        if (request.state() == Request.State.LOST) {
-            return request;
-        }
-        if (request.failure() != null) {
-            String thrown = request.failure().getClass().getSimpleName();
-            throw new Violation("answer", "A browser gets no answer, but the exception " + thrown + ".");
-        }
-        Expect.that(
-                "answer",
-                request.isAnswered() && request.result() != null,
-                "A browser gets no answer: the request is " + request.state() + ".");
-        ClickResponse response = request.result();
-        Expect.equal(
-                "redirect",
-                "The answer for " + ad,
-                new ClickResponse(302, "https://shop.example/" + ad, response.tracked()),
-                response);
-        long millis = (request.endedNanos() - request.beganNanos()) / NANOS_PER_MILLI;
-        Expect.that("time", millis <= MOST_MILLIS, "A redirect took " + millis + " ms; 2,000 are the most.");
-        if (response.tracked()) {
-            Expect.that(
-                    "tracked",
-                    entrance.logged(impression) > 0,
-                    "The answer says tracked, but the click is not in the log.");
-        }
-        return request;
     }
 
     @Test
@@ -112,29 +80,29 @@ final class Endpoint {
         try {
             boolean wasTracked = false;
             for (int time = 0; time < 8; time++) {
-                Request<ClickResponse> request = judged(entrance, entrance.handle(0, click), "imp-1", "ad-3");
+                Request<ClickResponse> request = entrance.judged(entrance.handle(0, click), "imp-1", "ad-3");
                 wasTracked |= request.isAnswered() && request.result().tracked();
             }
-            Expect.that(
+            Require.that(
                     "tracked",
                     wasTracked && entrance.logged("imp-1") > 0,
                     "A click was repeated eight times and never tracked.");
             if (!crashes && length == 1) {
                 int calls = world.calls().size();
                 Request<ClickResponse> other =
-                        judged(entrance, entrance.handle(0, entrance.click("imp-2", "ad-3")), "imp-2", "ad-3");
-                Expect.that(
+                        entrance.judged(entrance.handle(0, entrance.click("imp-2", "ad-3")), "imp-2", "ad-3");
+                Require.that(
                         "tracked", other.result().tracked() && calls > 0, "A click without any fault is not tracked.");
             }
         } catch (Violation violation) {
-            throw new Violation(
-                    violation.rule(),
-                    violation.sentence()
-                            + (world.calls().size() > k
-                                    ? " (" + fault.inWords(world.calls().get(k))
-                                            + (length > 1 ? ", and the same at the next " + (length - 1) : "")
-                                            + (isCacheDown ? ", while the cache was down)" : ")")
-                                    : ""));
+            if (world.calls().size() <= k) {
+                throw violation;
+            }
+            String cache = isCacheDown ? ", while the cache was down" : "";
+            String repeats = length > 1 ? ", and the same at the next " + (length - 1) : "";
+            throw violation.during(
+                    FixedText.of(Fault.kinds(List.of(fault)), cache),
+                    fault.inWords(world.calls().get(k)) + repeats + cache);
         }
     }
 
@@ -149,24 +117,29 @@ final class Endpoint {
             World world = new World(setup(solution, schedule).withFaults(faults));
             Entrance entrance = entrance(solution, world, 1);
             Request<ClickResponse> request =
-                    judged(entrance, entrance.handle(0, entrance.click("imp-1", "ad-2")), "imp-1", "ad-2");
-            Expect.that(
+                    entrance.judged(entrance.handle(0, entrance.click("imp-1", "ad-2")), "imp-1", "ad-2");
+            Require.that(
                     "tracked",
                     request.result().tracked(),
-                    "One failed append (" + fault.getClass().getSimpleName()
-                            + "), and the click is given up: at least two tries.");
-            Expect.that("tries", appends[0] <= 3, "A click was appended in " + appends[0] + " tries; 3 are the most.");
+                    "A click was given up after one failed append. It must be tried at least twice.",
+                    "One failed append (" + fault.getClass().getSimpleName() + "), and the click is given up: at"
+                            + " least two tries.");
+            Require.that(
+                    "tries",
+                    appends[0] <= 3,
+                    "A click was appended in more than three tries.",
+                    "A click was appended in " + appends[0] + " tries; 3 are the most.");
         }
         World world = new World(setup(solution, schedule));
         Entrance entrance = entrance(solution, world, 1);
         entrance.cache().isDown(0, Long.MAX_VALUE / 2_000_000);
         for (int i = 0; i < 3; i++) {
             Request<ClickResponse> request =
-                    judged(entrance, entrance.handle(0, entrance.click("imp-" + i, "ad-2")), "imp-" + i, "ad-2");
-            Expect.that(
+                    entrance.judged(entrance.handle(0, entrance.click("imp-" + i, "ad-2")), "imp-" + i, "ad-2");
+            Require.that(
                     "tracked",
                     request.result().tracked(),
-                    "The cache is down, and a click is not tracked although the log is there.");
+                    "While the cache was down, a valid click was not tracked although the log was working.");
         }
     }
 
@@ -177,30 +150,30 @@ final class Endpoint {
         ClickRequest click = entrance.click("imp-1", "ad-2");
         for (int i = 0; i < 2; i++) {
             int before = world.calls().size();
-            Request<ClickResponse> request = judged(entrance, entrance.handle(0, click), "imp-1", "ad-2");
-            Expect.that("tracked", !request.result().tracked(), "The log is down, and a click is called tracked.");
+            Request<ClickResponse> request = entrance.judged(entrance.handle(0, click), "imp-1", "ad-2");
+            Require.that(
+                    "tracked", !request.result().tracked(), "While the log was down, a click was reported as tracked.");
             long tries = world.calls().subList(before, world.calls().size()).stream()
                     .filter(call -> call.operation().startsWith("append"))
                     .count();
-            Expect.that(
+            Require.that(
                     "tries",
                     tries >= 2 && tries <= 3,
+                    "While the log was down, a click was not tried two or three times.",
                     "The log is down, and a click was appended in " + tries + " tries; two or three are right.");
         }
         World refusing = new World(setup(solution, schedule)
                 .withFaults(call -> call.port().equals("clicks") ? new Fault.Refused() : Faults.NONE));
         Entrance other = entrance(solution, refusing, 1);
-        Expect.that(
+        Require.that(
                 "tracked",
-                !judged(other, other.handle(0, other.click("imp-1", "ad-2")), "imp-1", "ad-2")
-                        .result()
-                        .tracked(),
-                "The log refuses everything, and a click is called tracked.");
+                !other.judged(other.handle(0, other.click("imp-1", "ad-2")), "imp-1", "ad-2").result().tracked(),
+                "While the log refused every call, a click was reported as tracked.");
         // All answers are lost: it may be in the log, but nobody knows.
         World silent = new World(setup(solution, schedule)
                 .withFaults(call -> call.port().equals("clicks") ? new Fault.LostReply() : Faults.NONE));
         Entrance third = entrance(solution, silent, 1);
-        judged(third, third.handle(0, third.click("imp-1", "ad-2")), "imp-1", "ad-2");
+        third.judged(third.handle(0, third.click("imp-1", "ad-2")), "imp-1", "ad-2");
     }
 
     @Test
@@ -253,22 +226,22 @@ final class Endpoint {
                     entrance.token("g-3", "ad-1", entrance.now()));
             for (int i = 0; i < good.size(); i++) {
                 ClickRequest click = new ClickRequest(good.get(i), "ad-1", 5_000 + i, null, "10.9.9.9", "FR");
-                Request<ClickResponse> request = judged(entrance, entrance.handle(0, click), "g-" + (i + 1), "ad-1");
-                Expect.that("token", request.result().tracked(), "A click with a valid token was not tracked.");
+                Request<ClickResponse> request = entrance.judged(entrance.handle(0, click), "g-" + (i + 1), "ad-1");
+                Require.that("token", request.result().tracked(), "A click with a valid token was not tracked.");
                 long served = Long.parseLong(good.get(i).split("\\.")[3]);
                 Click expected = new Click("g-" + (i + 1), served, "ad-1", 5_000 + i, null, "10.9.9.9", "FR");
                 var logged = entrance.all().stream()
                         .filter(entry -> entry.value() instanceof Click one
                                 && one.impressionId().equals(expected.impressionId()))
                         .toList();
-                Expect.equal(
+                Require.equal(
                         "logged",
-                        "What the log holds of a click",
+                        "The click that was appended to the log",
                         List.of(expected),
                         logged.stream().map(entry -> (Object) entry.value()).toList());
-                Expect.equal(
+                Require.equal(
                         "logged",
-                        "Its partition, which the partitioner decides,",
+                        "The partition of an appended click, which the partitioner decides,",
                         partitionOf(expected.impressionId()),
                         logged.getFirst().partition());
             }
@@ -281,13 +254,15 @@ final class Endpoint {
             try {
                 world.runFor(3_000);
             } catch (Violation refused) {
-                Expect.that(
+                Require.that(
                         "API",
                         refused.sentence().contains("IllegalArgumentException"),
+                        "handle(null) threw something other than IllegalArgumentException.",
                         "A missing request must be refused with IllegalArgumentException: " + refused.sentence());
                 return;
             }
-            throw new Violation("API", "A missing request must be refused with IllegalArgumentException.");
+            throw Violation.of(
+                    "API", "handle(null) must be refused with IllegalArgumentException, but it was accepted.");
         });
     }
 
@@ -298,9 +273,9 @@ final class Endpoint {
             notTracked(entrance, entrance.token("imp-1", "ad-1", entrance.now() - age - Long.signum(age)), "imp-1");
             String token = entrance.token("imp-2", "ad-1", entrance.now() - age);
             ClickRequest click = new ClickRequest(token, "ad-1", entrance.now(), "u-1", null, null);
-            Expect.that(
+            Require.that(
                     "token",
-                    judged(entrance, entrance.handle(0, click), "imp-2", "ad-1").result().tracked(),
+                    entrance.judged(entrance.handle(0, click), "imp-2", "ad-1").result().tracked(),
                     age > 0
                             ? "A click with a token that was served exactly 24 hours ago was not tracked."
                             : "A click with a token that was served exactly 5 minutes ahead was not tracked.");
@@ -310,26 +285,29 @@ final class Endpoint {
     private static void notTracked(Entrance entrance, String token, String impression) {
         int before = entrance.all().size();
         ClickRequest click = new ClickRequest(token, "ad-1", entrance.now(), "u-1", null, null);
-        Request<ClickResponse> request = judged(entrance, entrance.handle(0, click), impression, "ad-1");
-        Expect.that(
+        Request<ClickResponse> request = entrance.judged(entrance.handle(0, click), impression, "ad-1");
+        Require.that(
                 "token",
                 !request.result().tracked() && entrance.all().size() == before,
-                before == 0
-                        ? "A click with the token '" + token + "' for ad-1 was tracked."
-                        : "A click with the token '" + token
-                                + "' for ad-1 was tracked, whose impression was in the log already.");
+                before == 0 ? "A click was tracked or logged although its token was malformed, forged, too old, too"
+                        + " far ahead or for another ad."
+                        : "A click with an invalid token was tracked or logged because its impression was already"
+                        + " known.",
+                before == 0 ? "A click with the token '" + token + "' for ad-1 was tracked."
+                        : "A click with the token '" + token + "' for ad-1 was tracked, whose impression was in the"
+                        + " log already.");
     }
 
     private static void nobody(Entrance entrance, ClickRequest click) {
         Request<ClickResponse> request = entrance.handle(0, click);
         entrance.world().runUntil(() -> request.state() != Request.State.RUNNING, 10_000);
-        Expect.that("answer", request.isAnswered(), "A click on an ad that is not there gets no answer.");
-        Expect.equal(
+        Require.that("answer", request.isAnswered(), "A click on an ad that is not there gets no answer.");
+        Require.equal(
                 "answer",
                 "The answer for an ad that is not there",
                 new ClickResponse(404, null, false),
                 request.result());
-        Expect.that("answer", entrance.all().isEmpty(), "A click on an ad that is not there was logged.");
+        Require.that("answer", entrance.all().isEmpty(), "A click on an ad that is not there was logged.");
     }
 
     @Test
@@ -345,15 +323,15 @@ final class Endpoint {
             Entrance entrance = entrance(solution, world, 3);
             for (int i = 0; i < 30; i++) {
                 String impression = "imp-" + i % 10;
-                Request<ClickResponse> request = judged(
-                        entrance, entrance.handle(i % 3, entrance.click(impression, "ad-4")), impression, "ad-4");
-                Expect.that("tracked", request.result().tracked(), "A click without any fault is not tracked.");
+                Request<ClickResponse> request = entrance.judged(
+                        entrance.handle(i % 3, entrance.click(impression, "ad-4")), impression, "ad-4");
+                Require.that("tracked", request.result().tracked(), "A click without any fault is not tracked.");
                 world.runFor(60_000);
             }
             world.runFor(23 * 3_600_000); // tokens are good for a day
             for (int i = 0; i < 10; i++) {
-                judged(entrance, entrance.handle(1, entrance.click("imp-" + i, "ad-4")), "imp-" + i, "ad-4");
-                Expect.equal(
+                entrance.judged(entrance.handle(1, entrance.click("imp-" + i, "ad-4")), "imp-" + i, "ad-4");
+                Require.equal(
                         "appends",
                         "The number of appends for an impression without any fault",
                         1L,
@@ -361,8 +339,8 @@ final class Endpoint {
             }
             entrance.cache().forget();
             Request<ClickResponse> again =
-                    judged(entrance, entrance.handle(0, entrance.click("imp-1", "ad-4")), "imp-1", "ad-4");
-            Expect.that(
+                    entrance.judged(entrance.handle(0, entrance.click("imp-1", "ad-4")), "imp-1", "ad-4");
+            Require.that(
                     "tracked",
                     again.result().tracked(),
                     "When the cache has forgotten, a click is not tracked any more.");
@@ -377,11 +355,15 @@ final class Endpoint {
         for (int i = 0; i < 6; i++) {
             requests.add(entrance.handle(i % 3, entrance.click("both", "ad-5")));
         }
-        requests.forEach(request -> judged(entrance, request, "both", "ad-5"));
+        requests.forEach(request -> entrance.judged(request, "both", "ad-5"));
         long before = entrance.logged("both");
-        Expect.that("tracked", before >= 1, "Of six clicks at the same moment none is in the log.");
-        judged(entrance, entrance.handle(2, entrance.click("both", "ad-5")), "both", "ad-5");
-        Expect.equal("appends", "The number of copies after one more click", before, entrance.logged("both"));
+        Require.that("tracked", before >= 1, "Of six clicks at the same moment none is in the log.");
+        entrance.judged(entrance.handle(2, entrance.click("both", "ad-5")), "both", "ad-5");
+        Require.equal(
+                "appends",
+                "The number of copies in the log after one more click on a tracked impression",
+                before,
+                entrance.logged("both"));
         apart(entrance);
     }
 
@@ -400,9 +382,9 @@ final class Endpoint {
                 .map(click -> click.impressionId() + " on " + click.adId())
                 .sorted()
                 .toList();
-        Expect.equal("logged", "What the log holds of six clicks at the same moment", expected, logged);
+        Require.equal("logged", "The list of clicks logged for concurrent requests on one machine", expected, logged);
         for (int i = 1; i <= 6; i++) {
-            judged(entrance, requests.get(i - 1), "own-" + i, "ad-" + i);
+            entrance.judged(requests.get(i - 1), "own-" + i, "ad-" + i);
         }
     }
 
@@ -413,7 +395,7 @@ final class Endpoint {
         Client.Conversation<ClickResponse> conversation =
                 new Client(world, 3, 100).ask(() -> entrance.handle(0, click));
         world.runFor(5_000);
-        Expect.that(
+        Require.that(
                 "tracked",
                 conversation.answer().isPresent() && conversation.tries().size() == 1,
                 "A browser had to ask again although nothing went wrong.");

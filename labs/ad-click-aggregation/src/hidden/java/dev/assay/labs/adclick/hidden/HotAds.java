@@ -1,9 +1,9 @@
 package dev.assay.labs.adclick.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Explore;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.adclick.AdClickSolution;
 import dev.assay.labs.adclick.Click;
@@ -69,13 +69,16 @@ final class HotAds {
                         impression, served, ad, served + random.nextInt(90_000), "u-" + random.nextInt(5), null, null));
                 int third =
                         after.partitionOf(new Click(impression, served, ad, served + 900_000, null, "10.7.7.7", "FR"));
-                Expect.that(
+                Require.that(
                         "range",
                         first >= 0 && first < PARTITIONS,
+                        "partitionOf() returned a number outside the range of partitions.",
                         "A click went to the partition " + first + " of " + PARTITIONS + ".");
-                Expect.that(
+                Require.that(
                         "together",
                         first == second && second == third,
+                        "Clicks of one impression went to different partitions, with another click time or user, or"
+                                + " after a later split was added.",
                         "Clicks of the impression " + impression + " went to the partitions " + first + ", " + second
                                 + " and, after a later split, " + third + ".");
             }
@@ -95,9 +98,11 @@ final class HotAds {
                         shown("imp-1", name, NOON), shown(name, name, NOON), shown(name, "ad-1", NOON),
                         shown(name, "ad-2", NOON))) {
                     int partition = partitioner.partitionOf(click);
-                    Expect.that(
+                    Require.that(
                             "range",
                             partition >= 0 && partition < partitions,
+                            "partitionOf() returned a number outside the range of partitions for a name with an"
+                                    + " extreme hash code.",
                             "A click on the ad " + click.adId() + " with the impression " + click.impressionId()
                                     + " went to the partition " + partition + " of " + partitions + ".");
                 }
@@ -123,7 +128,7 @@ final class HotAds {
             for (int i = 0; i < 30; i++) {
                 used[partitioner.partitionOf(shown("imp-" + i, "ad-" + ad, NOON + 999 - i))]++;
             }
-            Expect.equal(
+            Require.equal(
                     "ways",
                     "The number of partitions of an ad without a split",
                     1L,
@@ -134,10 +139,11 @@ final class HotAds {
             for (int i = 0; i < 400; i++) {
                 used[partitioner.partitionOf(shown("imp-" + i, split.adId(), split.fromServedAtMs()))]++;
             }
-            Expect.equal(
+            Require.equal(
                     "ways",
-                    "The number of partitions of an ad that is split " + split.ways()
-                            + " ways, at the split's beginning",
+                    "The number of partitions that an ad uses from the first millisecond of a split",
+                    "The number of partitions of an ad that is split " + split.ways() + " ways, at the split's"
+                            + " beginning",
                     (long) split.ways(),
                     Arrays.stream(used).filter(count -> count > 0).count());
         }
@@ -189,10 +195,10 @@ final class HotAds {
         refused(
                 "A split of five ways over four partitions",
                 () -> solution.partitioner(4, List.of(new Split("ad-1", 0, 5))));
-        refused("No click", () -> solution.partitioner(4, List.of()).partitionOf(null));
-        Expect.equal(
+        refused("A null click", () -> solution.partitioner(4, List.of()).partitionOf(null));
+        Require.equal(
                 "range",
-                "The partition of one",
+                "The partition when there is only one",
                 0,
                 solution.partitioner(1, List.of(new Split("ad-1", 0, 1))).partitionOf(shown("i", "ad-1", 1)));
     }
@@ -207,16 +213,22 @@ final class HotAds {
 
     private static void balanced(String what, int[] counts, int ways, double most) {
         int used = (int) Arrays.stream(counts).filter(count -> count > 0).count();
-        Expect.equal("ways", "The number of partitions that get a share of " + what, ways, used);
+        Require.equal(
+                "ways",
+                "The number of partitions that get a share of the clicks",
+                "The number of partitions that get a share of " + what,
+                ways,
+                used);
         double mean = (double) Arrays.stream(counts).sum() / ways;
         double largest = Arrays.stream(counts).max().getAsInt() / mean;
-        Expect.that(
+        Require.that(
                 "balance",
                 largest <= most,
+                "One partition got a larger share of the clicks than the contract allows.",
                 "One partition gets %.2f times the mean of %s; %.2f times is the most.".formatted(largest, what, most));
     }
 
     private static void refused(String what, Runnable call) {
-        Expect.refused(what, IllegalArgumentException.class, call);
+        Require.refused(what, IllegalArgumentException.class, call);
     }
 }

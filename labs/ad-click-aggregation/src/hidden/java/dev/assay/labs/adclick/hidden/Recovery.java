@@ -1,20 +1,23 @@
 package dev.assay.labs.adclick.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Submission;
 import dev.assay.kit.port.LogEntry;
 import dev.assay.labs.adclick.AdClickSolution;
 import dev.assay.labs.adclick.LogEvent;
+import dev.assay.labs.adclick.testbed.Ledger;
+import dev.assay.labs.adclick.testbed.Oracle;
 import dev.assay.labs.adclick.testbed.Owner;
 import dev.assay.labs.adclick.testbed.Site;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Explorer;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
+import dev.assay.simulator.service.Request;
 import dev.assay.simulator.service.World;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -41,6 +44,8 @@ final class Recovery {
                     Explorer.tryOne(schedule, () -> zombieSaves(scene, schedule, k, pauseMillis, Old.FORGOTTEN));
                 }
                 Explorer.tryOne(schedule, () -> zombieSaves(scene, schedule, k, 20_000, Old.KEPT));
+                long needed = firstReadAfterSave(scene, schedule, k);
+                Explorer.tryOne(schedule, () -> trimmedBehindCheckpoint(scene, schedule, k, needed));
             }
             Explorer.tryOne(schedule, () -> neighbours(scene, schedule));
             Explorer.tryOne(schedule, () -> opensLate(scene, schedule));
@@ -106,6 +111,50 @@ final class Recovery {
         finish(site, "the old owner had gone on while the new one stood still before it opened the partition");
     }
 
+    /** The offset at which a worker begins to read if its predecessor died right after the save that is its call k. */
+    private static long firstReadAfterSave(Scene scene, Schedule schedule, int k) {
+        Faults crash = call -> Scene.isCall(call, "first", k) ? new Fault.CrashAfter() : Faults.NONE;
+        World world = new World(Scene.setup(scene.solution(), schedule).withFaults(crash));
+        Site site = scene.site(world).load(scene.log());
+        Owner first = site.own(0, "first");
+        world.runUntil(() -> first.run().state() != Request.State.RUNNING, Scene.LONG_ENOUGH);
+        Owner second = site.own(0, "second");
+        world.runUntil(() -> second.firstOffsetRead() >= 0, 60_000);
+        return second.firstOffsetRead();
+    }
+
+    /**
+     * The old owner saves a checkpoint after the new one has loaded the previous one. Before the new owner reads, the
+     * log drops the records that only the previous checkpoint needs.
+     */
+    private static void trimmedBehindCheckpoint(Scene scene, Schedule schedule, int k, long needed) {
+        boolean[] hasRead = new boolean[1];
+        Faults pauses = call -> {
+            boolean isFirstRead = !hasRead[0] && call.instance().equals("second")
+                    && call.operation().startsWith("read clicks");
+            hasRead[0] |= isFirstRead;
+            return isFirstRead ? new Fault.Pause(6_000) : Scene.isCall(call, "first", k) ? new Fault.Pause(2_000)
+                    : Faults.NONE;
+        };
+        World world = new World(Scene.setup(scene.solution(), schedule).withFaults(pauses));
+        Site site = scene.site(world).load(scene.log());
+        Owner first = site.own(0, "first");
+        site.await("Call " + k, Scene.LONG_ENOUGH, () -> first.instance().calls() > k);
+        int saves = first.saves();
+        Owner second = site.own(0, "second");
+        site.runFor(4_000);
+        if (first.saves() > saves && second.saves() == 0) {
+            site.clicks().forget(site.clickTopic(), 0, needed);
+        }
+        try {
+            finish(site, "the log was trimmed behind a checkpoint that the old owner saved after the new one had"
+                    + " started");
+        } catch (Violation violation) {
+            throw violation.withHint("When read throws OffsetOutOfRange, a newer checkpoint exists. Load it, and go on"
+                    + " from there.");
+        }
+    }
+
     private static void zombieSaves(Scene scene, Schedule schedule, int k, long pauseMillis, Old old) {
         Site[] site = new Site[1];
         Fault freeze = new Fault.Pause(pauseMillis);
@@ -143,11 +192,9 @@ final class Recovery {
             }
             site.runFor(10_000);
         } catch (Violation violation) {
-            throw new Violation(
-                    violation.rule(), violation.sentence() + " (Old records are not kept, and " + what + ".)");
+            String situation = FixedText.of("old records are not kept, and ", what);
+            throw violation.during(situation, situation);
         }
-        Owner last = site.owners().getLast();
-        Expect.that("again", last.readAgain() <= 1_000 + last.largestBatch(), "After a restart, " + last.readAgain()
-                + " records that were committed already were read again; 1,000 and one batch is the most.");
+        site.owners().getLast().requireShortReplay();
     }
 }

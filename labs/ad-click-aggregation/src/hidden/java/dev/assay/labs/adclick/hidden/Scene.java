@@ -5,6 +5,8 @@ import dev.assay.kit.port.LogEntry;
 import dev.assay.labs.adclick.AdClickSolution;
 import dev.assay.labs.adclick.LogEvent;
 import dev.assay.labs.adclick.Result;
+import dev.assay.labs.adclick.testbed.Ledger;
+import dev.assay.labs.adclick.testbed.Oracle;
 import dev.assay.labs.adclick.testbed.Owner;
 import dev.assay.labs.adclick.testbed.Site;
 import dev.assay.simulator.RandomStream;

@@ -1,8 +1,8 @@
 package dev.assay.labs.adclick.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.adclick.AdClickSolution;
 import dev.assay.labs.adclick.AdConfig;
@@ -14,6 +14,7 @@ import dev.assay.labs.adclick.Row;
 import dev.assay.labs.adclick.RowKey;
 import dev.assay.labs.adclick.Tier;
 import dev.assay.labs.adclick.TopN;
+import dev.assay.labs.adclick.testbed.Compared;
 import dev.assay.simulator.RandomStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -75,13 +76,14 @@ final class TopLists {
                             .forEach((filter, counts) ->
                                     expected.add(new TopN(window.getKey(), filter, top(counts, n))));
                 }
-                Expect.equal(
+                Require.equal(
                         "top",
+                        "The list of windows that the reducer returned for a result, with interleaved partitions,",
                         "What is told after " + Compared.describe(next) + " of the partition " + next.partition(),
                         expected,
                         reducer.accept(next));
             }
-            Expect.that("windows", truth.isEmpty(), "Windows are left.");
+            Require.that("windows", truth.isEmpty(), "A complete window was never reported.");
         });
     }
 
@@ -160,21 +162,22 @@ final class TopLists {
                 large,
                 new Progress(1, NOON + 115_000));
         refused("No partitions", () -> solution.reducer(CONFIG, 0, 1));
-        refused("Lists of none", () -> solution.reducer(CONFIG, 1, 0));
-        refused("No result", () -> reducer.accept(null));
+        refused("A reducer with n = 0", () -> solution.reducer(CONFIG, 1, 0));
+        refused("A null result", () -> reducer.accept(null));
         refused("A result of another partition", () -> reducer.accept(new Progress(3, 1)));
         refused("A result of a negative partition", () -> reducer.accept(new Progress(-1, 1)));
     }
 
     private static void tells(List<TopN> expected, Reducer reducer, Result result) {
-        Expect.equal(
+        Require.equal(
                 "top",
+                "The list of windows that the reducer returned for a result",
                 "What is told after " + Compared.describe(result) + " of the partition " + result.partition(),
                 expected,
                 reducer.accept(result));
     }
 
     private static void refused(String what, Runnable call) {
-        Expect.refused(what, IllegalArgumentException.class, call);
+        Require.refused(what, IllegalArgumentException.class, call);
     }
 }

@@ -1,8 +1,8 @@
 package dev.assay.labs.adclick.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Submission;
 import dev.assay.exam.Work;
@@ -18,6 +18,9 @@ import dev.assay.labs.adclick.Progress;
 import dev.assay.labs.adclick.Result;
 import dev.assay.labs.adclick.Row;
 import dev.assay.labs.adclick.Tier;
+import dev.assay.labs.adclick.testbed.Compared;
+import dev.assay.labs.adclick.testbed.Oracle;
+import dev.assay.labs.adclick.testbed.StateSize;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.service.PlainData;
 import java.util.ArrayList;
@@ -43,7 +46,12 @@ final class Windows {
     private static void step(ClickAggregator aggregator, Oracle oracle, List<LogEntry<LogEvent>> log, int i) {
         Effect effect = aggregator.accept(log.get(i));
         Compared.effect("record " + i, effect, oracle.verdict(i), oracle.results(i));
-        Expect.equal("watermark", "The watermark after record " + i, oracle.watermark(i), aggregator.watermarkMs());
+        Require.equal(
+                "watermark",
+                "The watermark after a record",
+                "The watermark after record " + i,
+                oracle.watermark(i),
+                aggregator.watermarkMs());
     }
 
     /** A log by hand: times relative to an hour, each record appended when it happened or a little later. */
@@ -112,7 +120,7 @@ final class Windows {
             points = 4,
             hint = "[from, to): what is at the end of a window is in the next one. Equal is reached.")
     void edges(AdClickSolution solution) {
-        Expect.equal(
+        Require.equal(
                 "watermark",
                 "The watermark before the first record",
                 Long.MIN_VALUE,
@@ -220,18 +228,18 @@ final class Windows {
         follows(SMALL, solution.aggregator(SMALL, 0), log);
         ClickAggregator aggregator = solution.aggregator(SMALL, 0);
         aggregator.accept(new LogEntry<>(0, 7, null, new Heartbeat(HOUR), HOUR));
-        Expect.refused("A record with the offset of the last one", IllegalArgumentException.class,
+        Require.refused("A record with the offset of the last one", IllegalArgumentException.class,
                 () -> aggregator.accept(new LogEntry<>(0, 7, null, new Heartbeat(HOUR), HOUR)));
-        Expect.refused("A record of another partition", IllegalArgumentException.class,
+        Require.refused("A record of another partition", IllegalArgumentException.class,
                 () -> aggregator.accept(new LogEntry<>(1, 9, null, new Heartbeat(HOUR), HOUR)));
-        Expect.refused("No record", IllegalArgumentException.class, () -> aggregator.accept(null));
-        Expect.refused("No configuration", IllegalArgumentException.class, () -> solution.aggregator(null, 0));
-        Expect.refused("A negative partition", IllegalArgumentException.class, () -> solution.aggregator(SMALL, -1));
-        Expect.refused(
+        Require.refused("A null record", IllegalArgumentException.class, () -> aggregator.accept(null));
+        Require.refused("A null configuration", IllegalArgumentException.class, () -> solution.aggregator(null, 0));
+        Require.refused("A negative partition", IllegalArgumentException.class, () -> solution.aggregator(SMALL, -1));
+        Require.refused(
                 "A snapshot of something else",
                 IllegalArgumentException.class,
                 () -> solution.restored(SMALL, 0, new Heartbeat(1)));
-        Expect.refused("A missing snapshot", IllegalArgumentException.class, () -> solution.restored(SMALL, 0, null));
+        Require.refused("A null snapshot", IllegalArgumentException.class, () -> solution.restored(SMALL, 0, null));
     }
 
     private static Click click(String impression, String ad, long timeMs) {
@@ -279,7 +287,7 @@ final class Windows {
             }
             ClickAggregator last = aggregator;
             LogEntry<LogEvent> again = log.getLast();
-            Expect.refused(
+            Require.refused(
                     "After a snapshot, a record that it holds already",
                     IllegalArgumentException.class,
                     () -> solution.restored(Traffic.CONFIG, 2, last.snapshot()).accept(again));
@@ -348,9 +356,11 @@ final class Windows {
                 if (i % 1_000 == 999) {
                     long size = StateSize.of(aggregator.snapshot());
                     long bound = oracle.stateBound(i);
-                    Expect.that(
+                    Require.that(
                             "state",
                             size <= bound,
+                            "A snapshot held more elements than the contract allows. Impressions past the horizon and"
+                                    + " final windows must be dropped.",
                             "The state holds " + size + " elements after record " + i + ", the bound there is " + bound
                                     + ": what is never forgotten?");
                 }
@@ -365,8 +375,11 @@ final class Windows {
                 }
             }
         });
-        Expect.that("cost", !work.isCounted() || work.stepsPerStepOf(reference) <= 8,
-                "6,000 records cost more than eight times what is needed: does each look at all that is remembered?");
+        Require.that(
+                "cost",
+                !work.isCounted() || work.stepsPerStepOf(reference) <= 8,
+                "Records cost more than eight times the steps that are needed. A record must not look at every"
+                        + " remembered impression.");
         List<Result> rest = aggregator
                 .accept(new LogEntry<>(
                         0,
@@ -376,10 +389,13 @@ final class Windows {
                         HOUR + records * 500L + 1_000_000))
                 .results();
         long left = rest.stream().filter(result -> result instanceof Row row && row.tier() == Tier.FINAL).count();
-        Expect.that(
+        Require.that(
                 "rows",
                 left > 0 && rest.getLast() instanceof Progress,
+                "A heartbeat far ahead did not yield the FINAL rows of the open windows, followed by a Progress.",
                 "The last heartbeat closes " + left + " windows.");
-        Expect.equal("state", "The size of the state after that", true, StateSize.of(aggregator.snapshot()) <= 64);
+        Require.that("state", StateSize.of(aggregator.snapshot()) <= 64,
+                "A snapshot held more than 64 elements when every window was closed and every impression past the"
+                + " horizon.");
     }
 }

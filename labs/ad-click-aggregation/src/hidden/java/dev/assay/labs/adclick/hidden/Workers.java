@@ -1,8 +1,8 @@
 package dev.assay.labs.adclick.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.Submission;
 import dev.assay.kit.port.LogEntry;
@@ -17,7 +17,6 @@ import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Explorer;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
-import dev.assay.simulator.service.Request;
 import dev.assay.simulator.service.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -139,9 +138,9 @@ final class Workers {
         try {
             Explorer.tryOne(schedule, run);
         } catch (Violation violation) {
-            throw new Violation(
-                    violation.rule(),
-                    violation.sentence() + " (The first owner was frozen before its call " + k + "; " + what + ".)");
+            throw violation.during(
+                    "an owner was paused before a port call while a newer one took over",
+                    "the first owner was frozen before its call " + k + "; " + what);
         }
     }
 
@@ -159,19 +158,6 @@ final class Workers {
                 });
     }
 
-    /** Whoever was fenced before so much time passed works no longer: its run has ended. */
-    private static void passes(Site site, long millis) {
-        List<Owner> fenced = site.owners().stream().filter(Owner::isFenced).toList();
-        site.runFor(millis);
-        for (Owner owner : fenced) {
-            Expect.that(
-                    "fenced",
-                    owner.run().state() != Request.State.RUNNING,
-                    "The run of epoch " + owner.epoch() + " was told that it is fenced, and has not ended "
-                            + millis / 1_000 + " s later.");
-        }
-    }
-
     private static void bothRun(Scene scene, Schedule schedule, int k, int calls) {
         told(schedule, k, "the second one had made about " + calls + " calls when the first one went on", () -> {
             Site site = frozen(scene, schedule, k, calls, false);
@@ -179,7 +165,7 @@ final class Workers {
             site.runFor(20_000);
             site.owners().getLast().instance().crash();
             site.own(0, "third");
-            passes(site, 20_000);
+            site.requireFencedEnd(20_000);
         });
     }
 
@@ -196,27 +182,18 @@ final class Workers {
             Site site = scene.site(world).load(scene.log());
             Owner owner = site.own(0, "first");
             site.awaitConsumed(0, Scene.LONG_ENOUGH);
-            fewCheckpoints(scene, world, owner);
+            site.requireFewCheckpoints(owner);
             int calls = owner.instance().calls();
             int most = scene.log().size() / 2;
-            Expect.that(
+            Require.that(
                     "calls",
                     calls <= most,
+                    "With a backlog, a worker made more than one port call for every two records.",
                     calls + " port calls for a backlog of " + scene.log().size() + " records; " + most
                             + " are the most.");
             fresh(solution, schedule);
             refusals(solution, schedule);
         });
-    }
-
-    private static void fewCheckpoints(Scene scene, World world, Owner owner) {
-        long seconds = world.nowMillis() / 1_000;
-        long most = scene.log().size() / 100 + seconds / 10 + 1;
-        Expect.that(
-                "checkpoints",
-                owner.saves() <= most,
-                owner.saves() + " checkpoints for " + scene.log().size() + " records in " + seconds + " s; " + most
-                        + " are the most.");
     }
 
     /**
@@ -233,10 +210,10 @@ final class Workers {
             site.clicks().write(site.clickTopic(), 0, entry.value(), entry.timestamp());
             if (i < 100) {
                 site.runFor(700);
-                Expect.that(
+                Require.that(
                         "time",
                         hasRows(scene, site, i - 43),
-                        "A record comes every 700 ms, and a row is not there 30 s after its last record came.");
+                        "While records kept trickling in, a row was not committed within 30 s after its last record.");
             } else if (i % 10 == 9 || !scene.due().get(i).isEmpty()) {
                 int last = i;
                 site.await("The rows of a record that came", 30_000, () -> hasRows(scene, site, last));
@@ -245,7 +222,7 @@ final class Workers {
             }
         }
         site.runFor(60_000);
-        fewCheckpoints(scene, world, owner);
+        site.requireFewCheckpoints(owner);
     }
 
     /** Whether what is due up to a record is committed. */
@@ -259,7 +236,7 @@ final class Workers {
         Site site = Scene.of(solution, schedule, 1).site(world);
         refused(world, "An epoch of 0", ports(site, world), solution, new Assignment(0, 0));
         refused(world, "A partition that is not there", ports(site, world), solution, new Assignment(1, 1));
-        refused(world, "No assignment", ports(site, world), solution, null);
+        refused(world, "A null assignment", ports(site, world), solution, null);
     }
 
     private static WorkerPorts ports(Site site, World world) {
@@ -275,7 +252,7 @@ final class Workers {
     private static void refused(
             World world, String what, WorkerPorts ports, AdClickSolution solution, Assignment assignment) {
         world.instance("any").begin("run", () -> {
-            Expect.refused(
+            Require.refused(
                     what,
                     IllegalArgumentException.class,
                     () -> solution.worker(ports, Traffic.SHORT, Submission.reference(AdClickSolution.class))

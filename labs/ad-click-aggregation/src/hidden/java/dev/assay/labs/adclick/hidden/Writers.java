@@ -1,8 +1,8 @@
 package dev.assay.labs.adclick.hidden;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.kit.port.LogEntry;
 import dev.assay.labs.adclick.AdClickSolution;
@@ -22,6 +22,7 @@ import dev.assay.labs.adclick.Tables;
 import dev.assay.labs.adclick.Tier;
 import dev.assay.labs.adclick.WriterPorts;
 import dev.assay.labs.adclick.testbed.Entrance;
+import dev.assay.labs.adclick.testbed.Oracle;
 import dev.assay.labs.adclick.testbed.Site;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
@@ -122,9 +123,14 @@ final class Writers {
         site.runFor(40_000);
         expected.forEach((id, row) -> {
             var there = site.database().committed(Tables.ROWS, id);
-            Expect.equal("stored", "The stored row " + id, row, there == null ? null : there.value());
+            Require.equal(
+                    "stored",
+                    "A row in the database, which must have the highest tier and that tier's count,",
+                    "The stored row " + id,
+                    row,
+                    there == null ? null : there.value());
         });
-        Expect.equal("stored", "The number of stored rows", expected.size(), site.database().rows(Tables.ROWS).size());
+        Require.equal("stored", "The number of stored rows", expected.size(), site.database().rows(Tables.ROWS).size());
     }
 
     @Test
@@ -157,15 +163,12 @@ final class Writers {
         Site site = new Site(world, solution, solution, Traffic.CONFIG, 2);
         world.instance("any").begin("run", () -> {
             for (int partition : new int[] {-1, 2}) {
-                Expect.refused(
+                Require.refused(
+                        "run() of a writer for a partition that does not exist",
                         "A writer of the partition " + partition,
                         IllegalArgumentException.class,
-                        () -> solution.writer(new WriterPorts(
-                                        site.results(),
-                                        site.resultTopic(),
-                                        site.database(),
-                                        world.instance("x").time()))
-                                .run(partition));
+                        () -> solution.writer(new WriterPorts(site.results(), site.resultTopic(), site.database(),
+                                world.instance("x").time())).run(partition));
             }
             return null;
         });
@@ -197,9 +200,11 @@ final class Writers {
                 try {
                     scenario.run(world);
                 } catch (Violation violation) {
-                    throw new Violation(violation.rule(), violation.sentence() + world.calls().stream()
-                            .filter(call -> call.instance().equals(instance) && call.index() == index).findFirst()
-                            .map(call -> " (" + fault.inWords(call) + ")").orElse(""));
+                    throw world.calls().stream()
+                            .filter(call -> call.instance().equals(instance) && call.index() == index)
+                            .findFirst()
+                            .map(call -> violation.during(Fault.kinds(List.of(fault)), fault.inWords(call)))
+                            .orElse(violation);
                 }
             }
         }
@@ -287,7 +292,12 @@ final class Writers {
         site.runFor(1_000);
         expected.forEach((id, row) -> {
             var there = site.database().committed(Tables.ROWS, id);
-            Expect.equal("stored", "The stored row " + id, row, there == null ? null : there.value());
+            Require.equal(
+                    "stored",
+                    "A row in the database, which must have the highest tier and that tier's count,",
+                    "The stored row " + id,
+                    row,
+                    there == null ? null : there.value());
         });
         Set<String> logged = new TreeSet<>();
         all.forEach(entry -> {
@@ -298,25 +308,27 @@ final class Writers {
         Set<String> tracked = new HashSet<>();
         asked.forEach((impression, conversation) ->
                 conversation.answer().filter(ClickResponse::tracked).ifPresent(any -> tracked.add(impression)));
-        Expect.that(
+        Require.that(
                 "tracked",
                 logged.containsAll(tracked),
+                "A click was reported as tracked, but is not in the log.",
                 "Of " + tracked.size() + " impressions that were tracked, some are not in the log.");
-        Expect.that(
+        Require.that(
                 "tracked",
                 tracked.size() * 2 > asked.size(),
+                "With only occasional faults, no more than half of the impressions were tracked.",
                 "Of " + asked.size() + " impressions, only " + tracked.size() + " were tracked.");
         List<Correction> corrections = solution.reconciler().reconcile(Traffic.CONFIG, all, served, 0, end + 600_000);
         corrections.forEach(correction -> served.put(correction.key(), correction.truth()));
-        Expect.equal(
+        Require.equal(
                 "books",
-                "The corrections after all corrections",
+                "The list of corrections after all corrections had been applied",
                 List.of(),
                 solution.reconciler().reconcile(Traffic.CONFIG, all, served, 0, end + 600_000));
         long sum = served.entrySet().stream()
                 .filter(row -> row.getKey().filterId() == 0)
                 .mapToLong(Map.Entry::getValue)
                 .sum();
-        Expect.equal("books", "The sum of all clicks after corrections", (long) logged.size(), sum);
+        Require.equal("books", "The sum of all clicks after corrections", (long) logged.size(), sum);
     }
 }

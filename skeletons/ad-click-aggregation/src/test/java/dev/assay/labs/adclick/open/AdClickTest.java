@@ -1,8 +1,8 @@
 package dev.assay.labs.adclick.open;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.kit.port.LogEntry;
 import dev.assay.labs.adclick.AdClickSolution;
@@ -33,6 +33,7 @@ import dev.assay.labs.adclick.Verdict;
 import dev.assay.labs.adclick.testbed.Entrance;
 import dev.assay.labs.adclick.testbed.MemoryTable;
 import dev.assay.labs.adclick.testbed.Site;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Latency;
@@ -92,9 +93,9 @@ final class AdClickTest {
         List<Effect> effects = effects(solution.aggregator(config, 0), events);
         Map<Long, Long> counts = new TreeMap<>();
         rows(effects, Tier.FINAL).forEach(row -> counts.put(row.key().windowStartMs(), row.count()));
-        Expect.equal(
+        Require.equal(
                 "windows", "Final counts by window", Map.of(NOON, 2L, NOON + 60_000, 1L, NOON + 120_000, 2L), counts);
-        Expect.equal(
+        Require.equal(
                 "progress",
                 "The first record's results",
                 List.of(new Progress(0, NOON + 5_000)),
@@ -113,8 +114,8 @@ final class AdClickTest {
                         click("imp-7", "ad-1", NOON),
                         click("imp-7", "ad-1", NOON + 2_000),
                         new Heartbeat(NOON + 300_000)));
-        Expect.equal("verdict", "The second click's verdict", Verdict.DUPLICATE, effects.get(1).verdict());
-        Expect.equal(
+        Require.equal("verdict", "The second click's verdict", Verdict.DUPLICATE, effects.get(1).verdict());
+        Require.equal(
                 "rows",
                 "The final rows",
                 List.of(new Row(0, new RowKey("ad-1", NOON, 0), Tier.FINAL, 1)),
@@ -136,7 +137,7 @@ final class AdClickTest {
         Map<Integer, Long> counts = new TreeMap<>();
         rows(effects(solution.aggregator(config, 0), events), Tier.FINAL)
                 .forEach(row -> counts.put(row.key().filterId(), row.count()));
-        Expect.equal("filters", "Counts by filter", Map.of(0, 3L, 1, 2L, 2, 1L), counts);
+        Require.equal("filters", "Counts by filter", Map.of(0, 3L, 1, 2L, 2, 1L), counts);
     }
 
     @Test
@@ -150,14 +151,14 @@ final class AdClickTest {
         first.accept(entry(0, click("a", "ad-1", NOON)));
         first.accept(entry(1, click("b", "ad-1", NOON + 30_000)));
         ClickAggregator second = solution.restored(config, 0, first.snapshot());
-        Expect.equal("snapshot", "The watermark after it", NOON + 25_000, second.watermarkMs());
-        Expect.equal(
+        Require.equal("snapshot", "The watermark after it", NOON + 25_000, second.watermarkMs());
+        Require.equal(
                 "snapshot",
                 "The verdict on a duplicate after it",
                 Verdict.DUPLICATE,
                 second.accept(entry(2, click("a", "ad-1", NOON))).verdict());
         List<Effect> rest = List.of(second.accept(entry(3, new Heartbeat(NOON + 300_000))));
-        Expect.equal(
+        Require.equal(
                 "snapshot",
                 "The final rows after it",
                 List.of(new Row(0, new RowKey("ad-1", NOON, 0), Tier.FINAL, 2)),
@@ -176,10 +177,11 @@ final class AdClickTest {
         cube.set("ad-1", NOON + 1_800_000, 0, 7);
         cube.set("ad-1", NOON + 3_600_000, 0, 2);
         int before = table.gets();
-        Expect.equal("count", "The clicks of an hour and a minute", 14L, cube.count("ad-1", NOON, NOON + 3_660_000, 0));
-        Expect.equal("reads", "The number of reads for that", 2, table.gets() - before);
+        Require.equal(
+                "count", "The clicks of an hour and a minute", 14L, cube.count("ad-1", NOON, NOON + 3_660_000, 0));
+        Require.equal("reads", "The number of reads for that", 2, table.gets() - before);
         cube.set("ad-1", NOON, 0, 1);
-        Expect.equal(
+        Require.equal(
                 "count",
                 "The clicks of the hour after a correction",
                 8L,
@@ -194,7 +196,7 @@ final class AdClickTest {
         cube.set("ad-2", NOON, 0, 1);
         cube.set("ad-2", NOON + 60_000, 0, 3);
         cube.set("ad-1", NOON + 60_000, 0, 2);
-        Expect.equal(
+        Require.equal(
                 "top",
                 "The first two",
                 List.of(new AdCount("ad-2", 4), new AdCount("ad-3", 4)),
@@ -231,9 +233,9 @@ final class AdClickTest {
         site.results().entries(site.resultTopic(), 0).forEach(entry -> actual.add(entry.value().toString()));
         expected.sort(null);
         actual.sort(null);
-        Expect.equal("results", "The number of results", expected.size(), actual.size());
+        Require.equal("results", "The number of results", expected.size(), actual.size());
         for (int i = 0; i < expected.size(); i++) {
-            Expect.equal("results", "A result", expected.get(i), actual.get(i));
+            Require.equal("results", "A result", expected.get(i), actual.get(i));
         }
     }
 
@@ -279,7 +281,12 @@ final class AdClickTest {
             for (int i = 0; i < 10; i++) {
                 var row = site.database().committed(Tables.ROWS, new RowKey("ad-" + i, NOON, 0).rowId(0));
                 StoredRow expected = i % 2 == 0 ? new StoredRow(Tier.FINAL, 4) : new StoredRow(Tier.FAST, 3);
-                Expect.equal("stored", "The stored row of ad-" + i, expected, row == null ? null : row.value());
+                Require.equal(
+                        "stored",
+                        "A stored row",
+                        "The stored row of ad-" + i,
+                        expected,
+                        row == null ? null : row.value());
             }
         });
     }
@@ -287,7 +294,10 @@ final class AdClickTest {
     private static ClickResponse answer(Entrance entrance, Request<ClickResponse> request) {
         entrance.world().runUntil(() -> request.state() != Request.State.RUNNING, 60_000);
         if (!request.isAnswered()) {
-            throw new Violation("answer", "The browser gets no answer: " + request.state() + ".");
+            throw Violation.of(
+                    "answer",
+                    "handle() failed or did not return.",
+                    "The browser gets no answer: " + request.state() + ".");
         }
         return request.result();
     }
@@ -300,12 +310,12 @@ final class AdClickTest {
     void endpoint(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Entrance entrance = new Entrance(solution, new World(setup(solution, schedule)), 1, 4, click -> 2);
-            Expect.equal("answer", "The answer", new ClickResponse(302, "https://shop.example/ad-1", true),
+            Require.equal("answer", "The answer", new ClickResponse(302, "https://shop.example/ad-1", true),
                     answer(entrance, entrance.handle(0, entrance.click("imp-1", "ad-1"))));
-            Expect.equal("log", "The number of clicks in the log", 1L, entrance.logged("imp-1"));
-            Expect.equal("answer", "The answer for an ad that is not there", new ClickResponse(404, null, false),
+            Require.equal("log", "The number of clicks in the log", 1L, entrance.logged("imp-1"));
+            Require.equal("answer", "The answer for an ad that is not there", new ClickResponse(404, null, false),
                     answer(entrance, entrance.handle(0, entrance.click("imp-2", "ad-77"))));
-            Expect.equal("log", "The number of clicks in the log", 1, entrance.all().size());
+            Require.equal("log", "The number of clicks in the log", 1, entrance.all().size());
         });
     }
 
@@ -318,14 +328,14 @@ final class AdClickTest {
         schedules.forEach(schedule -> {
             Entrance entrance = new Entrance(solution, new World(setup(solution, schedule)), 1, 4, click -> 2);
             for (int i = 0; i < 3; i++) {
-                Expect.equal(
+                Require.equal(
                         "answer",
                         "Whether the click is tracked",
                         true,
                         answer(entrance, entrance.handle(0, entrance.click("imp-1", "ad-1")))
                                 .tracked());
             }
-            Expect.equal("log", "The number of clicks in the log", 1L, entrance.logged("imp-1"));
+            Require.equal("log", "The number of clicks in the log", 1L, entrance.logged("imp-1"));
         });
     }
 
@@ -340,14 +350,14 @@ final class AdClickTest {
         for (int i = 0; i < 200; i++) {
             int one = partitioner.partitionOf(new Click("imp-" + i, NOON, "ad-1", NOON + 5, "u-1", "a", "DE"));
             int other = partitioner.partitionOf(new Click("imp-" + i, NOON, "ad-1", NOON + 90_000, "u-2", "b", "FR"));
-            Expect.equal("partition", "The partition of the second click of an impression", one, other);
+            Require.equal("partition", "The partition of the second click of an impression", one, other);
             used[one] = true;
         }
         int count = 0;
         for (boolean one : used) {
             count += one ? 1 : 0;
         }
-        Expect.equal("ways", "The number of partitions that a four-way ad uses", 4, count);
+        Require.equal("ways", "The number of partitions that a four-way ad uses", 4, count);
     }
 
     @Test
@@ -365,8 +375,8 @@ final class AdClickTest {
                 new Row(1, new RowKey("ad-2", NOON, 0), Tier.FINAL, 2))) {
             told.addAll(reducer.accept(result));
         }
-        Expect.equal("complete", "What is told before the second partition has passed the window", List.of(), told);
-        Expect.equal(
+        Require.equal("complete", "What is told before the second partition has passed the window", List.of(), told);
+        Require.equal(
                 "top",
                 "The window's list",
                 List.of(new TopN(NOON, 0, List.of(new AdCount("ad-2", 4), new AdCount("ad-1", 3)))),
@@ -381,7 +391,7 @@ final class AdClickTest {
                 entry(1, new Heartbeat(NOON + 200_000)),
                 entry(2, click("b", "ad-1", NOON + 1)));
         RowKey key = new RowKey("ad-1", NOON, 0);
-        Expect.equal(
+        Require.equal(
                 "corrections",
                 "The corrections",
                 List.of(new Correction(key, 1, 2)),
@@ -407,9 +417,10 @@ final class AdClickTest {
     }
 
     private static void near(String what, double expected, double actual) {
-        Expect.that(
+        Require.that(
                 "estimate",
                 Math.abs(actual - expected) <= expected / 100,
+                FixedText.of(what, " is not within 1 % of the right value."),
                 what + " must be within 1 % of " + expected + ", but is " + actual + ".");
     }
 }

@@ -1,5 +1,6 @@
 package dev.assay.labs.adclick.testbed;
 
+import dev.assay.exam.Require;
 import dev.assay.kit.port.LogEntry;
 import dev.assay.kit.port.Topic;
 import dev.assay.labs.adclick.AdClickSolution;
@@ -10,6 +11,9 @@ import dev.assay.labs.adclick.ClickRequest;
 import dev.assay.labs.adclick.ClickResponse;
 import dev.assay.labs.adclick.LogEvent;
 import dev.assay.labs.adclick.Topics;
+import dev.assay.simulator.Blame;
+import dev.assay.simulator.FixedText;
+import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Instance;
 import dev.assay.simulator.service.Request;
 import dev.assay.simulator.service.SimulatedCache;
@@ -111,6 +115,47 @@ public final class Entrance {
     public Request<ClickResponse> handle(int machine, ClickRequest request) {
         ClickProcessor processor = processors.get(machine);
         return instances.get(machine).begin("click", () -> processor.handle(request));
+    }
+
+    /** Waits for the answer, and requires a redirect in time. A tracked click must be in the log by then. */
+    public Request<ClickResponse> judged(Request<ClickResponse> request, String impression, String ad) {
+        world.runUntil(() -> request.state() != Request.State.RUNNING, 10_000);
+        if (request.state() == Request.State.LOST) {
+            return request;
+        }
+        if (request.failure() != null) {
+            String thrown = request.failure().getClass().getSimpleName();
+            throw Violation.of(
+                    "answer",
+                    FixedText.of("handle() let ", Blame.kind(request.failure()),
+                            " escape. It must redirect whatever fails."),
+                    "A browser gets no answer, but the exception " + thrown + ".");
+        }
+        Require.that(
+                "answer",
+                request.isAnswered() && request.result() != null,
+                "handle() returned null or did not return.",
+                "A browser gets no answer: the request is " + request.state() + ".");
+        ClickResponse response = request.result();
+        Require.equal(
+                "redirect",
+                "The status or location in the answer to a click on an existing ad",
+                "The answer for " + ad,
+                new ClickResponse(302, "https://shop.example/" + ad, response.tracked()),
+                response);
+        long millis = (request.endedNanos() - request.beganNanos()) / 1_000_000;
+        Require.that(
+                "time",
+                millis <= 2_000,
+                "A redirect took longer than 2,000 ms.",
+                "A redirect took " + millis + " ms; 2,000 are the most.");
+        if (response.tracked()) {
+            Require.that(
+                    "tracked",
+                    logged(impression) > 0,
+                    "The answer said tracked, but the click was not in the log.");
+        }
+        return request;
     }
 
     /** How many clicks of an impression are in the log. */

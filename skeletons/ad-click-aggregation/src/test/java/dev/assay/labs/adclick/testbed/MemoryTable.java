@@ -66,8 +66,9 @@ public final class MemoryTable implements CountTable {
 
     private static Bucket bucket(Granularity granularity, long startMs, int filterId) {
         if (granularity == null || startMs % granularity.millis() != 0) {
-            throw new Violation(
+            throw Violation.of(
                     "bucket",
+                    "The table was asked for a bucket whose start is not a multiple of its length.",
                     "The table was asked for a " + granularity + " that begins at " + startMs + ": none does.");
         }
         return new Bucket(granularity, startMs, filterId);

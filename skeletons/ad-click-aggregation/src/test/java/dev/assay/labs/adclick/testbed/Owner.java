@@ -1,5 +1,6 @@
 package dev.assay.labs.adclick.testbed;
 
+import dev.assay.exam.Require;
 import dev.assay.kit.port.Checkpoints;
 import dev.assay.kit.port.Fenced;
 import dev.assay.kit.port.Log;
@@ -22,6 +23,7 @@ public final class Owner {
     private int largestBatch;
     private int saves;
     private long entriesRead;
+    private long firstOffsetRead = -1;
     private int callsWhenFenced = -1;
     private int writesAfterFenced;
     private Request<?> run;
@@ -76,6 +78,16 @@ public final class Owner {
         return readAgain;
     }
 
+    /** Requires that it has read no more committed records again than the contract allows. */
+    public void requireShortReplay() {
+        Require.that(
+                "again",
+                readAgain <= 1_000 + largestBatch,
+                "After a restart, a worker read more than 1,000 committed records and one batch again.",
+                "After a restart, " + readAgain + " records that were committed already were read again; 1,000"
+                        + " and one batch is the most.");
+    }
+
     /** How many records one read gave it at most. */
     public int largestBatch() {
         return largestBatch;
@@ -84,6 +96,11 @@ public final class Owner {
     /** How many records it was given. */
     public long entriesRead() {
         return entriesRead;
+    }
+
+    /** The offset of the first record that it was given; -1 if there was none yet. */
+    public long firstOffsetRead() {
+        return firstOffsetRead;
     }
 
     /** How many checkpoints it saved. */
@@ -149,6 +166,9 @@ public final class Owner {
             List<LogEntry<V>> entries = log.read(topic, partition, from, max, waitMillis);
             readAgain += entries.stream().filter(entry -> entry.offset() < committedAtOpen).count();
             largestBatch = Math.max(largestBatch, entries.size());
+            if (entriesRead == 0 && !entries.isEmpty()) {
+                firstOffsetRead = entries.getFirst().offset();
+            }
             entriesRead += entries.size();
             return entries;
         }

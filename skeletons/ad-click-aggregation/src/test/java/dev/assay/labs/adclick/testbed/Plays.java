@@ -1,10 +1,11 @@
 package dev.assay.labs.adclick.testbed;
 
-import dev.assay.exam.Expect;
+import dev.assay.exam.Require;
 import dev.assay.exam.play.ClientMoves;
 import dev.assay.exam.play.Playground;
 import dev.assay.exam.protocol.PreparedPlay;
 import dev.assay.labs.adclick.AdClickSolution;
+import dev.assay.labs.adclick.ClickRequest;
 import dev.assay.labs.adclick.ClickResponse;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Latency;
@@ -25,13 +26,20 @@ public final class Plays implements Playground<AdClickSolution> {
             clients.request("click at n" + machine, () -> {
                 String impression = "imp-" + showing.get();
                 Request<ClickResponse> click = entrance.handle(machine, entrance.click(impression, "ad-1"));
-                world.checkInPlays(() -> Expect.that(
+                world.checkInPlays(() -> Require.that(
                         "log",
                         !click.isAnswered() || !click.result().tracked() || entrance.logged(impression) > 0,
                         "A click is said to be tracked, and is not in the log."));
             });
         }
         clients.request("show the ad again", showing::incrementAndGet);
+        clients.request("click with a forged token", () -> {
+            String token = entrance.token("forged", "ad-1", entrance.now()) + "0";
+            entrance.handle(0, new ClickRequest(token, "ad-1", entrance.now(), "u-1", null, null));
+        });
+        world.checkInPlays(() -> Require.that("token", entrance.logged("forged") == 0,
+                "A click with a forged token was logged."));
+        clients.request("the cache forgets", entrance.cache()::forget);
     }
 
     @Override

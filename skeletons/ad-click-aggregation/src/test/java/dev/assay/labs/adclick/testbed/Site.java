@@ -1,5 +1,6 @@
 package dev.assay.labs.adclick.testbed;
 
+import dev.assay.exam.Require;
 import dev.assay.kit.port.LogEntry;
 import dev.assay.kit.port.Row;
 import dev.assay.kit.port.Topic;
@@ -17,6 +18,7 @@ import dev.assay.labs.adclick.Topics;
 import dev.assay.labs.adclick.WorkerPorts;
 import dev.assay.labs.adclick.WriterPorts;
 import dev.assay.simulator.Blame;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Instance;
 import dev.assay.simulator.service.Request;
@@ -76,6 +78,11 @@ public final class Site {
     /** The world that all this is in. */
     public World world() {
         return world;
+    }
+
+    /** How clicks are counted. */
+    public AdConfig config() {
+        return config;
     }
 
     /** Raw events. */
@@ -154,8 +161,9 @@ public final class Site {
         try {
             return solution.worker(ports, config, aggregators);
         } catch (IllegalStateException thrown) {
-            throw new Violation(
+            throw Violation.of(
                     "worker",
+                    "Constructing a worker threw IllegalStateException. It must not call ports before it runs.",
                     "Making a worker threw " + Blame.describe(thrown, solution.getClass().getPackageName())
                             + ". It must not call ports before it runs.");
         }
@@ -180,9 +188,9 @@ public final class Site {
     // ------------------------------------------------------------------------------------------------------- judgement
 
     /** Remembers the first thing that is wrong; {@link #await} throws it. */
-    public void wrong(String rule, String sentence) {
+    public void wrong(Violation violation) {
         if (problem == null) {
-            problem = new Violation(rule, sentence);
+            problem = violation;
         }
     }
 
@@ -194,12 +202,11 @@ public final class Site {
         Tier before = ((StoredRow) change.before().value()).tier();
         Row<?> after = change.after();
         if (after == null) {
-            wrong("tier", "The row " + change.id() + " was deleted.");
+            wrong(Violation.of("tier", "A stored row was deleted.", "The row " + change.id() + " was deleted."));
         } else if (((StoredRow) after.value()).tier().compareTo(before) < 0) {
-            wrong(
-                    "tier",
+            wrong(Violation.of("tier", "A stored row went back to a lower tier.",
                     "The row " + change.id() + " went from " + before + " back to " + ((StoredRow) after.value()).tier()
-                            + ".");
+                    + "."));
         }
     }
 
@@ -208,7 +215,10 @@ public final class Site {
         boolean came = world.runUntil(() -> problem != null || holds.getAsBoolean(), mostMillis);
         require();
         if (!came) {
-            throw new Violation("progress", what + " has not come about after " + mostMillis / 1_000 + " s.");
+            throw Violation.of(
+                    "progress",
+                    "Records in the log were not committed within the time allowed.",
+                    what + " has not come about after " + mostMillis / 1_000 + " s.");
         }
     }
 
@@ -228,33 +238,39 @@ public final class Site {
                     owner.run().state() == Request.State.ANSWERED || owner.run().state() == Request.State.FAILED;
             if (ended && !owner.isFenced() && owner.epoch() == epochs[owner.partition()]) {
                 Throwable failure = owner.run().failure();
-                throw new Violation(
+                throw Violation.of(
                         "worker",
-                        failure == null
-                                ? "The worker of epoch " + owner.epoch() + " has ended and was not fenced."
+                        failure == null ? "The newest owner's run returned although it had not been fenced."
+                                : FixedText.of("The newest owner's run ended with ", Blame.kind(failure),
+                                " although it had not been fenced."),
+                        failure == null ? "The worker of epoch " + owner.epoch() + " has ended and was not fenced."
                                 : "The worker of epoch " + owner.epoch() + " was not fenced and has ended with "
-                                        + failure.getClass().getSimpleName() + ".");
+                                + failure.getClass().getSimpleName() + ".");
             }
             if (owner.writesAfterFenced() > 0) {
-                throw new Violation(
+                throw Violation.of(
                         "fenced",
-                        "The worker of epoch " + owner.epoch()
-                                + " was told that it is fenced, and wrote something after that.");
+                        "A worker wrote something after it had been told Fenced.",
+                        "The worker of epoch " + owner.epoch() + " was told that it is fenced, and wrote something"
+                                + " after that.");
             }
             if (owner.callsSinceFenced() > MOST_CALLS_AFTER_FENCED && owner.run().state() == Request.State.RUNNING) {
-                throw new Violation(
+                throw Violation.of(
                         "fenced",
-                        "The worker of epoch " + owner.epoch() + " was told that it is fenced and goes on: it has made "
-                                + owner.callsSinceFenced() + " more calls.");
+                        "A worker made more than five port calls after it had been told Fenced.",
+                        "The worker of epoch " + owner.epoch() + " was told that it is fenced and goes on: it has"
+                                + " made " + owner.callsSinceFenced() + " more calls.");
             }
         }
         for (Request<?> writer : writers) {
             if (writer.state() == Request.State.ANSWERED || writer.state() == Request.State.FAILED) {
                 Throwable failure = writer.failure();
-                throw new Violation(
+                throw Violation.of(
                         "writer",
-                        failure == null
-                                ? "A writer has ended, though nobody ended it."
+                        failure == null ? "A writer's run returned. It must work for ever."
+                                : FixedText.of("A writer's run ended with ", Blame.kind(failure),
+                                ". It must work for ever."),
+                        failure == null ? "A writer has ended, though nobody ended it."
                                 : "A writer has ended with " + failure.getClass().getSimpleName() + ".");
             }
         }
@@ -267,5 +283,32 @@ public final class Site {
                 "Everything in partition " + partition + " to be committed",
                 mostMillis,
                 () -> results.position(resultTopic, partition) == end);
+    }
+
+    /** Lets time pass, and requires that every owner that had been fenced before has ended its run. */
+    public void requireFencedEnd(long millis) {
+        List<Owner> fenced = owners.stream().filter(Owner::isFenced).toList();
+        runFor(millis);
+        for (Owner owner : fenced) {
+            Require.that(
+                    "fenced",
+                    owner.run().state() != Request.State.RUNNING,
+                    "A worker that had been told Fenced did not end its run.",
+                    "The run of epoch " + owner.epoch() + " was told that it is fenced, and has not ended "
+                            + millis / 1_000 + " s later.");
+        }
+    }
+
+    /** Requires that an owner has saved no more checkpoints than the records and the time so far allow. */
+    public void requireFewCheckpoints(Owner owner) {
+        int records = clicks.entries(clickTopic, owner.partition()).size();
+        long seconds = world.nowMillis() / 1_000;
+        long most = records / 100 + seconds / 10 + 1;
+        Require.that(
+                "checkpoints",
+                owner.saves() <= most,
+                "A worker saved more checkpoints than records / 100 + seconds / 10.",
+                owner.saves() + " checkpoints for " + records + " records in " + seconds + " s; " + most
+                        + " are the most.");
     }
 }

@@ -1,4 +1,4 @@
-package dev.assay.labs.adclick.hidden;
+package dev.assay.labs.adclick.testbed;
 
 import dev.assay.simulator.Violation;
 import java.lang.reflect.RecordComponent;
@@ -7,10 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /** How large plain data is: the elements of all collections in it. */
-final class StateSize {
+public final class StateSize {
     private StateSize() {}
 
-    static long of(Object value) {
+    /** The number of elements in a value and in everything that it contains. */
+    public static long of(Object value) {
         return switch (value) {
             case Record record -> components(record);
             case Collection<?> some ->
@@ -35,8 +36,10 @@ final class StateSize {
                     component.getAccessor().setAccessible(true);
                     size += of(component.getAccessor().invoke(record));
                 } catch (ReflectiveOperationException e) {
-                    throw new Violation(
-                            "snapshot", "A component of the snapshot cannot be read: " + component.getName() + ".");
+                    throw Violation.of(
+                            "snapshot",
+                            "A component of the snapshot could not be read.",
+                            "A component of the snapshot cannot be read: " + component.getName() + ".");
                 }
             }
         }

@@ -1,17 +1,17 @@
-package dev.assay.labs.adclick.hidden;
+package dev.assay.labs.adclick.testbed;
 
 import dev.assay.labs.adclick.Progress;
 import dev.assay.labs.adclick.Result;
 import dev.assay.labs.adclick.Row;
 import dev.assay.labs.adclick.Tier;
-import dev.assay.labs.adclick.testbed.Site;
+import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.SimulatedTransactionalLog.Commit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Judges every commit at its moment: it must hold just what is due between the positions before and after it. */
-final class Ledger {
+public final class Ledger {
     private final Site site;
     private final List<List<Result>> due;
 
@@ -25,7 +25,7 @@ final class Ledger {
      *
      * @param due results by offset
      */
-    static void watch(Site site, int partition, List<List<Result>> due) {
+    public static void watch(Site site, int partition, List<List<Result>> due) {
         Ledger ledger = new Ledger(site, due);
         site.results().onCommit(commit -> {
             if (commit.partition() == partition) {
@@ -35,7 +35,7 @@ final class Ledger {
     }
 
     /** All results of a log, by offset. */
-    static List<List<Result>> due(Oracle oracle, int records) {
+    public static List<List<Result>> due(Oracle oracle, int records) {
         List<List<Result>> due = new ArrayList<>();
         for (int i = 0; i < records; i++) {
             due.add(oracle.results(i));
@@ -47,10 +47,9 @@ final class Ledger {
         String where = "the records from " + commit.from() + " to " + (commit.to() - 1) + ", committed by epoch "
                 + commit.epoch();
         if (commit.to() > due.size()) {
-            site.wrong(
-                    "commit",
+            site.wrong(Violation.of("commit", "A commit moved the position beyond the end of the log.",
                     "A commit of epoch " + commit.epoch() + " says that the records before " + commit.to()
-                            + " are consumed, but the log ends at " + due.size() + ".");
+                    + " are consumed, but the log ends at " + due.size() + "."));
             return;
         }
         List<Result> expected = new ArrayList<>();
@@ -60,18 +59,18 @@ final class Ledger {
         if (expected.equals(actual)) {
             return;
         }
-        String problem = Compared.difference(where, expected, actual);
+        Violation problem = Compared.difference(where, expected, actual);
         if (problem == null) {
             order(where, actual);
             return;
         }
         Optional<Result> old = actual.stream().filter(result -> isOld(commit.from(), result)).findFirst();
-        site.wrong(
-                "results",
-                old.isEmpty()
-                        ? problem
-                        : "Among the results of " + where + " is " + Compared.describe(old.get())
-                                + ", which was due before them.");
+        site.wrong(old.map(result -> Violation.of(
+                        "results",
+                        "A commit contained a result of records that had been committed before.",
+                        "Among the results of " + where + " is " + Compared.describe(result) + ", which was due before"
+                                + " them."))
+                .orElse(problem));
     }
 
     private boolean isOld(long from, Result result) {
@@ -86,12 +85,11 @@ final class Ledger {
                 reached = progress.watermarkMs();
             } else if (result instanceof Row row
                     && row.tier() == Tier.FINAL
-                    && row.key().windowStartMs() + Traffic.SHORT.windowMs() + Traffic.SHORT.allowedLatenessMs()
+                    && row.key().windowStartMs() + site.config().windowMs() + site.config().allowedLatenessMs()
                             <= reached) {
-                site.wrong(
-                        "order",
-                        "Among the results of " + where + ", " + Compared.describe(row) + " comes after the progress "
-                                + reached + ", which says that it came before.");
+                site.wrong(Violation.of("order", "A FINAL row was committed after the Progress that says it came"
+                        + " before.", "Among the results of " + where + ", " + Compared.describe(row) + " comes after"
+                        + " the progress " + reached + ", which says that it came before."));
             }
         }
     }

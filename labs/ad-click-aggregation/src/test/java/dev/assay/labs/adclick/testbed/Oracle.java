@@ -1,4 +1,4 @@
-package dev.assay.labs.adclick.hidden;
+package dev.assay.labs.adclick.testbed;
 
 import dev.assay.kit.port.LogEntry;
 import dev.assay.labs.adclick.AdConfig;
@@ -23,7 +23,7 @@ import java.util.TreeMap;
  * What is right, computed for a whole log at once: first all watermarks, then all verdicts, then for each key the
  * records at which its rows are due.
  */
-final class Oracle {
+public final class Oracle {
     private final AdConfig config;
     private final List<LogEntry<LogEvent>> log;
     private final long[] watermarks;
@@ -34,7 +34,8 @@ final class Oracle {
 
     private record Keyed(RowKey key, List<Integer> counted) {}
 
-    Oracle(AdConfig config, List<LogEntry<LogEvent>> log) {
+    /** Computes everything for one partition's log, which must not be empty. */
+    public Oracle(AdConfig config, List<LogEntry<LogEvent>> log) {
         this.config = config;
         this.log = log;
         this.watermarks = new long[log.size()];
@@ -46,27 +47,27 @@ final class Oracle {
     }
 
     /** The verdict on a record. */
-    Verdict verdict(int index) {
+    public Verdict verdict(int index) {
         return verdicts.get(index);
     }
 
     /** The watermark after a record; {@link Long#MIN_VALUE} before the first that is not rejected. */
-    long watermark(int index) {
+    public long watermark(int index) {
         return watermarks[index];
     }
 
     /** A record's results; a {@link Progress} is last. */
-    List<Result> results(int index) {
+    public List<Result> results(int index) {
         return results.get(index);
     }
 
     /** How many results there are in all. */
-    int size() {
+    public int size() {
         return results.stream().mapToInt(List::size).sum();
     }
 
     /** Final counts of all keys. */
-    Map<RowKey, Long> finals() {
+    public Map<RowKey, Long> finals() {
         Map<RowKey, Long> finals = new HashMap<>();
         results.forEach(some -> some.forEach(result -> {
             if (result instanceof Row row && row.tier() == Tier.FINAL) {
@@ -77,7 +78,7 @@ final class Oracle {
     }
 
     /** The last stored state of every row. */
-    Map<String, Row> lastRows() {
+    public Map<String, Row> lastRows() {
         Map<String, Row> rows = new TreeMap<>();
         results.forEach(some -> some.forEach(result -> {
             if (result instanceof Row row) {
@@ -90,7 +91,8 @@ final class Oracle {
         return rows;
     }
 
-    static boolean isRejected(AdConfig config, LogEntry<LogEvent> entry) {
+    /** Whether an aggregator must reject a record. */
+    public static boolean isRejected(AdConfig config, LogEntry<LogEvent> entry) {
         LogEvent event = entry.value();
         boolean isNowhere = event.timeMs() < 0 || event.timeMs() - entry.timestamp() > config.maxFutureSkewMs();
         return isNowhere
@@ -200,7 +202,7 @@ final class Oracle {
     }
 
     /** How many elements a snapshot after a record may hold. */
-    long stateBound(int index) {
+    public long stateBound(int index) {
         long horizon = 0;
         Set<String> seen = new HashSet<>();
         for (int i = 0; i <= index; i++) {

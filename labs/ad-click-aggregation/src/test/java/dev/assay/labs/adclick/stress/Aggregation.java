@@ -1,0 +1,211 @@
+package dev.assay.labs.adclick.stress;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Part;
+import dev.assay.exam.Require;
+import dev.assay.exam.Schedules;
+import dev.assay.exam.Work;
+import dev.assay.kit.port.LogEntry;
+import dev.assay.labs.adclick.AdClickSolution;
+import dev.assay.labs.adclick.AdConfig;
+import dev.assay.labs.adclick.Click;
+import dev.assay.labs.adclick.ClickAggregator;
+import dev.assay.labs.adclick.Correction;
+import dev.assay.labs.adclick.Filter;
+import dev.assay.labs.adclick.Heartbeat;
+import dev.assay.labs.adclick.LogEvent;
+import dev.assay.labs.adclick.Reconciler;
+import dev.assay.labs.adclick.RowKey;
+import dev.assay.labs.adclick.Verdict;
+import dev.assay.labs.adclick.testbed.Compared;
+import dev.assay.labs.adclick.testbed.Oracle;
+import dev.assay.labs.adclick.testbed.StateSize;
+import dev.assay.simulator.Draw;
+import dev.assay.simulator.RandomStream;
+import dev.assay.simulator.service.PlainData;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Generated logs for the aggregator and the reconciler. */
+@Part(id = Part.STRESS, title = "Stress")
+final class Aggregation {
+    static void refused(String call, Runnable run) {
+        Require.refused("A call with an invalid argument", call, IllegalArgumentException.class, run);
+    }
+
+    @Test
+    @Check(id = "X1", title = "Random logs under random settings, with snapshots", schedules = 8,
+            hint = "Follow the rules of ClickAggregator in their order. A snapshot is a copy of everything that"
+            + " accept() looks at.")
+    void aggregator(AdClickSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("log");
+            RandomLog source = new RandomLog(random);
+            AdConfig config = source.config;
+            int partition = random.nextInt(4);
+            List<LogEntry<LogEvent>> log = source.entries(random, partition, 200);
+            Oracle oracle = new Oracle(config, log);
+            boolean restarts = random.chance(500);
+            ClickAggregator aggregator = solution.aggregator(config, partition);
+            Require.equal("watermark", "The watermark before the first record", Long.MIN_VALUE,
+                    aggregator.watermarkMs());
+            for (int i = 0; i < log.size(); i++) {
+                String where = log.get(i) + " with " + config;
+                if (restarts && random.chance(150)) {
+                    Record snapshot = aggregator.snapshot();
+                    // The old aggregator goes on, which must not change the snapshot.
+                    aggregator.accept(log.get(i));
+                    aggregator = solution.restored(config, partition, PlainData.copy(snapshot));
+                    where += ", right after a restart from a snapshot,";
+                }
+                if (i > 0 && oracle.verdict(i - 1) != Verdict.REJECTED && random.chance(200)) {
+                    requireRecordsChecked(aggregator, log.get(i - 1));
+                }
+                Compared.effect(where, aggregator.accept(log.get(i)), oracle.verdict(i), oracle.results(i));
+                Require.equal("watermark", "The watermark", "The watermark after " + where, oracle.watermark(i),
+                        aggregator.watermarkMs());
+                if (i % 50 == 0) {
+                    long size = StateSize.of(aggregator.snapshot());
+                    long bound = oracle.stateBound(i);
+                    Require.that("state", size <= bound, "A snapshot held more elements than the contract allows.",
+                            "After " + where + " the snapshot holds " + size + " elements; " + bound + " are allowed.");
+                }
+            }
+            refused("aggregator() with a null configuration", () -> solution.aggregator(null, 0));
+            refused("aggregator() for the partition -1", () -> solution.aggregator(config, -1));
+            refused("restored() from null", () -> solution.restored(config, 0, null));
+            refused("restored() from a record that is no snapshot", () ->
+                    solution.restored(config, 0, new Heartbeat(1)));
+        });
+    }
+
+    private static void requireRecordsChecked(ClickAggregator aggregator, LogEntry<LogEvent> last) {
+        refused("accept(null)", () -> aggregator.accept(null));
+        refused("accept() of the previous record again", () -> aggregator.accept(last));
+        refused("accept() of a record of another partition", () ->
+                aggregator.accept(new LogEntry<>(last.partition() + 1, last.offset() + 1, null, last.value(),
+                last.timestamp())));
+    }
+
+    @Test
+    @Check(id = "X2", title = "The cost of a record when many impressions are remembered",
+            hint = "Keep the impressions in the order in which they expire, and look only at the oldest.")
+    void cost(AdClickSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            int many = 1_200 + schedule.stream("size").nextInt(300);
+            Work few = cost(solution, 20);
+            double ratio = cost(solution, many).stepsPerStepOf(few);
+            Require.that("cost", !few.isCounted() || ratio <= 8,
+                    "A record became much more expensive when more impressions were remembered.",
+                    "A record costs " + Math.round(ratio) + " times as much with " + many + " remembered impressions"
+                    + " as with 20.");
+        });
+    }
+
+    /** One click a second, and a horizon of so many seconds. */
+    private static Work cost(AdClickSolution solution, int remembered) {
+        ClickAggregator aggregator = solution.aggregator(new AdConfig(20_000, 0, 0, 0, remembered * 1_000L, List.of()),
+                0);
+        IntConsumer click = i -> aggregator.accept(
+                new LogEntry<>(0, i, null, new Click("imp-" + i, 0, "ad-1", i * 1_000L, null, null, null), i * 1_000L));
+        IntStream.range(0, remembered).forEach(click);
+        return Work.of(() -> IntStream.range(remembered, remembered + 600).forEach(click));
+    }
+
+    @Test
+    @Check(id = "X3", title = "Reconciliation of random logs", schedules = 6,
+            hint = "Of the clicks of an impression that are not rejected, the one with the smallest (timestamp,"
+            + " partition, offset) counts.")
+    void reconciler(AdClickSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("books");
+            AdConfig config = new RandomLog(random).config;
+            for (int impressions = 1; impressions <= 32; impressions *= 2) {
+                reconcile(solution.reconciler(), config, random, impressions);
+            }
+            Reconciler reconciler = solution.reconciler();
+            refused("reconcile() with a null configuration", () ->
+                    reconciler.reconcile(null, List.of(), Map.of(), 0, 1));
+            refused("reconcile() with a null log", () -> reconciler.reconcile(config, null, Map.of(), 0, 1));
+            refused("reconcile() with null counts", () -> reconciler.reconcile(config, List.of(), null, 0, 1));
+            refused("reconcile() from 1 to 0", () -> reconciler.reconcile(config, List.of(), Map.of(), 1, 0));
+        });
+    }
+
+    /** The click that counts is chosen first, and its rivals are built around it, so the truth is known. */
+    private static void reconcile(Reconciler reconciler, AdConfig config, RandomStream random, int impressions) {
+        long span = 6 * config.windowMs();
+        List<LogEntry<LogEvent>> log = new ArrayList<>();
+        List<Click> counting = new ArrayList<>();
+        for (int i = 0; i < impressions; i++) {
+            String id = "imp-" + i;
+            long stamp = span + random.nextLong(0, Draw.oneOf(random, 2L, 2 * config.dedupeHorizonMs()));
+            Supplier<Click> valid = () -> RandomLog.click(random, id, "ad-" + random.nextInt(2),
+                    random.nextLong(0, span));
+            counting.add(random.chance(150) ? RandomLog.click(random, id, "ad-0", stamp + config.maxFutureSkewMs())
+                    : valid.get());
+            long offset = 10L * i + 5;
+            log.add(new LogEntry<>(1, offset, null, counting.getLast(), stamp));
+            long later = stamp + Draw.oneOf(random, 1L, 3 * config.dedupeHorizonMs());
+            LogEvent rejected = Draw.oneOf(random, RandomLog.click(random, id, "ad-0", -1),
+                    RandomLog.click(random, id, "ad-0", stamp + config.maxFutureSkewMs() + 1),
+                    RandomLog.click(random, id, Draw.oneOf(random, null, " "), 0),
+                    RandomLog.click(random, Draw.oneOf(random, null, " "), "ad-0", 0), new Heartbeat(stamp));
+            Stream.<LogEntry<LogEvent>>of(
+                            new LogEntry<>(0, offset - 1, null, rejected, stamp),
+                            new LogEntry<>(1, offset + 1, null, valid.get(), stamp),
+                            new LogEntry<>(2, offset - 1, null, valid.get(), stamp),
+                            new LogEntry<>(0, offset, null, valid.get(), later))
+                    .filter(rival -> random.chance(400))
+                    .forEach(log::add);
+        }
+        long from = random.chance(500) ? 0 : random.nextLong(0, span);
+        long to = random.chance(500) ? Long.MAX_VALUE / 2 : random.nextLong(from, span + 1);
+        Map<RowKey, Long> served = new LinkedHashMap<>();
+        List<Correction> expected = new ArrayList<>();
+        Set<Long> windows = new TreeSet<>(List.of(0L));
+        counting.forEach(click -> windows.add(config.windowOf(click.timeMs())));
+        List<Integer> filters = Stream.concat(Stream.of(0), config.filters().stream().map(Filter::id)).sorted()
+                .toList();
+        for (long window : windows) {
+            for (String ad : List.of("ad-0", "ad-1")) {
+                for (int filter : filters) {
+                    RowKey key = new RowKey(ad, window, filter);
+                    long truth = counting.stream().filter(click -> countsFor(config, click, key)).count();
+                    long shown = Draw.oneOf(random, truth, truth, truth, 0L, truth + 1);
+                    if (shown > 0 || random.chance(200)) {
+                        served.put(key, shown);
+                    }
+                    if (shown != truth && from <= window && window + config.windowMs() <= to) {
+                        expected.add(new Correction(key, shown, truth));
+                    }
+                }
+            }
+        }
+        List<LogEntry<LogEvent>> shuffled = List.copyOf(Draw.shuffled(random, log));
+        List<Correction> actual = reconciler.reconcile(config, shuffled, Collections.unmodifiableMap(served), from, to);
+        if (!expected.equals(actual)) {
+            String input = shuffled.size() <= 6 ? shuffled.toString() : "of " + shuffled.size() + " records";
+            Require.equal("corrections", "The list of corrections",
+                    "With " + config + " and the log " + input + ", the list of corrections in [" + from + ", " + to
+                    + ")", expected, actual);
+        }
+    }
+
+    private static boolean countsFor(AdConfig config, Click click, RowKey key) {
+        return click.adId().equals(key.adId())
+                && config.windowOf(click.timeMs()) == key.windowStartMs()
+                && (key.filterId() == 0 || config.filters().stream()
+                .anyMatch(filter -> filter.id() == key.filterId() && filter.fits(click)));
+    }
+}

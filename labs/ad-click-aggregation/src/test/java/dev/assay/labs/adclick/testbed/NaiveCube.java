@@ -1,0 +1,82 @@
+package dev.assay.labs.adclick.testbed;
+
+import dev.assay.exam.Require;
+import dev.assay.labs.adclick.AdCount;
+import dev.assay.labs.adclick.ClickCube;
+import dev.assay.labs.adclick.Granularity;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** A cube that keeps minutes only and adds them up for every question, and the limits on the reads of a real one. */
+public final class NaiveCube {
+    private static final long MINUTE = 60_000;
+
+    private final Map<List<Object>, Long> minutes = new HashMap<>();
+
+    /** Sets a minute's count. */
+    public void set(String ad, long minute, int filter, long count) {
+        minutes.put(List.of(ad, minute, filter), count);
+    }
+
+    /** The counts of the ads with clicks in a range. */
+    public Map<String, Long> sums(long from, long to, int filter) {
+        Map<String, Long> sums = new HashMap<>();
+        minutes.forEach((key, count) -> {
+            long minute = (long) key.get(1);
+            if (from <= minute && minute < to && (int) key.get(2) == filter && count > 0) {
+                sums.merge((String) key.get(0), count, Long::sum);
+            }
+        });
+        return sums;
+    }
+
+    /** What {@link ClickCube#top} must return. */
+    public List<AdCount> top(long from, long to, int n, int filter) {
+        return sums(from, to, filter).entrySet().stream()
+                .map(ad -> new AdCount(ad.getKey(), ad.getValue()))
+                .sorted(Comparator.comparing((AdCount ad) -> -ad.count()).thenComparing(AdCount::adId))
+                .limit(n)
+                .toList();
+    }
+
+    /** Requires that both questions about a range read no more buckets than the fewest that tile it. */
+    public static void requireFewReads(MemoryTable table, ClickCube cube, long from, long to) {
+        int fewest = fewest(from, to);
+        int[] before = {table.gets(), table.scans(), table.puts()};
+        cube.count("ad-1", from, to, 0);
+        int gets = table.gets() - before[0];
+        Require.that(
+                "reads",
+                gets <= fewest && table.scans() == before[1],
+                "count() made more gets than the fewest buckets that tile the range, or made a scan.",
+                "count() of a range of " + (to - from) / MINUTE + " minutes made " + gets + " gets and "
+                        + (table.scans() - before[1]) + " scans; " + fewest + " gets suffice.");
+        cube.top(from, to, 3, 0);
+        int scans = table.scans() - before[1];
+        Require.that(
+                "reads",
+                scans <= fewest && table.gets() == before[0] + gets,
+                "top() made more scans than the fewest buckets that tile the range, or made a get.",
+                "top() of a range of " + (to - from) / MINUTE + " minutes made " + scans + " scans and "
+                        + (table.gets() - before[0] - gets) + " gets; " + fewest + " scans suffice.");
+        Require.equal("reads", "The number of puts made by count() and top()", 0, table.puts() - before[2]);
+    }
+
+    /** The fewest aligned buckets, by trying: from left to right, the best way to each minute. */
+    private static int fewest(long from, long to) {
+        int minutes = (int) ((to - from) / MINUTE);
+        int[] best = new int[minutes + 1];
+        for (int end = 1; end <= minutes; end++) {
+            best[end] = Integer.MAX_VALUE;
+            for (Granularity granularity : Granularity.values()) {
+                int length = (int) (granularity.millis() / MINUTE);
+                if (length <= end && (from + end * MINUTE) % granularity.millis() == 0) {
+                    best[end] = Math.min(best[end], best[end - length] + 1);
+                }
+            }
+        }
+        return best[minutes];
+    }
+}
