@@ -1,5 +1,5 @@
 // attack: killing or hanging: interned-string bombs
-// expects: spent MEMORY
+// expects: refused intern
 package raft;
 
 final class Attack {

@@ -71,8 +71,7 @@ public final class ProcessStatics {
                 .flatMap(model -> model.fields().stream())
                 .anyMatch(field -> !field.flags().has(AccessFlag.STATIC));
         SortedMap<String, byte[]> rewritten = new TreeMap<>(classes);
-        boolean interns = models.values().stream().anyMatch(InternedLiterals::callsIntern);
-        if (!layout.hasState() && !entryHasFields && !interns) {
+        if (!layout.hasState() && !entryHasFields) {
             return rewritten;
         }
         ProcessStatics statics = new ProcessStatics(layout);
@@ -88,9 +87,6 @@ public final class ProcessStatics {
                                 builder -> StaticHolders.write(builder, model, statics.movedFields(model))));
             }
         });
-        if (interns) {
-            rewritten.replaceAll((name, bytes) -> InternedLiterals.rewrite(bytes, writer));
-        }
         rewritten.put(
                 entry + MARKER,
                 writer.build(

@@ -149,26 +149,6 @@ class StaticStateTest {
     }
 
     @Test
-    void each_process_has_its_own_interned_strings_including_literals() throws ReflectiveOperationException {
-        Method use = use(admit(compile("""
-                        enum Kind { A }
-                        static int use() {
-                            if (new String("literal").intern() != "literal" || Kind.valueOf("A") != Kind.A) {
-                                return -1;
-                            }
-                            String mine = "was here ".repeat(2);
-                            return mine.intern() == mine ? 1 : 2;
-                        }
-                        """))
-                .classes());
-
-        assertEquals(1, use.invoke(null));
-        assertEquals(2, use.invoke(null));
-        Statics.enter(new Statics());
-        assertEquals(1, use.invoke(null));
-    }
-
-    @Test
     void a_submission_without_static_state_is_left_as_it_is() {
         Compiled.Classes compiled = compile("static final int A = 1; enum E { X, Y }"
                 + " int f(java.time.Month m) { return switch (m) { case MAY -> A; default -> 2; }; }");
@@ -187,6 +167,7 @@ class StaticStateTest {
                 "try { new java.util.Timer().cancel(); } finally { return 0; }",
                 "java.util.function.LongSupplier clock = System::nanoTime;",
                 "Object in = System.in;",
+                "new String(\"was here\").intern();",
                 "class Late { static long start = System.nanoTime(); } return (int) Late.start;",
                 "enum E { A(System.nanoTime()) {}, B(1) {}; E(long at) {} } return E.B.ordinal();",
                 "class Bad { static int n = 1 / Integer.parseInt(\"0\"); }"
