@@ -115,7 +115,8 @@ public final class Assay {
                 .addSubcommand(new ReplayCommand(terminal, stage))
                 .addSubcommand(new ExploreCommand(terminal, stage));
         if (hasCheckout) {
-            all.addSubcommand(new VerifyCommand(terminal, stage))
+            all.addSubcommand(new StartCommand(terminal, stage))
+                    .addSubcommand(new VerifyCommand(terminal, stage))
                     .addSubcommand(new SkeletonCommand(terminal, stage))
                     .addSubcommand(new HandoutsCommand(terminal, stage))
                     .addSubcommand(new NewLabCommand(terminal, stage))

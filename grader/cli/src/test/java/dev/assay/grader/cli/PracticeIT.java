@@ -148,4 +148,15 @@ class PracticeIT {
             assertFalse(names.contains(absent), absent);
         }
     }
+
+    @Test
+    void startCreatesAProjectWithOpenTestsAndNeverOverwritesOne() throws Exception {
+        assertEquals(0, new Program(folder).run("start", LAB).exitCode());
+        Path project = folder.resolve("my-" + LAB);
+        assertTrue(Files.readString(project.resolve(".assay/labs/" + LAB + "/lab.json"))
+                .contains("\"visibility\": \"open\""));
+        Path clerk = Files.writeString(project.resolve("src/main/java/keyvalue/Clerk.java"), "my work");
+        assertEquals(2, new Program(folder).run("start", LAB).exitCode());
+        assertEquals("my work", Files.readString(clerk));
+    }
 }
