@@ -207,6 +207,24 @@ class ClassStoreTest {
     }
 
     @Test
+    @EnabledIfEnvironmentVariable(named = "ASSAY_TEST_POSTGRES", matches = ".+")
+    @DisplayName("can be used by a role that may not create tables")
+    void withoutRightToCreate() throws Exception {
+        String place = System.getenv("ASSAY_TEST_POSTGRES");
+        ClassStore.open(place).close();
+        String role = "rows" + System.nanoTime();
+        try (Connection server = DriverManager.getConnection("jdbc:" + place);
+                Statement statement = server.createStatement()) {
+            statement.execute("create role " + role + " login");
+            statement.execute("grant select, insert, update, delete on all tables in schema public to " + role);
+        }
+        try (ClassStore store = ClassStore.open(place.replaceFirst("user=\\w+", "user=" + role))) {
+            store.note(Student.of(role));
+            assertTrue(store.students().contains(Student.of(role)));
+        }
+    }
+
+    @Test
     @DisplayName("that cannot be opened says which one, why, and no password")
     void trouble() throws Exception {
         Files.writeString(folder.resolve("text.db"), "This is no database, but a text of some length.".repeat(20));

@@ -31,6 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -209,6 +211,19 @@ class MoodleWorksheetTest {
         assertEquals("Points for report: 2.5 (Used List&lt;String&gt;, \"well\").", column(first, "Feedback comments").get(2));
         assertArrayEquals(first, fill(FakeCourse.LAB, "again.csv").file());
         assertEquals(List.of(), PointsFile.read(points, FakeCourse.LAB, Set.of(FakeCourse.LAB), course.store.ledger()));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    @DisplayName("is graded under the right name after unzip has garbled the names of its folders")
+    void garbledNames() throws Exception {
+        course.project("jose", 94);
+        String rename = "mkdir in && mv jose \"in/$(printf 'Jos+\\251 N+\\246ez_7_assignsubmission_file')\"";
+        assertEquals(0, new ProcessBuilder("sh", "-c", rename).directory(folder.toFile()).start().waitFor());
+        course.grade(FakeCourse.LAB, "in", Optional.of(copy("worksheet-single-en.csv")));
+
+        assertTrue(course.grades().contains("jose@example.edu=94"), course.grades());
+        assertEquals("José Núñez", course.person("jose@example.edu").student().name());
     }
 
     @Test
