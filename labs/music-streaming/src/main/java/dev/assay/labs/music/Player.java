@@ -18,7 +18,8 @@ package dev.assay.labs.music;
  *       {@code fail("segment <i> unavailable")}, and nothing more is fetched or appended, whatever comes.
  *   <li>Other errors: the segment is fetched again after a wait of at least 500 ms, which is no shorter than the wait
  *       before, at least 4 s from the fifth failure in a row on, and never more than 8 s; after the second failure in a
- *       row at the lowest rendition that exists. A segment that comes, and a seek, end the row.
+ *       row at the lowest rendition that exists. A segment that comes, and a seek, end the row. After a wait of 4 s or
+ *       more, the next may be up to 150 ms shorter.
  *   <li>When nothing hinders it, the player fetches: with a working network the next segment is appended within its
  *       bytes over the bandwidth and one second.
  * </ul>

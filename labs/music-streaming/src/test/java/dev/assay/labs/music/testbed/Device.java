@@ -28,6 +28,9 @@ public final class Device implements PlayerContext {
     private static final long LEAST_WAIT_MS = 500;
     private static final long FIFTH_WAIT_MS = 4_000;
     private static final long MOST_WAIT_MS = 8_000;
+    /** With a timer that ticks, waits that have stopped growing differ by up to this much. */
+    private static final long TICK_MS = 150;
+
     private static final long PROBE_EVERY_MS = 250;
     private static final int MOST_EVENTS = 200_000;
 
@@ -370,7 +373,8 @@ public final class Device implements PlayerContext {
             return;
         }
         long wait = now - failedAtMs;
-        long least = Math.max(lastWaitMs, failuresInRow >= 5 ? FIFTH_WAIT_MS : LEAST_WAIT_MS);
+        long before = lastWaitMs >= FIFTH_WAIT_MS ? lastWaitMs - TICK_MS : lastWaitMs;
+        long least = Math.max(before, failuresInRow >= 5 ? FIFTH_WAIT_MS : LEAST_WAIT_MS);
         if (wait < least || wait > MOST_WAIT_MS) {
             throw Violation.of("retry",
                     "The wait after a failed fetch was too short, too long, or shorter than the wait before.",
