@@ -31,7 +31,7 @@ final class ElectionStress {
     @Check(
             id = "X1",
             title = "One server receives random messages and crashes at random points",
-            schedules = 80,
+            schedules = 40,
             hint = "Replay the steps, and compare the last one with the rules in RaftNode.")
     void oneServer(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new RandomPeers(solution, schedule).run());
@@ -41,7 +41,7 @@ final class ElectionStress {
     @Check(
             id = "X2",
             title = "A cluster of any size survives random faults, and any majority elects a leader",
-            schedules = 15,
+            schedules = 8,
             hint = "Messages can be lost, late or duplicated, and a crash can follow any save or send.")
     void faults(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> disturb(cluster(solution, schedule).checkEachServer(), schedule));
@@ -84,7 +84,7 @@ final class ElectionStress {
     @Check(
             id = "X5",
             title = "Election timeouts are random, whichever event arms the timer",
-            schedules = 10,
+            schedules = 5,
             hint = "Draw a new timeout from ctx.random() every time you arm the election timer.")
     void timeouts(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

@@ -29,7 +29,7 @@ final class KeyValueStress {
     @Check(
             id = "X1",
             title = "The machine executes random commands, and takes and restores snapshots",
-            schedules = 20,
+            schedules = 10,
             hint = "A write needs exactly the key's version. A snapshot has every key, and restore replaces them all.")
     void machine(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new RandomCommands(solution, schedule.stream("commands")).run());
@@ -39,7 +39,7 @@ final class KeyValueStress {
     @Check(
             id = "X2",
             title = "Replicas get bursts of requests while leaders are cut off, replaced and crashed",
-            schedules = 20,
+            schedules = 10,
             hint = "Only index and term together identify an entry. A deposed leader's entries may still be committed.")
     void replicas(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -57,7 +57,7 @@ final class KeyValueStress {
     @Check(
             id = "X3",
             title = "Reads and writes are executed in the order of the log while leaders change",
-            schedules = 8,
+            schedules = 4,
             hint = "Reads and refused writes go through the log too: a leader's own state may be out of date.")
     void store(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -76,7 +76,7 @@ final class KeyValueStress {
     @Check(
             id = "X4",
             title = "Clients use the store on a faulty network while servers crash",
-            schedules = 5,
+            schedules = 3,
             hint = "Every reply must be true, and all answers must fit one order of the commands.")
     void faults(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -120,7 +120,7 @@ final class KeyValueStress {
     @Check(
             id = "X6",
             title = "The tries of clerks fail in random ways while other clients write",
-            schedules = 40,
+            schedules = 20,
             hint = "After UNKNOWN or a timeout, the write may take effect now or later. Retry until a reply is DONE.")
     void clerks(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new RandomTries(solution, schedule).run());

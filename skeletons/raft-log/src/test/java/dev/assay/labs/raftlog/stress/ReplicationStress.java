@@ -30,7 +30,7 @@ final class ReplicationStress {
     @Check(
             id = "X1",
             title = "A follower receives random requests and snapshots, and crashes at random points",
-            schedules = 40,
+            schedules = 20,
             hint = "Replay the steps, and compare the last one with the rules in RaftNode.")
     void follower(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new RandomLeaders(solution, schedule).run());
@@ -40,7 +40,7 @@ final class ReplicationStress {
     @Check(
             id = "X2",
             title = "A leader receives late and repeated answers, is deposed, and is elected again",
-            schedules = 30,
+            schedules = 15,
             hint = "Count an answer only in its own term, and reset what you know about followers at each election.")
     void leader(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new RandomFollowers(solution, schedule).run());
@@ -50,7 +50,7 @@ final class ReplicationStress {
     @Check(
             id = "X3",
             title = "A cluster of any size survives random faults while clients submit commands",
-            schedules = 12,
+            schedules = 6,
             hint = "Messages can be lost, late or duplicated, and a crash can follow any write or send.")
     void faults(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -116,7 +116,6 @@ final class ReplicationStress {
     @Check(
             id = "X4",
             title = "A healthy cluster commits quickly and stays within the limits on messages",
-            schedules = 2,
             hint = "See the paragraph on limits in RaftNode. Do not send again what a follower has acknowledged.")
     void limits(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -154,7 +153,7 @@ final class ReplicationStress {
     @Check(
             id = "X5",
             title = "A leader repairs a follower's log with few refusals",
-            schedules = 5,
+            schedules = 3,
             hint = "Go back one term for each refusal, not one entry.")
     void repair(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

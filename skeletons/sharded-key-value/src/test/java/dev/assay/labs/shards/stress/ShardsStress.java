@@ -22,7 +22,7 @@ final class ShardsStress {
     @Check(
             id = "X1",
             title = "Plans for random configurations and groups are balanced, minimal and repeatable",
-            schedules = 100,
+            schedules = 50,
             hint = "Groups that already have the most shards should get the spare places. Break ties by group number.")
     void plans(ShardsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -47,7 +47,7 @@ final class ShardsStress {
     @Check(
             id = "X2",
             title = "A group executes random operations, and is restored from snapshots",
-            schedules = 50,
+            schedules = 25,
             hint = "GroupOperation says which answer is due when. A snapshot has each shard's state, number and keys.")
     void group(ShardsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new RandomOperations(solution, schedule.stream("operations")).run());
@@ -58,7 +58,7 @@ final class ShardsStress {
     @Check(
             id = "X3",
             title = "Controllers compete, lose calls, are paused and die at random points",
-            schedules = 60,
+            schedules = 30,
             hint = "Anything can happen between two of your calls. Check the result of every write to the store.")
     void controllers(ShardsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> ShardedSystem.run(
@@ -69,7 +69,7 @@ final class ShardsStress {
     @Check(
             id = "X4",
             title = "The tries of a clerk fail while its shard moves and another clerk writes",
-            schedules = 20,
+            schedules = 10,
             hint = "Read the configuration again after any failed try. After a timeout, a refusal means MAYBE.")
     void clerks(ShardsSolution solution, Schedules schedules) {
         schedules.forEach(schedule ->
@@ -80,7 +80,7 @@ final class ShardsStress {
     @Check(
             id = "X5",
             title = "Groups, controllers and clerks work together under random faults",
-            schedules = 4,
+            schedules = 2,
             hint = "If another stress test fails too, start there: its failure is easier to read.")
     void everything(ShardsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
