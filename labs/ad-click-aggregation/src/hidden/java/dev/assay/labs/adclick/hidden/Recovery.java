@@ -160,14 +160,16 @@ final class Recovery {
         Fault freeze = new Fault.Pause(pauseMillis);
         Faults once = call -> Scene.isCall(call, "first", k) ? freeze : Faults.NONE;
         World world = new World(Scene.setup(scene.solution(), schedule).withFaults(once));
-        site[0] = scene.site(world).load(scene.log());
+        // The last record is left for the third owner, which has to show that it can go on.
+        int last = scene.log().size() - 1;
+        site[0] = scene.site(world).load(scene.log().subList(0, last));
         site[0].own(0, "first");
         site[0].await("Call " + k, Scene.LONG_ENOUGH, () -> world.calls().size() > k);
         Owner second = site[0].own(0, "second");
-        committed(site[0], scene.log().size(), old);
+        committed(site[0], last - 100, old);
         site[0].runFor(25_000); // the first one thaws, and is fenced
         second.instance().crash();
-        site[0].own(0, "third");
+        site[0].load(scene.log().subList(last, last + 1)).own(0, "third");
         finish(
                 site[0],
                 "an owner that was frozen while it saved a checkpoint had gone on, and the next owner was started");
