@@ -1,13 +1,14 @@
 package dev.assay.labs.chat.open;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.kit.port.BadMessage;
 import dev.assay.kit.port.Crypto;
 import dev.assay.labs.chat.ChatSolution;
 import dev.assay.labs.chat.Envelope;
+import dev.assay.labs.chat.Estimates;
 import dev.assay.labs.chat.Message;
 import dev.assay.labs.chat.Presence;
 import dev.assay.labs.chat.Reply;
@@ -15,6 +16,7 @@ import dev.assay.labs.chat.Session;
 import dev.assay.labs.chat.Tick;
 import dev.assay.labs.chat.testbed.Messenger;
 import dev.assay.labs.chat.testbed.Phone;
+import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.JdkCrypto;
@@ -58,16 +60,17 @@ final class ChatTest {
             Messenger messenger = new Messenger(Messenger.Setup.of(solution, solution), schedule);
             String g = messenger.conversation("g", "u0", "u1");
             Reply first = messenger.now("send", service -> service.send("u0", "d0", g, "x1", "hello"));
-            Expect.that(
+            Require.that(
                     "send",
                     first instanceof Reply.Accepted accepted && accepted.seq() == 1,
+                    "The first message of a conversation was not accepted with seq 1.",
                     "The first message gets " + first + ".");
-            Expect.equal(
+            Require.equal(
                     "send",
                     "The reply to the same request",
                     first,
                     messenger.now("send", service -> service.send("u0", "d0", g, "x1", "hello")));
-            Expect.equal(
+            Require.equal(
                     "send",
                     "The number of messages",
                     1,
@@ -108,7 +111,7 @@ final class ChatTest {
             Messenger messenger = new Messenger(Messenger.Setup.of(solution, solution), schedule);
             String g = messenger.conversation("g", "u0", "u1");
             messenger.now("send", service -> service.send("u0", "d0", g, "x1", "before"));
-            Expect.equal(
+            Require.equal(
                     "add",
                     "The reply to add",
                     new Reply.Done(),
@@ -116,7 +119,8 @@ final class ChatTest {
             messenger.now("send", service -> service.send("u2", "d0", g, "x1", "after"));
             Reply reply = messenger.now("sync", service -> service.sync("u2", "d0", g, 0));
             List<Message> transcript = messenger.audit().transcript(g, "u0");
-            Expect.equal("sync", "What the third user sees", new Reply.Page(transcript.subList(1, 3), 3, false), reply);
+            Require.equal("sync", "What the third user sees", new Reply.Page(transcript.subList(1, 3), 3, false),
+                    reply);
         });
     }
 
@@ -128,26 +132,26 @@ final class ChatTest {
             Messenger messenger = new Messenger(Messenger.Setup.of(solution, solution), schedule);
             String g = messenger.conversation("g", "u0", "u1");
             messenger.now("send", service -> service.send("u0", "d0", g, "x1", "hello"));
-            Expect.equal(
+            Require.equal(
                     "tick",
                     "The tick of what nobody has",
                     Tick.SENT,
                     messenger.now("receipt", service -> service.receipt(g, 1)));
             messenger.now("ack", service -> service.ack("u1", "d0", g, 1));
-            Expect.equal(
+            Require.equal(
                     "tick",
                     "The tick of what was acknowledged",
                     Tick.DELIVERED,
                     messenger.now("receipt", service -> service.receipt(g, 1)));
             messenger.now("read", service -> service.read("u1", "d0", g, 1));
-            Expect.equal(
+            Require.equal(
                     "tick",
                     "The tick of what was read",
                     Tick.READ,
                     messenger.now("receipt", service -> service.receipt(g, 1)));
             messenger.now("beat", service -> service.beat("u1", "d0", "c1"));
             Presence presence = messenger.now("presence", service -> service.presence("u1"));
-            Expect.that("presence", presence.online(), "After a heartbeat its user is not online.");
+            Require.that("presence", presence.online(), "After a heartbeat its user is not online.");
         });
     }
 
@@ -175,7 +179,37 @@ final class ChatTest {
 
     @Test
     @Check(id = "P7", title = "Two envelopes there, one back", hint = "The contract of Session lays down every byte.")
-    void envelopes(ChatSolution solution) throws BadMessage {
+    void envelopes(ChatSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            try {
+                exchangeEnvelopes(solution);
+            } catch (BadMessage refused) {
+                throw Violation.of("opens", "decrypt refused a genuine envelope.");
+            }
+        });
+    }
+
+    @Test
+    @Check(
+            id = "P8",
+            title = "Every capacity question has an answer",
+            hint = "This test only requires positive numbers. The hidden tests compare their values.")
+    void estimates(ChatSolution solution) {
+        Estimates estimates = solution.estimates();
+        double[] answers = {
+            estimates.averageMessagesPerSecond(), estimates.peakMessagesPerSecond(),
+            estimates.terabytesPerDay(), estimates.petabytesPerMonth(),
+            estimates.connectionServers(), estimates.heartbeatsPerSecond(),
+            estimates.inboxRowsPerMessage(), estimates.inboxTransactionsPerMessage(),
+            estimates.cursorRowsPerMessage(), estimates.encryptionsPerMessage()
+        };
+        Require.that(
+                "estimate",
+                Arrays.stream(answers).allMatch(answer -> answer > 0 && Double.isFinite(answer)),
+                "A capacity estimate is not a positive number.");
+    }
+
+    private static void exchangeEnvelopes(ChatSolution solution) throws BadMessage {
         Crypto crypto = new JdkCrypto();
         byte[] secret = key(0);
         byte[] bobs = key(1);
@@ -184,23 +218,23 @@ final class ChatTest {
         byte[] ad = {1, 2, 3};
         Envelope first = alice.encrypt(text("hello"), ad);
         Envelope second = alice.encrypt(text("Bob"), ad);
-        Expect.equal("vector", "The ciphertext of the first", "ebe3593a91beb968e3a638f7bf95f7f993be81c9d1",
+        Require.equal("vector", "The ciphertext of the first", "ebe3593a91beb968e3a638f7bf95f7f993be81c9d1",
                 HexFormat.of().formatHex(first.ciphertext()));
-        Expect.that(
+        Require.that(
                 "opens",
                 Arrays.equals(text("Bob"), bob.decrypt(second, ad)),
                 "The second message is not what was written.");
-        Expect.that(
+        Require.that(
                 "opens",
                 Arrays.equals(text("hello"), bob.decrypt(first, ad)),
                 "The first message, late, is not what was written.");
         Envelope reply = bob.encrypt(text("hello, Alice"), ad);
-        Expect.equal(
+        Require.equal(
                 "vector",
                 "The ciphertext of the answer",
                 "9429975b3e033332b8c20937b5b2ca9d1afe6da3eb691a2dc338ba5d",
                 HexFormat.of().formatHex(reply.ciphertext()));
-        Expect.that(
+        Require.that(
                 "opens",
                 Arrays.equals(text("hello, Alice"), alice.decrypt(reply, ad)),
                 "The answer is not what was written.");

@@ -1,6 +1,6 @@
 package dev.assay.labs.chat.testbed;
 
-import dev.assay.exam.Expect;
+import dev.assay.exam.Require;
 import dev.assay.labs.chat.Kind;
 import dev.assay.labs.chat.Message;
 import dev.assay.labs.chat.Reply;
@@ -28,6 +28,7 @@ public final class Audit {
     private final Messenger messenger;
     private final Map<String, Set<String>> founders = new TreeMap<>();
     private final Map<String, Accepted> accepted = new TreeMap<>();
+    private final Map<String, Long> marks = new HashMap<>();
     private final List<Sight> sights = new ArrayList<>();
     private final List<Acknowledged> acknowledged = new ArrayList<>();
 
@@ -44,10 +45,10 @@ public final class Audit {
         this.messenger = messenger;
     }
 
-    /** As {@link Expect#that}, for what is asked so often that its sentence should be made only when it is needed. */
-    private static void that(String rule, boolean holds, Supplier<String> sentence) {
+    /** As {@link Require#that}, for what is asked so often that its details should be built only on failure. */
+    private static void that(String rule, boolean holds, String statement, Supplier<String> details) {
         if (!holds) {
-            throw new Violation(rule, sentence.get());
+            throw Violation.of(rule, statement, details.get());
         }
     }
 
@@ -61,7 +62,7 @@ public final class Audit {
 
     void received(String user, Message message) {
         if (message == null || message.conversation() == null) {
-            throw new Violation("API", "A server pushes a message that is null.");
+            throw Violation.of("API", "A server pushes a message that is null.");
         }
         sights.add(new Sight(user, message));
     }
@@ -85,7 +86,9 @@ public final class Audit {
                                 && heads.heads() != null
                                 && !heads.heads().contains(null);
                 };
-        that("API", fits, () -> "To " + request.getClass().getSimpleName() + " a server answers " + reply + ".");
+        that("API", fits,
+                "A server answered a request with the wrong kind of reply, or with one that contains null.",
+                () -> "To " + request.getClass().getSimpleName() + " a server answers " + reply + ".");
         if (request instanceof Request.Send send && reply instanceof Reply.Accepted now) {
             Accepted note = new Accepted(phone.name(), send, now, messenger.world().nowMillis());
             Accepted before = accepted.putIfAbsent(phone.name() + " " + send.clientMessageId(), note);
@@ -93,15 +96,25 @@ public final class Audit {
                 that(
                         "I2",
                         before.reply().equals(now),
+                        "A repeated send was accepted with another seq or time than the first.",
                         () -> "One message of " + phone.name() + " was accepted as seq "
                                 + before.reply().seq()
                                 + " at " + before.reply().at() + " and, asked again, as seq " + now.seq() + " at "
                                 + now.at() + ".");
             }
         }
+        if (reply instanceof Reply.Done && request instanceof Request.Ack ack) {
+            marks.merge("ack " + phone.user() + " " + ack.conversation(), ack.upTo(), Math::max);
+        }
+        if (reply instanceof Reply.Done && request instanceof Request.Read read) {
+            marks.merge("ack " + phone.user() + " " + read.conversation(), read.upTo(), Math::max);
+            marks.merge("read " + phone.user() + " " + read.conversation(), read.upTo(), Math::max);
+        }
         if (reply instanceof Reply.Page page) {
             int size = page.messages().size();
-            that("page", size <= messenger.config().pageSize(), () -> tooLarge(size));
+            that("page", size <= messenger.config().pageSize(),
+                    "A page had more than pageSize messages.",
+                    () -> tooLarge(size));
             page.messages().forEach(message -> received(phone.user(), message));
         }
     }
@@ -120,17 +133,22 @@ public final class Audit {
             long from = after;
             Reply reply = messenger.now("sync", service -> service.sync(member, "audit", conversation, from));
             if (!(reply instanceof Reply.Page page) || page.messages() == null || page.messages().contains(null)) {
-                throw new Violation("API", "sync of a member answers " + reply + ".");
+                throw Violation.of("API",
+                        "sync did not answer with a Page for a member.",
+                        "sync of a member answers " + reply + ".");
             }
             int size = page.messages().size();
-            that("page", size <= messenger.config().pageSize(), () -> tooLarge(size));
+            that("page", size <= messenger.config().pageSize(),
+                    "A page had more than pageSize messages.",
+                    () -> tooLarge(size));
             all.addAll(page.messages());
             if (!page.more()) {
                 break;
             }
-            Expect.that(
+            Require.that(
                     "page",
                     page.coveredUpTo() > after,
+                    "A page said that there is more, but its coveredUpTo did not advance.",
                     "There are more messages after " + after + ", and the page covers up to " + page.coveredUpTo()
                             + ".");
             after = page.coveredUpTo();
@@ -138,11 +156,34 @@ public final class Audit {
         Set<Long> seen = new HashSet<>();
         for (int i = 0; i < all.size(); i++) {
             long seq = all.get(i).seq();
-            that("I1", seen.add(seq), () -> "Two messages share seq " + seq + " of " + conversation + ".");
+            that("I1", seen.add(seq),
+                    "Two messages of a conversation had the same seq.",
+                    () -> "Two messages share seq " + seq + " of " + conversation + ".");
             int place = i + 1;
-            that("I1", seq == place, () -> "In " + conversation + " message " + place + " has seq " + seq + ".");
+            that("I1", seq == place,
+                    "The messages of a conversation were not numbered 1, 2, 3 and so on without gaps.",
+                    () -> "In " + conversation + " message " + place + " has seq " + seq + ".");
         }
         return all;
+    }
+
+    /** The highest seq that a server has heard a user acknowledge or read; 0 if there is none. */
+    long acknowledgedUpTo(String user, String conversation) {
+        return marks.getOrDefault("ack " + user + " " + conversation, 0L);
+    }
+
+    /** The highest seq that a server has heard a user read; 0 if there is none. */
+    long readUpTo(String user, String conversation) {
+        return marks.getOrDefault("read " + user + " " + conversation, 0L);
+    }
+
+    /** The highest seq that a phone's message had been accepted with before a time; 0 if there is none. */
+    long acceptedBefore(String conversation, long millis) {
+        return accepted.values().stream()
+                .filter(one -> one.send().conversation().equals(conversation) && one.atMillis() < millis)
+                .mapToLong(one -> one.reply().seq())
+                .max()
+                .orElse(0);
     }
 
     /** Whether a user may see a message. */
@@ -197,15 +238,21 @@ public final class Audit {
             }
             Message before = byText.putIfAbsent(message.body(), message);
             if (before != null && before.clientMessageId().equals(message.clientMessageId())) {
-                throw new Violation("I3", "\"" + message.body() + "\" of " + phone.name() + " was stored twice, as seq "
+                throw Violation.of("I3",
+                        "A message was stored twice with the same clientMessageId.",
+                        "\"" + message.body() + "\" of " + phone.name() + " was stored twice, as seq "
                         + before.seq() + " and as seq " + message.seq() + ", with one clientMessageId.");
             }
             if (before != null) {
-                throw new Violation("I3", "\"" + message.body() + "\" of " + phone.name() + " was stored twice, as seq "
+                throw Violation.of("I3",
+                        "A message was stored twice, because the device's retry used a new clientMessageId.",
+                        "\"" + message.body() + "\" of " + phone.name() + " was stored twice, as seq "
                         + before.seq() + " and as seq " + message.seq() + ": the retry used a new clientMessageId.");
             }
             before = byId.putIfAbsent(message.clientMessageId(), message);
-            Expect.that("I3", before == null, "Two messages of " + phone.name() + " have one clientMessageId.");
+            Require.that("I3", before == null,
+                    "Two different messages of one device had the same clientMessageId.",
+                    "Two messages of " + phone.name() + " have one clientMessageId.");
             order.add(message.body());
         }
         List<String> typed = phone.typed().stream()
@@ -216,6 +263,7 @@ public final class Audit {
             that(
                     "lost",
                     byText.containsKey(text),
+                    "A message that a user wrote was never stored in its conversation.",
                     () -> "\"" + text + "\", written on " + phone.name() + ", never came to " + conversation + ".");
         }
         int at = 0;
@@ -224,10 +272,12 @@ public final class Audit {
             that(
                     "I2",
                     place >= 0,
+                    "A conversation contained a message that its sender never wrote there.",
                     () -> conversation + " has \"" + text + "\" of " + phone.name() + ", who never wrote it.");
             that(
                     "I4",
                     place >= at,
+                    "Messages of one device were stored in another order than the user wrote them.",
                     () -> "\"" + text + "\" of " + phone.name() + " comes after what was written later.");
             at = place;
         }
@@ -243,6 +293,7 @@ public final class Audit {
             that(
                     "I2",
                     seq >= 1 && seq <= transcript.size(),
+                    "A message that a server had accepted was missing from its conversation.",
                     () -> "An acknowledged message is lost: seq " + seq + " of " + conversation + ".");
             Message there = transcript.get((int) seq - 1);
             boolean isIt = there.clientMessageId().equals(one.send().clientMessageId())
@@ -252,6 +303,7 @@ public final class Audit {
             that(
                     "I2",
                     isIt,
+                    "The message stored at a seq was not the one that had been accepted with that seq and time.",
                     () -> "\"" + one.send().body() + "\" of " + one.phone() + " was accepted as seq " + seq
                             + ", where there is \"" + there.body() + "\" of " + there.sender() + there.senderDevice()
                             + ".");
@@ -269,11 +321,14 @@ public final class Audit {
             there.add(message.seq());
             boolean isReal = message.seq() >= 1 && message.seq() <= transcript.size()
                     && transcript.get((int) message.seq() - 1).equals(message);
-            that("I5", isReal, () -> phone.name() + " shows a seq " + message.seq() + " of " + conversation
+            that("I5", isReal,
+                    "A device showed a message that differs from the one stored at its seq.",
+                    () -> phone.name() + " shows a seq " + message.seq() + " of " + conversation
                     + " that is not the one stored.");
             that(
                     "I6",
                     maySee(phone.user(), message.seq(), transcript),
+                    "A device showed a message from a time when its user was not a member.",
                     () -> phone.name() + " shows seq " + message.seq() + " of " + conversation + ", at which "
                             + phone.user() + " was no member.");
         }
@@ -285,6 +340,7 @@ public final class Audit {
                             || wanted.stream()
                                     .noneMatch(message ->
                                             one.shown() < message.seq() && message.seq() <= one.ack().upTo()),
+                    "A device acknowledged a message that it had not shown yet.",
                     () -> phone.name() + " has shown " + conversation + " up to " + one.shown() + " and acknowledges "
                             + one.ack().upTo() + ".");
         }
@@ -292,6 +348,7 @@ public final class Audit {
             that(
                     "I5",
                     there.contains(message.seq()),
+                    "A device never showed a message that its user may see.",
                     () -> phone.name() + " shows " + ranges(there) + " of " + conversation + ": " + message.seq()
                             + " is missing.");
         }
@@ -322,9 +379,12 @@ public final class Audit {
                 that(
                         "I6",
                         message.seq() >= 1 && message.seq() <= transcript.size(),
+                        "A message reached a user although it was never stored.",
                         () -> "A message with seq " + message.seq() + " of " + conversation + " reached " + sight.user()
                                 + ", and there is none.");
-                that("I6", maySee(sight.user(), message.seq(), transcript), () -> secret(sight, transcript));
+                that("I6", maySee(sight.user(), message.seq(), transcript),
+                        "A message reached a user who was not a member at its seq.",
+                        () -> secret(sight, transcript));
             }
         }
     }
@@ -355,6 +415,8 @@ public final class Audit {
                         that(
                                 "latency",
                                 took <= mostMillis,
+                                "Nothing went wrong, yet an online device showed a message more than 500 ms after it"
+                                        + " was accepted.",
                                 () -> "The delivery of " + conversation + "/"
                                         + one.reply().seq() + " to " + phone.name() + " took " + took + " ms.");
                     }

@@ -137,7 +137,7 @@ public final class Messenger {
                         ChatService service = setup.servers()
                                 .service(new ChatPorts(store, log, push, instance.clock(), names, config));
                         if (service == null) {
-                            throw new Violation("API", "ChatSolution.service answers null.");
+                            throw Violation.of("API", "ChatSolution.service answers null.");
                         }
                         return service;
                     });
@@ -206,6 +206,11 @@ public final class Messenger {
         weather.isCalm = true;
     }
 
+    /** Opens a connection without a phone: its frames go to a test. Servers are not told of it. */
+    public void listen(String connection, Consumer<Record> receiver) {
+        push.connect(connection, receiver);
+    }
+
     /** A new phone, offline. */
     public Phone phone(String user, String device) {
         Phone phone = new Phone(this, handsets, user, device);
@@ -222,7 +227,9 @@ public final class Messenger {
     public String conversation(String name, String creator, String... members) {
         Reply reply = now("create", service -> service.create(name, creator, List.of(members)));
         if (!(reply instanceof Reply.Accepted)) {
-            throw new Violation("API", "create answers " + reply + " where the conversation is new.");
+            throw Violation.of("API",
+                    "create did not accept a new conversation.",
+                    "create answers " + reply + " where the conversation is new.");
         }
         audit.founded("c-" + name, creator, members);
         return "c-" + name;
@@ -233,7 +240,9 @@ public final class Messenger {
         Answer<R> answer = ask(what, call);
         world.runUntil(() -> answer.isThere, MOST_TRIES * (RETRY_MILLIS + TIMEOUT_MILLIS));
         if (!answer.isThere) {
-            throw new Violation("answer", "A request (" + what + ") has no answer after " + MOST_TRIES + " tries.");
+            throw Violation.of("answer",
+                    "A request got no answer although it was retried many times.",
+                    "A request (" + what + ") has no answer after " + MOST_TRIES + " tries.");
         }
         return answer.value;
     }
@@ -243,8 +252,9 @@ public final class Messenger {
         var request = servers.get(server).request(what, call);
         world.runUntil(() -> request.state() != dev.assay.simulator.service.Request.State.RUNNING, TIMEOUT_MILLIS);
         if (!request.isAnswered()) {
-            throw new Violation(
+            throw Violation.of(
                     "answer",
+                    "A request got no answer although nothing went wrong.",
                     "A request (" + what + ") has no answer although nothing went wrong: " + request.state() + ".");
         }
         return PlainData.copy(request.result());

@@ -1,6 +1,6 @@
 package dev.assay.labs.chat.testbed;
 
-import dev.assay.exam.Expect;
+import dev.assay.exam.Require;
 import dev.assay.kit.port.Keys;
 import dev.assay.labs.chat.ChatConfig;
 import dev.assay.labs.chat.ChatDevice;
@@ -11,6 +11,7 @@ import dev.assay.labs.chat.Message;
 import dev.assay.labs.chat.Reply;
 import dev.assay.labs.chat.Request;
 import dev.assay.simulator.Blame;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Lease;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.fuel.Exhausted;
@@ -38,6 +39,7 @@ public final class Phone {
     private final List<Typed> typed = new ArrayList<>();
     private final Map<String, Integer> timers = new HashMap<>();
     private final List<Frame> frames = new ArrayList<>();
+    private final List<Long> beatMillis = new ArrayList<>();
     private ChatDevice program;
     private Lease life = new Lease("a life before the first");
     private int lives;
@@ -45,6 +47,8 @@ public final class Phone {
     private String connection;
     private long connections;
     private long calls;
+    private long openedMillis;
+    private long lastCallMillis;
     private int timerSets;
     private int effectsLeft = -1;
 
@@ -99,6 +103,31 @@ public final class Phone {
         return List.copyOf(frames);
     }
 
+    /** Whether its program is running. */
+    boolean isAlive() {
+        return program != null;
+    }
+
+    /** The number of times that its program has been started. */
+    int lives() {
+        return lives;
+    }
+
+    /** When its latest connection was opened, in virtual milliseconds. */
+    long openedMillis() {
+        return openedMillis;
+    }
+
+    /** When it last made a call other than a heartbeat, in virtual milliseconds. */
+    long lastCallMillis() {
+        return lastCallMillis;
+    }
+
+    /** When it sent heartbeats, in virtual milliseconds. */
+    List<Long> beatMillis() {
+        return List.copyOf(beatMillis);
+    }
+
     /** Opens a fresh connection. */
     public Phone online() {
         closeConnection(true);
@@ -139,7 +168,7 @@ public final class Phone {
 
     /** The user does what cannot be: the program has to refuse it. */
     public void refuses(String what, Consumer<ChatDevice> event) {
-        handle(what, there -> Expect.refused(what, IllegalArgumentException.class, () -> event.accept(there)));
+        handle(what, there -> Require.refused(what, IllegalArgumentException.class, () -> event.accept(there)));
     }
 
     /** A frame comes that no server has sent just now: once more, or out of order. */
@@ -190,7 +219,7 @@ public final class Phone {
     private void boot() {
         program = solution.device();
         if (program == null) {
-            throw new Violation("API", "ChatSolution.device answers null.");
+            throw Violation.of("API", "ChatSolution.device answers null.");
         }
         life = new Lease("life " + ++lives + " of the device " + name());
         Inside context = new Inside(life);
@@ -200,6 +229,7 @@ public final class Phone {
     private void open() {
         String mine = name() + "-" + Keys.number(++connections).substring(13);
         connection = mine;
+        openedMillis = messenger.world().nowMillis();
         messenger.push().connect(mine, frame -> arrived(mine, frame));
         messenger.tell(name() + " connected", service -> service.connected(user, device, mine));
         handle("onOnline", ChatDevice::onOnline);
@@ -218,8 +248,10 @@ public final class Phone {
 
     private void arrived(String over, Record frame) {
         if (!(frame instanceof Frame known)) {
-            throw new Violation(
-                    "API", "A server pushes a " + frame.getClass().getSimpleName() + ", which is no Frame.");
+            throw Violation.of(
+                    "API",
+                    "A server pushed a record that is not a Frame.",
+                    "A server pushes a " + frame.getClass().getSimpleName() + ", which is no Frame.");
         }
         if (over.equals(connection) && program != null) {
             frames.add(known);
@@ -246,8 +278,9 @@ public final class Phone {
         } catch (Violation | Exhausted | StackOverflowError | OutOfMemoryError ending) {
             throw ending;
         } catch (Throwable thrown) {
-            throw new Violation(
+            throw Violation.of(
                     "API",
+                    FixedText.of("A device threw ", Blame.kind(thrown), " in ", what, "."),
                     "The device " + name() + " threw "
                             + Blame.describe(thrown, solution.getClass().getPackageName()) + " in " + what + ".");
         }
@@ -315,6 +348,11 @@ public final class Phone {
             }
             Request copy = PlainData.copy(request);
             messenger.world().note(() -> "calls " + id + ": " + copy);
+            if (copy instanceof Request.Beat) {
+                beatMillis.add(messenger.world().nowMillis());
+            } else {
+                lastCallMillis = messenger.world().nowMillis();
+            }
             if (copy instanceof Request.Ack ack && ack.conversation() != null) {
                 messenger.audit().acknowledged(Phone.this, ack, shown(ack.conversation()));
             }
@@ -347,7 +385,9 @@ public final class Phone {
             messenger.world().note(() -> "shows " + message.conversation() + "/" + message.seq());
             long last = shown(message.conversation());
             if (message.seq() <= last) {
-                throw new Violation("I5", name() + " shows seq " + message.seq() + " of " + message.conversation()
+                throw Violation.of("I5",
+                        "A device showed a message again, or after a later one: seq must grow.",
+                        name() + " shows seq " + message.seq() + " of " + message.conversation()
                         + " after seq " + last + ".");
             }
             histories.computeIfAbsent(message.conversation(), any -> new ArrayList<>())

@@ -6,12 +6,9 @@ import dev.assay.exam.protocol.PreparedPlay;
 import dev.assay.labs.chat.ChatSolution;
 import dev.assay.labs.chat.Message;
 import dev.assay.simulator.Schedule;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** For {@code assay explore}: one server, and two phones in one conversation. */
 public final class Plays implements Playground<ChatSolution> {
@@ -19,28 +16,14 @@ public final class Plays implements Playground<ChatSolution> {
     public void open(ChatSolution solution, Schedule schedule, ClientMoves clients) {
         Messenger messenger = new Messenger(Messenger.Setup.of(solution, solution).withServers(0L), schedule);
         String conversation = messenger.conversation("g", "ann", "bob");
-        AtomicInteger texts = new AtomicInteger();
-        Set<String> offline = new HashSet<>();
         for (String user : List.of("ann", "bob")) {
             Phone phone = messenger.phone(user, "d0").online();
             messenger.world().show("screen of " + user, () -> screen(phone, conversation));
-            clients.request(user + " writes", () -> phone.write(conversation, "t" + texts.incrementAndGet()));
-            clients.request(user + " goes offline", () -> !offline.contains(user), () -> {
-                offline.add(user);
-                phone.offline(true);
-            });
-            clients.request(user + " comes back", () -> offline.contains(user), () -> {
-                offline.remove(user);
-                phone.online();
-            });
         }
+        Users users = new Users(messenger, List.of(conversation), schedule.stream("users"));
+        users.offer(clients);
         messenger.world().runFor(500);
-        clients.check("both see every message once", () -> {
-            messenger.phones().stream().filter(phone -> offline.contains(phone.user())).forEach(Phone::online);
-            offline.clear();
-            messenger.world().runFor(120_000);
-            messenger.audit().settle(conversation, "ann", true);
-        });
+        clients.check("both see every message once", users::settle);
     }
 
     private static Map<Integer, Message> screen(Phone phone, String conversation) {

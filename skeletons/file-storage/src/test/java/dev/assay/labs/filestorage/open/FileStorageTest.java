@@ -1,8 +1,8 @@
 package dev.assay.labs.filestorage.open;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.kit.port.OutcomeUnknown;
 import dev.assay.labs.filestorage.CdcParams;
@@ -23,6 +23,7 @@ import dev.assay.labs.filestorage.Schema;
 import dev.assay.labs.filestorage.UploadPart;
 import dev.assay.labs.filestorage.testbed.Cloud;
 import dev.assay.labs.filestorage.testbed.Device;
+import dev.assay.labs.filestorage.testbed.Lounge;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Instance;
@@ -39,7 +40,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Eleven examples to work with. The hidden tests ask the same questions with other numbers, and a few more. */
+/** Twelve examples to work with. The hidden tests ask the same questions with other numbers, and a few more. */
 @Part(id = "P", title = "Public tests")
 final class FileStorageTest {
     private static Cloud cloud(FileStorageSolution solution, Schedule schedule) {
@@ -51,7 +52,9 @@ final class FileStorageTest {
         Request<R> request = instance.begin("request", body);
         cloud.world().runUntil(() -> request.state() != Request.State.RUNNING, 60_000);
         if (!request.isAnswered()) {
-            throw new Violation("answer", "A request ends without an answer (" + request.state() + ").");
+            throw Violation.of("answer",
+                    "A request ended without an answer, or did not end.",
+                    "A request ends without an answer (" + request.state() + ").");
         }
         return request.result();
     }
@@ -80,12 +83,13 @@ final class FileStorageTest {
             title = "Ten bytes in chunks of four",
             hint = "The last chunk is what is left. No bytes, no chunk.")
     void fixed(FileStorageSolution solution) {
-        Expect.equal(
+        Require.equal(
                 "cuts",
                 "The cuts of 10 bytes in chunks of 4",
                 "[4, 8, 10]",
                 Arrays.toString(solution.fixedChunker(4).cuts(new byte[10])));
-        Expect.equal("cuts", "The cuts of no bytes", "[]", Arrays.toString(solution.fixedChunker(4).cuts(new byte[0])));
+        Require.equal("cuts", "The cuts of no bytes", "[]",
+                Arrays.toString(solution.fixedChunker(4).cuts(new byte[0])));
     }
 
     @Test
@@ -103,11 +107,12 @@ final class FileStorageTest {
         int from = 0;
         for (int end : solution.contentChunker(new CdcParams(2_048, 8_192, 65_536)).cuts(data)) {
             int length = end - from;
-            Expect.that("cuts", length <= 65_536 && (length >= 2_048 || end == data.length),
+            Require.that("cuts", length <= 65_536 && (length >= 2_048 || end == data.length),
+                    "A chunk was longer than max, or shorter than min without being the last.",
                     "A chunk has " + length + " bytes; min is 2048, max is 65536.");
             from = end;
         }
-        Expect.equal("cuts", "The end of the last chunk", data.length, from);
+        Require.equal("cuts", "The end of the last chunk", data.length, from);
     }
 
     @Test
@@ -119,7 +124,7 @@ final class FileStorageTest {
         int size = 5 << 20;
         List<FileChunk> before = List.of(new FileChunk("a", size), new FileChunk("b", size), new FileChunk("c", 100));
         List<FileChunk> after = List.of(new FileChunk("b", size), new FileChunk("n", size), new FileChunk("c", 100));
-        Expect.equal(
+        Require.equal(
                 "plan",
                 "The parts",
                 List.of(new CopyPart(size, size), new UploadPart(size, size), new CopyPart(2L * size, 100)),
@@ -155,14 +160,14 @@ final class FileStorageTest {
         };
         byte[] content = Cloud.bytes("aaaabbbbaaaacc");
         Manifest manifest = solution.uploader(data, solution.fixedChunker(4), Cloud.DIGEST).upload("u1", content);
-        Expect.equal(
+        Require.equal(
                 "manifest",
                 "The lengths of the chunks",
                 List.of(4, 4, 4, 2),
                 manifest.chunks().stream().map(FileChunk::length).toList());
-        Expect.equal("manifest", "The hash", Cloud.DIGEST.sha256(content), manifest.hash());
-        Expect.equal("upload", "The chunks that are stored", 3, stored.size());
-        Expect.equal("upload", "The number of puts, of which two went wrong", 5, calls[0]);
+        Require.equal("manifest", "The hash", Cloud.DIGEST.sha256(content), manifest.hash());
+        Require.equal("upload", "The chunks that are stored", 3, stored.size());
+        Require.equal("upload", "The number of puts, of which two went wrong", 5, calls[0]);
     }
 
     @Test
@@ -170,23 +175,26 @@ final class FileStorageTest {
             id = "P5",
             title = "Two commits, and what the journal says",
             hint = "Versions count for each file, the journal for the namespace.")
-    void commits(FileStorageSolution solution) {
-        Cloud cloud = cloud(solution, Schedule.of(1));
-        FileService service = cloud.service(solution, cloud.world().instance("clock"));
-        Expect.equal(
-                "commit",
-                "The first commit's result",
-                new Committed(1, 1),
-                commit(cloud, service, "a.txt", 0, "one", "op1"));
-        Expect.equal(
-                "commit",
-                "The second commit's result",
-                new Committed(2, 2),
-                commit(cloud, service, "a.txt", 1, "two", "op2"));
-        List<Change> changes =
-                answer(cloud, cloud.world().instance("reader"), () -> service.changes(Cloud.owner(), Cloud.NS, 1, 10));
-        Expect.equal("changes", "The changes after the first",
-                List.of(new Change(2, "a.txt", new FileEntry(2, Cloud.manifest(Cloud.bytes("two"))))), changes);
+    void commits(FileStorageSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Cloud cloud = cloud(solution, schedule);
+            FileService service = cloud.service(solution, cloud.world().instance("clock"));
+            Require.equal(
+                    "commit",
+                    "The first commit's result",
+                    new Committed(1, 1),
+                    commit(cloud, service, "a.txt", 0, "one", "op1"));
+            Require.equal(
+                    "commit",
+                    "The second commit's result",
+                    new Committed(2, 2),
+                    commit(cloud, service, "a.txt", 1, "two", "op2"));
+            List<Change> changes =
+                    answer(cloud, cloud.world().instance("reader"), () -> service.changes(Cloud.owner(), Cloud.NS, 1,
+                            10));
+            Require.equal("changes", "The changes after the first",
+                    List.of(new Change(2, "a.txt", new FileEntry(2, Cloud.manifest(Cloud.bytes("two"))))), changes);
+        });
     }
 
     @Test
@@ -194,15 +202,17 @@ final class FileStorageTest {
             id = "P6",
             title = "Who commits on an old version is told so",
             hint = "Last writer wins means that the first one loses his work.")
-    void conflict(FileStorageSolution solution) {
-        Cloud cloud = cloud(solution, Schedule.of(1));
-        FileService service = cloud.service(solution, cloud.world().instance("clock"));
-        commit(cloud, service, "a.txt", 0, "one", "op1");
-        commit(cloud, service, "a.txt", 1, "two", "op2");
-        Expect.equal("commit", "The result of a commit on version 1 of 2", new CommitResult.Conflict(2),
-                commit(cloud, service, "a.txt", 1, "three", "op3"));
-        Expect.equal("commit", "The result of the second request, repeated", new Committed(2, 2),
-                commit(cloud, service, "a.txt", 1, "two", "op2"));
+    void conflict(FileStorageSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Cloud cloud = cloud(solution, schedule);
+            FileService service = cloud.service(solution, cloud.world().instance("clock"));
+            commit(cloud, service, "a.txt", 0, "one", "op1");
+            commit(cloud, service, "a.txt", 1, "two", "op2");
+            Require.equal("commit", "The result of a commit on version 1 of 2", new CommitResult.Conflict(2),
+                    commit(cloud, service, "a.txt", 1, "three", "op3"));
+            Require.equal("commit", "The result of the second request, repeated", new Committed(2, 2),
+                    commit(cloud, service, "a.txt", 1, "two", "op2"));
+        });
     }
 
     @Test
@@ -218,13 +228,13 @@ final class FileStorageTest {
             Device other = device(solution, cloud, "phone").syncEvery(1_000);
             one.folder().save("a.txt", Cloud.bytes("a text of more than one chunk"));
             cloud.world().runFor(10_000);
-            Expect.equal("J3", "The files of the other device", one.folder().tree(), other.folder().tree());
+            Require.equal("J3", "The files of the other device", one.folder().tree(), other.folder().tree());
             other.folder().save("a.txt", Cloud.bytes("another text of more than one chunk"));
             cloud.world().runFor(10_000);
-            Expect.equal("J3", "The files of the first device", other.folder().tree(), one.folder().tree());
+            Require.equal("J3", "The files of the first device", other.folder().tree(), one.folder().tree());
             one.folder().remove("a.txt");
             cloud.world().runFor(10_000);
-            Expect.equal("J3", "The files of the other device, after a deletion", Map.of(), other.folder().tree());
+            Require.equal("J3", "The files of the other device, after a deletion", Map.of(), other.folder().tree());
         });
     }
 
@@ -242,16 +252,16 @@ final class FileStorageTest {
             other.folder().save("a.txt", Cloud.bytes("on the phone"));
             one.folder().save("a.txt", Cloud.bytes("on the laptop"));
             cloud.world().runFor(60_000);
-            Expect.equal(
+            Require.equal(
                     "J3",
                     "The files of the other device",
                     one.folder().tree(),
                     other.folder().tree());
-            Expect.that(
+            Require.that(
                     "J2",
                     one.folder().tree().containsValue(Cloud.DIGEST.sha256(Cloud.bytes("on the phone"))),
                     "What was saved on the phone is nowhere, and nobody who saw it replaced it.");
-            Expect.equal(
+            Require.equal(
                     "J3",
                     "What keeps the path",
                     Cloud.DIGEST.sha256(Cloud.bytes("on the laptop")),
@@ -264,18 +274,20 @@ final class FileStorageTest {
             id = "P9",
             title = "A chunk that nobody needs is collected, one that a file has is not",
             hint = "Old, unneeded, and as you saw it.")
-    void collect(FileStorageSolution solution) {
-        Cloud cloud = cloud(solution, Schedule.of(1));
-        FileService service = cloud.service(solution, cloud.world().instance("clock"));
-        commit(cloud, service, "a.txt", 0, "one", "op1");
-        cloud.blobs().seed(Schema.chunkKey("orphan"), new byte[3]);
-        cloud.world().runFor(300_000);
-        Instance machine = cloud.world().instance("collector");
-        answer(cloud, machine, () -> {
-            cloud.collector(solution, machine).collect();
-            return null;
+    void collect(FileStorageSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Cloud cloud = cloud(solution, schedule);
+            FileService service = cloud.service(solution, cloud.world().instance("clock"));
+            commit(cloud, service, "a.txt", 0, "one", "op1");
+            cloud.blobs().seed(Schema.chunkKey("orphan"), new byte[3]);
+            cloud.world().runFor(300_000);
+            Instance machine = cloud.world().instance("collector");
+            answer(cloud, machine, () -> {
+                cloud.collector(solution, machine).collect();
+                return null;
+            });
+            Require.equal("garbage", "The number of chunks that are left", 1, cloud.blobs().all().size());
         });
-        Expect.equal("garbage", "The number of chunks that are left", 1, cloud.blobs().all().size());
     }
 
     @Test
@@ -285,17 +297,36 @@ final class FileStorageTest {
             hint = "The post says 115,000 a second. Divide again.")
     void writes(FileStorageSolution solution) {
         double writes = solution.estimates().metadataWritesPerSecond(1_000_000, 100);
-        Expect.that("estimate", Math.abs(writes - 1_157.4) < 11.5, "Edits a second: " + writes + " is not right.");
+        Require.that("estimate", Math.abs(writes - 1_157.4) < 11.5,
+                "The estimate of edits per second was outside its tolerance.",
+                "Edits a second: " + writes + " is not right.");
     }
 
     @Test
     @Check(id = "P11", title = "10,000 parts of 5 MiB", hint = "An exact number.")
     void parts(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();
-        Expect.equal(
+        Require.equal(
                 "estimate",
                 "The largest object of 10,000 parts of 5 MiB",
                 52_428_800_000L,
                 estimates.maxObjectBytes(5 << 20, 10_000));
+    }
+
+    @Test
+    @Check(
+            id = "P12",
+            title = "An agent synchronises at the start and after an event",
+            hint = "Synchronise once, then wait on the channel in a loop.")
+    void agent(FileStorageSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Lounge lounge = new Lounge(solution, schedule);
+            Require.that("agent", !lounge.during(10_000).isEmpty(), "A device did not synchronise at its start.");
+            lounge.event();
+            Require.that(
+                    "agent",
+                    !lounge.during(2_000).isEmpty(),
+                    "A device did not synchronise within two seconds of an event.");
+        });
     }
 }

@@ -40,7 +40,7 @@ public final class Cloud {
     /** SHA-256. */
     public static final Digest DIGEST = new Sha256();
 
-    private static final long SESSION_MS = 60_000;
+    static final long SESSION_MS = 60_000;
     private static final long GRACE_MS = 120_000;
 
     private final World world;

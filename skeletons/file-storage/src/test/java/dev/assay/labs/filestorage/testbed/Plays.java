@@ -1,17 +1,13 @@
 package dev.assay.labs.filestorage.testbed;
 
-import dev.assay.exam.Expect;
 import dev.assay.exam.play.ClientMoves;
 import dev.assay.exam.play.Playground;
 import dev.assay.exam.protocol.PreparedPlay;
-import dev.assay.labs.filestorage.FileService;
 import dev.assay.labs.filestorage.FileStorageSolution;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.World;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** For {@code assay explore}: two devices that share a file, and synchronise when they are told to. */
 public final class Plays implements Playground<FileStorageSolution> {
@@ -19,28 +15,12 @@ public final class Plays implements Playground<FileStorageSolution> {
     public void open(FileStorageSolution solution, Schedule schedule, ClientMoves clients) {
         World world = new World(
                 World.Setup.quiet(schedule, solution.getClass().getPackageName()).withLatency(Latency.millis(1, 5)));
-        Cloud cloud = new Cloud(world, schedule);
-        AtomicInteger edits = new AtomicInteger();
-        List<Device> devices = new ArrayList<>();
-        for (String name : List.of("laptop", "phone")) {
-            FileService service = cloud.service(solution, world.instance("service of " + name));
-            Device device = new Device(cloud, name, service, Latency.millis(1, 20),
-                    data -> solution.uploader(data, solution.fixedChunker(16), Cloud.DIGEST), solution::syncEngine);
-            devices.add(device);
-            world.show("files of " + name, device.folder()::tree);
-            clients.request(
-                    name + " edits", () ->
-                            device.folder().save("a.txt", Cloud.bytes("text " + edits.incrementAndGet())));
-            clients.request(name + " syncs", device.instance()::isIdle, device::sync);
+        List<String> names = List.of("laptop", "phone");
+        Household household = new Household(solution, solution, world, schedule, names, Latency.millis(1, 20));
+        for (int d = 0; d < names.size(); d++) {
+            world.show("files of " + names.get(d), household.device(d).folder()::tree);
         }
-        clients.check("both have the same files", () -> {
-            for (int turn = 0; turn < 12; turn++) {
-                devices.get(turn % 2).sync();
-                world.runFor(5_000);
-            }
-            Expect.equal("J3", "The files of the other device",
-                    devices.getFirst().folder().tree(), devices.getLast().folder().tree());
-        });
+        household.offer(clients, List.of("a.txt"), schedule.stream("users"));
     }
 
     @Override

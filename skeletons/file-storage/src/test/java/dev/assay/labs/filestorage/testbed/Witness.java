@@ -46,8 +46,9 @@ final class Witness {
     private void deleted(String key) {
         Map<String, Integer> files = holders.getOrDefault(key, Map.of());
         if (!files.isEmpty()) {
-            throw new Violation(
+            throw Violation.of(
                     "J1",
+                    "A chunk was deleted although the current version of a file has it.",
                     "The chunk " + shown(key) + " was deleted although the file "
                             + files.keySet().iterator().next() + " has it.");
         }
@@ -76,7 +77,9 @@ final class Witness {
 
     private void journal(SimulatedStore.Change change) {
         if (change.before() != null) {
-            throw new Violation("J5", "Two commits got the entry " + ((Change) change.before().value()).seq()
+            throw Violation.of("J5",
+                    "Two commits got the same journal entry, and the second overwrote the first.",
+                    "Two commits got the entry " + ((Change) change.before().value()).seq()
                     + " of the journal; the first one's was overwritten.");
         }
         entries.merge(change.id().substring(0, change.id().indexOf('/')), 1, Integer::sum);
@@ -86,22 +89,26 @@ final class Witness {
         String id = change.id();
         FileEntry before = change.before() == null ? new FileEntry(0, null) : (FileEntry) change.before().value();
         if (change.after() == null) {
-            throw new Violation(
+            throw Violation.of(
                     "J5",
+                    "The row of a file was removed. A deleted file must keep its row and version as a tombstone.",
                     "The row of the file " + id + " was removed; a deleted file keeps its row, with its version.");
         }
         FileEntry after = (FileEntry) change.after().value();
         if (after.version() != before.version() + 1) {
-            throw new Violation(
-                    "J5", "The file " + id + " went from version " + before.version() + " to " + after.version() + ".");
+            throw Violation.of(
+                    "J5",
+                    "The version of a file did not grow by exactly one.",
+                    "The file " + id + " went from version " + before.version() + " to " + after.version() + ".");
         }
         hold(id, before.manifest(), -1);
         hold(id, after.manifest(), 1);
         if (after.manifest() != null) {
             for (FileChunk chunk : after.manifest().chunks()) {
                 if (!blobs.has(Schema.chunkKey(chunk.hash()))) {
-                    throw new Violation(
+                    throw Violation.of(
                             "J1",
+                            "A file was committed although one of its chunks was not stored.",
                             "The file " + id + " was committed in version " + after.version() + " although its chunk "
                                     + shown(chunk.hash()) + " is not stored.");
                 }
@@ -115,13 +122,17 @@ final class Witness {
         if (entry.seq() != namespace.lastSeq()
                 || !Schema.fileId(ns, entry.path()).equals(id)
                 || !after.equals(entry.entry())) {
-            throw new Violation(
-                    "J5", "The journal's entry " + namespace.lastSeq() + " is not what the file " + id + " became.");
+            throw Violation.of(
+                    "J5",
+                    "A journal entry did not match the change of its file.",
+                    "The journal's entry " + namespace.lastSeq() + " is not what the file " + id + " became.");
         }
         long dense = entries.getOrDefault(ns, 0);
         if (dense != namespace.lastSeq()) {
-            throw new Violation(
-                    "J5", "The journal's last entry is " + namespace.lastSeq() + ", but it has " + dense + " entries.");
+            throw Violation.of(
+                    "J5",
+                    "The journal's entries were not numbered 1, 2, 3 and so on without gaps.",
+                    "The journal's last entry is " + namespace.lastSeq() + ", but it has " + dense + " entries.");
         }
         used.merge(namespace.owner(), size(after.manifest()) - size(before.manifest()), Long::sum);
         quota(namespace.owner());
@@ -135,8 +146,11 @@ final class Witness {
     }
 
     private static Violation together(String id, String what) {
-        return new Violation(
-                "J5", "The file " + id + " has changed, and " + what + " has not changed in the same transaction.");
+        return Violation.of(
+                "J5",
+                "A file changed, but its namespace, journal entry, operation or upload did not change in the same"
+                        + " transaction.",
+                "The file " + id + " has changed, and " + what + " has not changed in the same transaction.");
     }
 
     private static <V extends Record> Optional<V> value(
@@ -167,12 +181,16 @@ final class Witness {
         long says = row == null ? 0 : row.value().usedBytes();
         long sum = used.getOrDefault(owner, 0L);
         if (says != sum) {
-            throw new Violation(
-                    "J5", "The quota of " + owner + " says " + says + " bytes; the files have " + sum + ".");
+            throw Violation.of(
+                    "J5",
+                    "A quota row was not the sum of the sizes of its owner's current files.",
+                    "The quota of " + owner + " says " + says + " bytes; the files have " + sum + ".");
         }
         if (sum > quotaBytes) {
-            throw new Violation(
-                    "J5", "The files of " + owner + " take " + sum + " bytes; " + quotaBytes + " are allowed.");
+            throw Violation.of(
+                    "J5",
+                    "The files of a user took more than the quota.",
+                    "The files of " + owner + " take " + sum + " bytes; " + quotaBytes + " are allowed.");
         }
     }
 }

@@ -1,10 +1,9 @@
 package dev.assay.labs.music.open;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
-import dev.assay.labs.music.Abr;
 import dev.assay.labs.music.AbrConfig;
 import dev.assay.labs.music.Add;
 import dev.assay.labs.music.AudioFormat;
@@ -70,12 +69,12 @@ final class MusicStreamingTest {
     void segments(MusicSolution solution) {
         HlsWriter writer = solution.hlsWriter();
         AudioFormat aac = new AudioFormat(44_100, 1_024);
-        Expect.equal("plan", "The plan of 862 frames with a target of 6 s", List.of(258, 258, 258, 88),
+        Require.equal("plan", "The plan of 862 frames with a target of 6 s", List.of(258, 258, 258, 88),
                 writer.planSegments(862, aac, 6_000_000));
-        Expect.equal("durations", "The durations of these segments",
+        Require.equal("durations", "The durations of these segments",
                 List.of(5_990_748L, 5_990_749L, 5_990_748L, 2_043_356L),
                 writer.durationsMicros(List.of(258, 258, 258, 88), aac));
-        Expect.equal(
+        Require.equal(
                 "playlist",
                 "The playlist of two segments",
                 """
@@ -102,8 +101,8 @@ final class MusicStreamingTest {
             studio.queue().add(studio.uploaded("s1", 1, Studio.SONG));
             studio.worker("w0");
             world.runFor(20_000);
-            Expect.equal("published", "The song's status", SongStatus.READY, studio.song("s1").status());
-            Expect.equal("queue", "The number of jobs left in the queue", 0, studio.queue().size());
+            Require.equal("published", "The song's status", SongStatus.READY, studio.song("s1").status());
+            Require.equal("queue", "The number of jobs left in the queue", 0, studio.queue().size());
         });
     }
 
@@ -114,7 +113,7 @@ final class MusicStreamingTest {
         Device device = new Device(context -> solution.player(context, solution.abr(OFFER), OFFER), OFFER, 10, 2_000,
                 BandwidthTrace.steady(450),
                 Device.Weather.FAIR).listen(600_000);
-        Expect.equal("order", "The number of segments that were heard", 10, device.appended());
+        Require.equal("order", "The number of segments that were heard", 10, device.appended());
     }
 
     @Test
@@ -125,7 +124,9 @@ final class MusicStreamingTest {
                 Device.Weather.FAIR);
         device.later(8_000, () -> device.seek(27_000));
         device.listen(600_000);
-        Expect.that("order", device.appended() >= 6, "After the jump only " + device.appended()
+        Require.that("order", device.appended() >= 6,
+                "After a jump, the rest of the track was not appended.",
+                "After the jump only " + device.appended()
                 + " segments were heard.");
     }
 
@@ -151,7 +152,9 @@ final class MusicStreamingTest {
                 "%.2f of the best, %.1f s of silence over eight networks, %.1f s when the network collapses",
                 worth / BEST_WORTH, silence, collapse / 1_000.0);
         System.out.println("Adaptive bit rate: " + numbers);
-        Expect.that("abr", worth / BEST_WORTH >= 0.5 && silence <= 25, "Listeners get " + numbers + ".");
+        Require.that("abr", worth / BEST_WORTH >= 0.5 && silence <= 25,
+                "The chosen bit rates were worth too little, or caused too much silence.",
+                "Listeners get " + numbers + ".");
     }
 
     @Test
@@ -160,7 +163,9 @@ final class MusicStreamingTest {
         SegmentCache cache = solution.cache(10);
         for (int i = 0; i < 100; i++) {
             cache.put("/hls/s" + i % 7, new CacheEntry(200, new Body("e" + i, 1 + i % 5), 1));
-            Expect.that("capacity", cache.usedBytes() <= 10, "The cache of 10 bytes holds " + cache.usedBytes() + ".");
+            Require.that("capacity", cache.usedBytes() <= 10,
+                    "The entries of the cache weighed more than its capacity.",
+                    "The cache of 10 bytes holds " + cache.usedBytes() + ".");
         }
     }
 
@@ -180,12 +185,12 @@ final class MusicStreamingTest {
             Request<EdgeResponse> stranger = edge.get("/hls/s1/r1/64k/000.ts", null);
             world.runToRest();
             Body body = new Body("a", 48_000);
-            Expect.equal("edge", "The first answer", new EdgeResponse(200, body, CacheStatus.MISS), first.result());
-            Expect.equal("edge", "The answer at the same time", new EdgeResponse(200, body, CacheStatus.COALESCED),
+            Require.equal("edge", "The first answer", new EdgeResponse(200, body, CacheStatus.MISS), first.result());
+            Require.equal("edge", "The answer at the same time", new EdgeResponse(200, body, CacheStatus.COALESCED),
                     meanwhile.result());
-            Expect.equal("edge", "The answer a moment later", new EdgeResponse(200, body, CacheStatus.HIT),
+            Require.equal("edge", "The answer a moment later", new EdgeResponse(200, body, CacheStatus.HIT),
                     second.result());
-            Expect.equal("edge", "The answer without a cookie", new EdgeResponse(403, null, CacheStatus.NONE),
+            Require.equal("edge", "The answer without a cookie", new EdgeResponse(403, null, CacheStatus.NONE),
                     stranger.result());
         });
     }
@@ -211,12 +216,12 @@ final class MusicStreamingTest {
                 return service.read(session, "p");
             });
             world.runToRest();
-            Expect.equal(
+            Require.equal(
                     "playlist",
                     "The playlist",
                     List.of(new Item("a", "s1"), new Item("c", "s3"), new Item("b", "s2")),
                     read.result().items());
-            Expect.equal("playlist", "Its revision", 2L, read.result().revision());
+            Require.equal("playlist", "Its revision", 2L, read.result().revision());
         });
     }
 
@@ -226,9 +231,9 @@ final class MusicStreamingTest {
         schedules.forEach(schedule -> {
             List<Integer> tracks = new ArrayList<>(List.of(1, 2, 3, 4, 5));
             List<Integer> order = new ArrayList<>(solution.shuffle().of(tracks, schedule.stream("shuffle")));
-            Expect.equal("shuffle", "The list that was given", List.of(1, 2, 3, 4, 5), tracks);
+            Require.equal("shuffle", "The list that was given", List.of(1, 2, 3, 4, 5), tracks);
             order.sort(null);
-            Expect.equal("shuffle", "The shuffled list, sorted", tracks, order);
+            Require.equal("shuffle", "The shuffled list, sorted", tracks, order);
         });
     }
 
@@ -240,21 +245,21 @@ final class MusicStreamingTest {
         Song song = new Song("1", "\u0110\u01b0\u1eddng v\u1ec1 nh\u00e0", "V\u00fc", 5);
         search.upsert(song);
         search.upsert(new Song("2", "Duong", "Somebody", 9));
-        Expect.equal("search", "What is found for 'duong ve nh'", List.of(song), search.search("duong ve nh", 10, 0));
-        Expect.equal("search", "What is found for 'VU DU'", List.of(song), search.search("VU DU", 10, 0));
+        Require.equal("search", "What is found for 'duong ve nh'", List.of(song), search.search("duong ve nh", 10, 0));
+        Require.equal("search", "What is found for 'VU DU'", List.of(song), search.search("VU DU", 10, 0));
     }
 
     @Test
     @Check(id = "P11", title = "31 seconds are a play", hint = "Count while it plays.")
     void counts(MusicSolution solution) {
         PlayCounter plays = solution.plays();
-        Expect.equal("plays", "The first event", Optional.empty(),
+        Require.equal("plays", "The first event", Optional.empty(),
                 plays.accept(new PlayEvent.Started("p", 1, 1_000, "u", "s", 200_000)));
-        Expect.equal("plays", "A pause after 20 s", Optional.empty(),
+        Require.equal("plays", "A pause after 20 s", Optional.empty(),
                 plays.accept(new PlayEvent.Paused("p", 2, 21_000)));
-        Expect.equal("plays", "Going on a minute later", Optional.empty(),
+        Require.equal("plays", "Going on a minute later", Optional.empty(),
                 plays.accept(new PlayEvent.Resumed("p", 3, 81_000)));
-        Expect.equal("plays", "The end 11 s later", Optional.of(new CountedPlay("p", "u", "s")),
+        Require.equal("plays", "The end 11 s later", Optional.of(new CountedPlay("p", "u", "s")),
                 plays.accept(new PlayEvent.Ended("p", 4, 92_000)));
     }
 
@@ -262,7 +267,9 @@ final class MusicStreamingTest {
     @Check(id = "P12", title = "A song at 128 kbit/s: 3 MB are 187.5 s", hint = "A byte has eight bits.")
     void estimates(MusicSolution solution) {
         double seconds = solution.estimates().songSeconds(3_000_000, 128);
-        Expect.that("estimate", seconds > 185 && seconds < 190, "3 MB at 128 kbit/s are said to play " + seconds
+        Require.that("estimate", seconds > 185 && seconds < 190,
+                "The estimate of a song's length was outside its tolerance.",
+                "3 MB at 128 kbit/s are said to play " + seconds
                 + " s.");
     }
 }

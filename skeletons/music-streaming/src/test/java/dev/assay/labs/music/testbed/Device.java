@@ -28,6 +28,9 @@ public final class Device implements PlayerContext {
     private static final long LEAST_WAIT_MS = 500;
     private static final long FIFTH_WAIT_MS = 4_000;
     private static final long MOST_WAIT_MS = 8_000;
+    /** With a timer that ticks, waits that have stopped growing differ by up to this much. */
+    private static final long TICK_MS = 150;
+
     private static final long PROBE_EVERY_MS = 250;
     private static final int MOST_EVENTS = 200_000;
 
@@ -158,7 +161,9 @@ public final class Device implements PlayerContext {
         missing.clear();
         player.onSeek(positionMs);
         if (!hasFailed && bufferedMs > 0) {
-            throw new Violation("flush", "After a seek to " + positionMs + " ms the listener still hears " + bufferedMs
+            throw Violation.of("flush",
+                    "After a seek, the player had not flushed what was buffered before.",
+                    "After a seek to " + positionMs + " ms the listener still hears " + bufferedMs
                     + " ms of what was buffered before.");
         }
         look();
@@ -192,14 +197,16 @@ public final class Device implements PlayerContext {
             if (event.isForPlayer()) {
                 beforeEvent.accept(playerEvents++);
                 if (++events > MOST_EVENTS) {
-                    throw new Violation("livelock", "After " + MOST_EVENTS + " events the track has not ended.");
+                    throw Violation.of("livelock", "After " + MOST_EVENTS + " events the track has not ended.");
                 }
             }
             event.action().run();
             look();
         }
         if (!isOver()) {
-            throw new Violation("progress", "After " + now / 1_000 + " s the track has not ended: segment " + next
+            throw Violation.of("progress",
+                    "The track never ended: a segment was not appended.",
+                    "After " + now / 1_000 + " s the track has not ended: segment " + next
                     + " of " + segments
                     + " is missing.");
         }
@@ -213,6 +220,11 @@ public final class Device implements PlayerContext {
 
     private boolean isOver() {
         return hasFailed || next >= segments && inFlight == null && (bufferedMs == 0 || !isPaused);
+    }
+
+    /** The id of the fetch that is in flight and has not been overtaken by a seek; -1 if there is none. */
+    public long currentFetch() {
+        return inFlight == null || inFlight.isStale ? -1 : inFlight.id;
     }
 
     /** How many events the player has heard of. */
@@ -266,7 +278,8 @@ public final class Device implements PlayerContext {
         } else if (freeSinceMs < 0) {
             freeSinceMs = now;
         } else if (now - freeSinceMs > MOST_IDLE_MS) {
-            throw new Violation("progress",
+            throw Violation.of("progress",
+                    "The player did not fetch for more than a second although nothing hindered it.",
                     "For more than a second nothing hinders the player, and it does not fetch segment " + next
                     + " (" + bufferedMs + " ms are buffered).");
         }
@@ -315,10 +328,14 @@ public final class Device implements PlayerContext {
             throw new IllegalStateException("a fetch is under way");
         }
         if (hasFailed) {
-            throw new Violation("failed", "After fail() segment " + segment + " is fetched.");
+            throw Violation.of("failed",
+                    "The player fetched a segment after it had called fail.",
+                    "After fail() segment " + segment + " is fetched.");
         }
         if (bufferedMs + segmentMs(segment) > config.maxBufferMs()) {
-            throw new Violation("buffer", "Segment " + segment + " is fetched with " + bufferedMs
+            throw Violation.of("buffer",
+                    "The player fetched a segment for which the buffer had no room.",
+                    "Segment " + segment + " is fetched with " + bufferedMs
                     + " ms buffered; the buffer holds "
                     + config.maxBufferMs() + " ms.");
         }
@@ -338,23 +355,30 @@ public final class Device implements PlayerContext {
 
     private void judgeWait(int rendition, int segment) {
         if (missing.getOrDefault(segment, Set.of()).contains(rendition)) {
-            throw new Violation("missing", "Segment " + segment + " is not there at rendition " + rendition
+            throw Violation.of("missing",
+                    "The player fetched a rendition of a segment again after NOT_FOUND.",
+                    "Segment " + segment + " is not there at rendition " + rendition
                     + ", and is asked for there again.");
         }
         if (failuresInRow == 0) {
             return;
         }
         if (failuresInRow >= 2 && rendition != lowestThere(segment)) {
-            throw new Violation("lowest", "After " + failuresInRow + " failures in a row rendition " + rendition
+            throw Violation.of("lowest",
+                    "After two failures in a row, the player did not fetch the lowest rendition that exists.",
+                    "After " + failuresInRow + " failures in a row rendition " + rendition
                     + " is fetched.");
         }
         if (failedAtMs < 0) {
             return;
         }
         long wait = now - failedAtMs;
-        long least = Math.max(lastWaitMs, failuresInRow >= 5 ? FIFTH_WAIT_MS : LEAST_WAIT_MS);
+        long before = lastWaitMs >= FIFTH_WAIT_MS ? lastWaitMs - TICK_MS : lastWaitMs;
+        long least = Math.max(before, failuresInRow >= 5 ? FIFTH_WAIT_MS : LEAST_WAIT_MS);
         if (wait < least || wait > MOST_WAIT_MS) {
-            throw new Violation("retry", "After failure " + failuresInRow + " in a row the player asks again after "
+            throw Violation.of("retry",
+                    "The wait after a failed fetch was too short, too long, or shorter than the wait before.",
+                    "After failure " + failuresInRow + " in a row the player asks again after "
                     + wait + " ms; it must be "
                     + least + " to " + MOST_WAIT_MS + " ms.");
         }
@@ -434,19 +458,27 @@ public final class Device implements PlayerContext {
         Fetch fetch = fetches.values().stream().filter(any -> checksum(any.id) == data
                 .checksum()).findFirst().orElse(null);
         if (hasFailed) {
-            throw new Violation("failed", "After fail() segment " + data.segment() + " is appended.");
+            throw Violation.of("failed",
+                    "The player appended a segment after it had called fail.",
+                    "After fail() segment " + data.segment() + " is appended.");
         }
         if (fetch == null || fetch.segment != data.segment()) {
-            throw new Violation("append", "What is appended as segment " + data.segment()
+            throw Violation.of("append",
+                    "The player appended a segment that did not come from the network.",
+                    "What is appended as segment " + data.segment()
                     + " did not come from the network.");
         }
         if (!fetch.isDelivered) {
-            throw new Violation("stale", "The answer to the fetch of segment " + data.segment() + " that was begun at "
+            throw Violation.of("stale",
+                    "The player appended the answer to a fetch that was cancelled or overtaken by a seek.",
+                    "The answer to the fetch of segment " + data.segment() + " that was begun at "
                     + fetch.beganMs
                     + " ms, and cancelled or overtaken by a seek since, is appended.");
         }
         if (data.segment() != next) {
-            throw new Violation("order", "Segment " + data.segment() + " is appended where segment " + next
+            throw Violation.of("order",
+                    "The player appended a segment out of order.",
+                    "Segment " + data.segment() + " is appended where segment " + next
                     + " belongs.");
         }
         bufferedMs += segmentMs(next) - offsetMs;
@@ -454,7 +486,9 @@ public final class Device implements PlayerContext {
         next++;
         appended++;
         if (bufferedMs > config.maxBufferMs()) {
-            throw new Violation("buffer", bufferedMs + " ms are buffered; the buffer holds " + config.maxBufferMs()
+            throw Violation.of("buffer",
+                    "The buffer held more than maxBufferMs.",
+                    bufferedMs + " ms are buffered; the buffer holds " + config.maxBufferMs()
                     + " ms.");
         }
     }
@@ -481,11 +515,15 @@ public final class Device implements PlayerContext {
     public void fail(String reason) {
         String due = "segment " + next + " unavailable";
         if (missing.getOrDefault(next, Set.of()).size() < renditions()) {
-            throw new Violation("fail", "The player gives the track up (\"" + reason + "\"), and segment " + next
+            throw Violation.of("fail",
+                    "The player gave the track up although a rendition of the segment might still exist.",
+                    "The player gives the track up (\"" + reason + "\"), and segment " + next
                     + " may still be there.");
         }
         if (!due.equals(reason)) {
-            throw new Violation("fail", "The reason must be \"" + due + "\", but is \"" + reason + "\".");
+            throw Violation.of("fail",
+                    "The reason given to fail did not have the form that the contract requires.",
+                    "The reason must be \"" + due + "\", but is \"" + reason + "\".");
         }
         hasFailed = true;
         failure = reason;

@@ -96,7 +96,9 @@ public final class Listening {
 
     private static int checked(AbrConfig config, int rendition) {
         if (rendition < 0 || rendition >= config.kbps().size()) {
-            throw new Violation("abr", "choose() gives " + rendition + "; there are renditions 0 to "
+            throw Violation.of("abr",
+                    "choose returned a rendition that does not exist.",
+                    "choose() gives " + rendition + "; there are renditions 0 to "
                     + (config.kbps().size() - 1) + ".");
         }
         return rendition;

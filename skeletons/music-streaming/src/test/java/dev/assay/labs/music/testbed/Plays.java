@@ -1,16 +1,19 @@
 package dev.assay.labs.music.testbed;
 
-import dev.assay.exam.Expect;
+import dev.assay.exam.Require;
 import dev.assay.exam.play.ClientMoves;
 import dev.assay.exam.play.Playground;
 import dev.assay.exam.protocol.PreparedPlay;
 import dev.assay.labs.music.MusicSolution;
 import dev.assay.labs.music.SongStatus;
+import dev.assay.labs.music.TranscodeJob;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.World;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
 
 /** For {@code assay explore}: two workers that publish songs from one queue. */
 public final class Plays implements Playground<MusicSolution> {
@@ -21,16 +24,22 @@ public final class Plays implements Playground<MusicSolution> {
         Studio studio = new Studio(solution, solution.hlsWriter(), world);
         studio.worker("w0");
         studio.worker("w1");
-        List<String> songs = new ArrayList<>();
-        clients.request("upload a song", () -> {
-            songs.add("s" + (songs.size() + 1));
-            studio.queue().add(studio.uploaded(songs.getLast(), 1, "la la "));
-        });
+        Map<TranscodeJob, SongStatus> jobs = new LinkedHashMap<>();
+        BiConsumer<String, SongStatus> upload = (sound, due) -> {
+            TranscodeJob job = studio.uploaded("s" + (jobs.size() + 1), 1, sound);
+            jobs.put(job, due);
+            studio.queue().add(job);
+        };
+        clients.request("upload a song", () -> upload.accept("la la ", SongStatus.READY));
+        clients.request("upload noise", () -> upload.accept(Studio.NOISE, SongStatus.FAILED));
+        clients.request(
+                "repeat the last job",
+                () -> !jobs.isEmpty(),
+                () -> studio.queue().add(List.copyOf(jobs.keySet()).getLast()));
         clients.check("every song is published", () -> {
             world.runUntil(() -> studio.queue().size() == 0, 120_000);
-            for (String song : songs) {
-                Expect.equal("published", "The song's status", SongStatus.READY, studio.song(song).status());
-            }
+            jobs.forEach((job, due) ->
+                    Require.equal("published", "The song's status", due, studio.song(job.songId()).status()));
         });
     }
 

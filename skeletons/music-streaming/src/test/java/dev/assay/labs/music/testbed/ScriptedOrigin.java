@@ -74,7 +74,9 @@ public final class ScriptedOrigin implements Origin {
     @Override
     public OriginResponse fetch(String path, Optional<String> ifNoneMatch) {
         if (!underWay.add(path)) {
-            throw new Violation("coalesce", "Two fetches of " + path + " are under way at the same time.");
+            throw Violation.of("coalesce",
+                    "Two fetches of one path were in flight at the same time.",
+                    "Two fetches of " + path + " are under way at the same time.");
         }
         fetches.merge(path, 1, Integer::sum);
         try {

@@ -174,28 +174,38 @@ public final class Studio {
 
     private void witness(SimulatedStore.Change change) {
         if (change.after() == null) {
-            throw new Violation("catalog", "The song " + change.id() + " is deleted.");
+            throw Violation.of("catalog",
+                    "A worker deleted a song from the catalogue.",
+                    "The song " + change.id() + " is deleted.");
         }
         SongRow after = (SongRow) change.after().value();
         SongRow before = change.before() == null ? after : (SongRow) change.before().value();
         boolean isUpload = after.latestRevision() > before.latestRevision() && after.status() == SongStatus.PROCESSING
                 && after.readyRevision() == before.readyRevision();
         if (!isUpload && after.latestRevision() != before.latestRevision()) {
-            throw new Violation("latest", "A worker changes the latest revision of " + change.id() + " from "
+            throw Violation.of("latest",
+                    "A worker changed the latest revision of a song.",
+                    "A worker changes the latest revision of " + change.id() + " from "
                     + before.latestRevision() + " to "
                     + after.latestRevision() + ".");
         }
         if (after.readyRevision() < before.readyRevision()) {
-            throw new Violation("monotone", "Revision " + after.readyRevision() + " of " + change.id()
+            throw Violation.of("monotone",
+                    "The ready revision of a song decreased.",
+                    "Revision " + after.readyRevision() + " of " + change.id()
                     + " replaces revision "
                     + before.readyRevision() + ".");
         }
         if (after.status() == SongStatus.FAILED && after.readyRevision() == after.latestRevision()) {
-            throw new Violation("status", "FAILED is written over revision " + after.readyRevision() + " of "
+            throw Violation.of("status",
+                    "A worker wrote FAILED for a revision that was ready.",
+                    "FAILED is written over revision " + after.readyRevision() + " of "
                     + change.id() + ", which is READY.");
         }
         if (after.status() == SongStatus.READY && after.readyRevision() != after.latestRevision()) {
-            throw new Violation("status", change.id() + " is said to be READY at revision " + after.latestRevision()
+            throw Violation.of("status",
+                    "A song was marked READY although its latest revision was not the ready one.",
+                    change.id() + " is said to be READY at revision " + after.latestRevision()
                     + ", but what is ready is revision "
                     + after.readyRevision() + ".");
         }
@@ -208,7 +218,9 @@ public final class Studio {
     public void requirePublished(String song, SongRow row) {
         String folder = "hls/" + song + "/r" + row.readyRevision() + "/";
         if (!row.masterUri().equals(folder + "master.m3u8")) {
-            throw new Violation("master", "The master of revision " + row.readyRevision() + " is said to be "
+            throw Violation.of("master",
+                    "The masterUri of a song was not the master playlist of its ready revision.",
+                    "The master of revision " + row.readyRevision() + " is said to be "
                     + row.masterUri() + ".");
         }
         String sound = blobs.bytes("uploads/" + song + "/" + row.readyRevision())
@@ -216,11 +228,15 @@ public final class Studio {
         new Tape(writer).published(folder, sound).forEach((key, bytes) -> {
             Optional<byte[]> there = blobs.bytes(key);
             if (there.isEmpty()) {
-                throw new Violation("published", song + " is ready at revision " + row.readyRevision() + ", but " + key
+                throw Violation.of("published",
+                        "A revision was ready while one of its playlists or segments was missing.",
+                        song + " is ready at revision " + row.readyRevision() + ", but " + key
                         + " is missing.");
             }
             if (!Arrays.equals(bytes, there.get())) {
-                throw new Violation("published", song + " is ready at revision " + row.readyRevision() + ", but " + key
+                throw Violation.of("published",
+                        "A revision was ready while one of its playlists or segments had the wrong content.",
+                        song + " is ready at revision " + row.readyRevision() + ", but " + key
                         + " is not what it should be: " + excerpt(there.get()));
             }
         });

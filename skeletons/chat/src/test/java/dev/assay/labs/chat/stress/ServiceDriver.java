@@ -1,0 +1,549 @@
+package dev.assay.labs.chat.stress;
+
+import dev.assay.exam.Require;
+import dev.assay.labs.chat.ChatConfig;
+import dev.assay.labs.chat.ChatPorts;
+import dev.assay.labs.chat.ChatService;
+import dev.assay.labs.chat.ChatSolution;
+import dev.assay.labs.chat.Frame;
+import dev.assay.labs.chat.Kind;
+import dev.assay.labs.chat.Message;
+import dev.assay.labs.chat.Names;
+import dev.assay.labs.chat.Reply;
+import dev.assay.labs.chat.Tick;
+import dev.assay.labs.chat.testbed.Messenger;
+import dev.assay.simulator.Draw;
+import dev.assay.simulator.RandomStream;
+import dev.assay.simulator.Schedule;
+import dev.assay.simulator.Violation;
+import dev.assay.simulator.service.Fault;
+import dev.assay.simulator.service.Faults;
+import dev.assay.simulator.service.PlainData;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/** Sends requests to five servers and compares replies, pages, heads, ticks and pushes with a {@link ServiceModel}. */
+final class ServiceDriver {
+    /** The one server that runs no fan-out, so that all its port calls belong to requests. */
+    private static final int PLAIN = 4;
+
+    private static final long PUSH_MILLIS = 15_000;
+    private static final int MAX_TRIES = 40;
+
+    private final Messenger messenger;
+    private final Draws draws;
+    private final Connections connections;
+    private final RandomStream routes;
+    private final Map<String, Long> acceptedAt = new HashMap<>();
+    private ServiceModel model;
+    private int plainCalls;
+    private boolean isRacing;
+    private int faultyCall = -1;
+    private Fault fault = Faults.NONE;
+
+    /** Whether a request has met a fault. From then on its push may be missing, or arrive late. */
+    private boolean hasFailed;
+
+    ServiceDriver(ChatSolution solution, ChatConfig config, Schedule schedule) {
+        Faults faults = call -> call.instance().equals("s" + PLAIN) && plainCalls++ == faultyCall ? fault : Faults.NONE;
+        messenger = new Messenger(
+                Messenger.Setup.of(solution, solution)
+                        .withServers(0L, 0L, 0L, 0L, 0L)
+                        .withConfig(config)
+                        .withFaults(faults),
+                schedule);
+        draws = new Draws(config, schedule.stream("names"));
+        connections = new Connections(messenger);
+        routes = schedule.stream("routes");
+        model = new ServiceModel(config);
+        apply(draws.create("g", Draws.OWNER, draws.users().subList(1, 2)));
+    }
+
+    /** One request of any kind, or some time without any. */
+    void step(RandomStream random) {
+        int kind = random.nextInt(20);
+        if (kind < 9) {
+            apply(draws.change(random, model, false));
+        } else if (kind < 12) {
+            sync(random, () -> {});
+        } else if (kind < 14) {
+            String conversation = draws.conversation(random);
+            receipt(conversation, Draws.seq(random, model.last(conversation)));
+        } else if (kind < 16) {
+            beat(random, () -> {});
+        } else if (kind < 18) {
+            connect(random);
+        } else if (kind < 19) {
+            presence(draws.user(random));
+        } else {
+            long offlineMillis = messenger.config().offlineMillis();
+            messenger.world().runFor(Draw.from(random, List.of(1_000L, offlineMillis - 2_000, offlineMillis + 1)));
+            draws.users().forEach(this::presence);
+        }
+    }
+
+    /** A request meets a fault at one of its port calls, and is retried. */
+    void stepWithFault(RandomStream random) {
+        hasFailed = true;
+        strike(random.nextInt(9), random.chance(200) ? new Fault.Refused() : Draw.from(random, Fault.COMMON));
+        apply(draws.change(random, model, false));
+        faultyCall = -1;
+        requireTranscripts("a request that met a fault and was retried");
+    }
+
+    /** A request pauses before one of its port calls while others run. */
+    void race(RandomStream random) {
+        List<ServiceModel.Change> others = new ArrayList<>();
+        String user = Draw.from(random, draws.users().subList(1, 3));
+        if (random.chance(400)) {
+            others.add(Draws.membership(Kind.LEFT, Draws.OWNER, "c-g", user));
+        }
+        others.add(random.chance(400) ? freshMessage(random) : draws.change(random, model, true));
+        strike(random.nextInt(7), new Fault.Pause(300));
+        switch (random.nextInt(5)) {
+            case 0 -> sync(random, () -> others.forEach(this::applyQuietly));
+            case 1 -> beat(random, () -> others.forEach(this::applyQuietly));
+            default -> race(draws.change(random, model, true), others);
+        }
+        isRacing = false;
+        messenger.world().runFor(1_000);
+        requireNoLeaks();
+    }
+
+    /** Fan-out loses its server or the store while a message is on its way. */
+    void outage(RandomStream random) {
+        ServiceModel.Change message = freshMessage(random);
+        boolean isCrash = random.chance(500);
+        if (isCrash) {
+            messenger.server(ChatPorts.FANOUT.partitionOf("c-g")).crash();
+        }
+        apply(message, () -> {
+            if (!isCrash) {
+                messenger.store().isDown(now(), now() + 1_500);
+            }
+        });
+        messenger.world().runFor(3_500);
+    }
+
+    /** More members and more conversations than a small scan returns. */
+    void crowd(RandomStream random) {
+        int size = messenger.config().maxMembers();
+        List<String> members = IntStream.range(1, size).mapToObj(i -> "m" + (1_000 + i)).toList();
+        applyQuietly(draws.create("crowd", Draws.OWNER, members));
+        applyQuietly(Draws.membership(Kind.JOINED, Draws.OWNER, "c-crowd", "late"));
+        apply(Draws.send(Draws.OWNER, "1", "c-crowd", "to-all", "hi"));
+        for (String member : members) {
+            if (member.equals(members.getLast())) {
+                receipt("c-crowd", 1);
+            }
+            applyQuietly(Draws.mark(false, member, "1", "c-crowd", 1));
+            applyQuietly(draws.create("with-" + member, Draws.OWNER, List.of()));
+        }
+        receipt("c-crowd", 1);
+        beat(connections.draw(random, Draws.OWNER, "1"), () -> {});
+    }
+
+    /** Checks all messages, all ticks, and every user's presence. */
+    void finish() {
+        requireTranscripts("the last request");
+        model.messages().forEach(message -> receipt(message.conversation(), message.seq()));
+        draws.users().forEach(this::presence);
+        requireNoLeaks();
+    }
+
+    private ServiceModel.Change freshMessage(RandomStream random) {
+        return Draws.send(Draws.OWNER, "1", "c-g", "f" + random.nextInt(1_000_000), "hi");
+    }
+
+    private void strike(int call, Fault kind) {
+        faultyCall = plainCalls + call;
+        fault = kind;
+    }
+
+    private long now() {
+        return messenger.world().nowMillis();
+    }
+
+    /**
+     * Asks until a server answers. The first try goes to the plain server if a fault is waiting there.
+     *
+     * @param meanwhile runs during the first try, and its requests go to other servers
+     */
+    private <R> R ask(String what, Function<ChatService, R> call, Runnable meanwhile) {
+        int server = isRacing ? routes.nextInt(PLAIN) : faultyCall >= 0 ? PLAIN : routes.nextInt(PLAIN + 1);
+        var request = messenger.server(server).request(what, call);
+        if (faultyCall >= 0 && fault instanceof Fault.Pause) {
+            var first = request;
+            messenger.world().runUntil(() -> plainCalls > faultyCall || first.endedNanos() >= 0, 1_000);
+            faultyCall = -1;
+            isRacing = true;
+        }
+        meanwhile.run();
+        for (int tries = 1; tries <= MAX_TRIES; tries++) {
+            var current = request;
+            messenger.world().runUntil(() -> current.endedNanos() >= 0, 30_000);
+            if (request.isAnswered()) {
+                return PlainData.copy(request.result());
+            }
+            messenger.world().runFor(500);
+            request = messenger.server(routes.nextInt(PLAIN)).request(what, call);
+        }
+        throw Violation.of(
+                "answer", "A request got no answer although it was retried many times.", what + " got no answer.");
+    }
+
+    private void applyQuietly(ServiceModel.Change change) {
+        long since = now();
+        Reply reply = ask(change.toString(), change.real(), () -> {});
+        Reply expected = change.modelled().apply(model);
+        Require.that(
+                "reply",
+                fits(change, expected, reply),
+                "A reply was not what the contract requires after the requests before it.",
+                change + " answered " + reply + "; it should be "
+                        + (expected instanceof Reply.Accepted accepted ? "Accepted with seq "
+                                + accepted.seq() : expected)
+                        + ".");
+        requireTime(change, reply, since);
+    }
+
+    private void apply(ServiceModel.Change change) {
+        apply(change, () -> {});
+    }
+
+    /** Makes a request, and checks its reply, its port calls and its pushes. */
+    private void apply(ServiceModel.Change change, Runnable afterReply) {
+        requireNoLeaks();
+        int stored = model.messages().size();
+        int calls = plainCalls;
+        boolean isRead = change.name().equals("read") && change.modelled().apply(model.copy()) instanceof Reply.Done;
+        String conversation = isRead ? (String) change.arguments().get(2) : null;
+        String reader = isRead ? (String) change.arguments().get(0) : null;
+        long readBefore = model.readUpTo(reader, conversation);
+        applyQuietly(change);
+        afterReply.run();
+        if (hasFailed) {
+            return;
+        }
+        if (change.name().equals("send")) {
+            requireCalls(change.toString(), plainCalls - calls, 12);
+        }
+        if (model.messages().size() > stored) {
+            Message message = model.messages().getLast();
+            Set<String> audience = model.audience(message);
+            requirePushed(new Frame.Deliver(message), link -> audience.contains(link.user()), true);
+        } else if (isRead) {
+            long readUpTo = model.readUpTo(reader, conversation);
+            requirePushed(
+                    new Frame.ReadUpTo(conversation, readUpTo),
+                    link -> link.user().equals(reader) && !link.device().equals(change.arguments().get(1)),
+                    readUpTo > readBefore);
+        }
+    }
+
+    private static boolean fits(ServiceModel.Change change, Reply expected, Reply reply) {
+        if (expected instanceof Reply.Accepted wanted) {
+            return reply instanceof Reply.Accepted accepted && accepted.seq() == wanted.seq();
+        }
+        List<Reply> left = List.of(new Reply.Done(), new Reply.Rejected(Reply.Code.NOT_A_MEMBER));
+        boolean leaves = change.name().equals("remove")
+                && Objects.equals(change.arguments().getFirst(), change.arguments().getLast());
+        // The contract does not say which of these two reasons create looks for first.
+        boolean isEither = change.name().equals("create")
+                && expected.equals(new Reply.Rejected(Reply.Code.TOO_MANY_MEMBERS))
+                && new Reply.Rejected(Reply.Code.ID_REUSED).equals(reply);
+        return expected.equals(reply) || isEither || (leaves && reply != null && left.containsAll(List.of(expected,
+                reply)));
+    }
+
+    private void requireTime(ServiceModel.Change change, Reply reply, long sinceMillis) {
+        if (reply instanceof Reply.Accepted(long seq, long at)) {
+            Long first = acceptedAt.putIfAbsent(change.arguments().get(seq == 0 ? 0 : 2) + "/" + seq, at);
+            Require.that(
+                    "at",
+                    first == null ? sinceMillis <= at && at <= now() : first == at,
+                    "The time in Accepted was not the time at which the request was first accepted.",
+                    change + " answered " + reply + ", but it was first accepted "
+                            + (first == null ? "between " + sinceMillis + " and " + now() : "at " + first) + " ms.");
+        }
+    }
+
+    /** The replies and the stored messages must be those of some order, with the paused request at any place. */
+    private void race(ServiceModel.Change paused, List<ServiceModel.Change> others) {
+        long since = now();
+        List<Reply> replies = new ArrayList<>();
+        Reply reply = ask(
+                paused.toString(),
+                paused.real(),
+                () -> others.forEach(other -> replies.add(ask(other.toString(), other.real(), () -> {}))));
+        for (int place = 0; place <= others.size(); place++) {
+            List<ServiceModel.Change> order = new ArrayList<>(others);
+            List<Reply> answers = new ArrayList<>(replies);
+            order.add(place, paused);
+            answers.add(place, reply);
+            ServiceModel candidate = model.copy();
+            boolean explains = true;
+            for (int i = 0; i < order.size(); i++) {
+                explains &= fits(order.get(i), order.get(i).modelled().apply(candidate), answers.get(i));
+            }
+            if (explains && difference(candidate) == null) {
+                model = candidate;
+                for (int i = 0; i < order.size(); i++) {
+                    requireTime(order.get(i), answers.get(i), since);
+                }
+                long last = model.last("c-g");
+                LongStream.rangeClosed(Math.max(1, last - 2), last).forEach(seq -> receipt("c-g", seq));
+                return;
+            }
+        }
+        throw Violation.of(
+                "race",
+                "No order of some concurrent requests explains their replies and the stored messages.",
+                paused + " paused and then answered " + reply + ". Meanwhile " + others + " answered " + replies
+                        + ". No order of these requests explains the replies and the stored messages.");
+    }
+
+    private void requireTranscripts(String after) {
+        String difference = difference(model);
+        Require.that(
+                "I1",
+                difference == null,
+                "The stored messages were not those that the requests had to store.",
+                "After " + after + ", " + difference);
+    }
+
+    /** The first difference between the stored messages and a model's; null if there is none. */
+    private String difference(ServiceModel expected) {
+        for (String conversation : expected.conversations()) {
+            List<Message> wanted = expected.transcript(conversation);
+            List<Message> stored = messenger.audit().transcript(conversation, Draws.OWNER);
+            for (int i = 0; i < Math.max(wanted.size(), stored.size()); i++) {
+                Message want = i < wanted.size() ? wanted.get(i) : null;
+                Message have = i < stored.size() ? stored.get(i) : null;
+                if (have == null || !ServiceModel.timeless(have).equals(want) || have.at() <= 0 || have.at() > now()) {
+                    return "message " + (i + 1) + " of " + conversation + " is " + have + ". It should be " + want
+                            + ", with the time at which it was accepted.";
+                }
+            }
+        }
+        return null;
+    }
+
+    private void sync(RandomStream random, Runnable meanwhile) {
+        String user = draws.user(random);
+        String device = draws.device(random);
+        String conversation = draws.conversation(random);
+        long last = model.last(conversation);
+        long after = random.chance(300) ? 0 : Draws.seq(random, random.nextLong(0, last + 1));
+        String what = "sync" + Draws.inWords(Arrays.asList(user, device, conversation, after));
+        ServiceModel before = model.copy();
+        int calls = plainCalls;
+        Reply reply = ask(what, service -> service.sync(user, device, conversation, after), meanwhile);
+        Reply refusal = before.refusal(conversation, after >= 0 && ServiceModel.areNames(user, device));
+        if (refusal != null) {
+            if (refusal.equals(model.refusal(conversation, after >= 0 && ServiceModel.areNames(user, device)))) {
+                Require.equal("code", "The reply to sync", "The reply to " + what, refusal, reply);
+            }
+            return;
+        }
+        if (!(reply instanceof Reply.Page(List<Message> messages, long covered, boolean more))
+                || messages == null
+                || messages.stream().anyMatch(Objects::isNull)) {
+            throw Violation.of("API", "sync did not answer with a Page.", what + " answered " + reply + ".");
+        }
+        List<Message> visible = model.visible(user, conversation);
+        List<Message> wanted =
+                visible.stream().filter(message -> after < message.seq() && message.seq() <= covered).toList();
+        Predicate<Message> isLater = message -> message.seq() > Math.max(after, covered);
+        boolean isStranger = !model.participants(conversation).contains(user);
+        Require.that(
+                "page",
+                messages.stream().map(ServiceModel::timeless).toList().equals(wanted)
+                        && messages.size() <= messenger.config().pageSize()
+                        && covered >= Math.min(after, last)
+                        && covered <= Math.max(after, model.last(conversation))
+                        && (!isStranger || covered == after)
+                        && (more
+                                ? covered > after && visible.stream().anyMatch(isLater)
+                                : before.visible(user, conversation).stream().noneMatch(isLater)),
+                "A page did not have the messages, coveredUpTo and 'more' flag that the contract requires.",
+                what + " answered seqs " + messages.stream().map(Message::seq).toList() + ", coveredUpTo " + covered
+                        + " and more = " + more + ". The user " + (isStranger ? "was never a member and " : "")
+                        + "may see " + visible.stream().map(Message::seq).toList() + ", and pageSize is "
+                        + messenger.config().pageSize() + ".");
+        long stays = 1 + visible.stream().filter(one -> one.kind() == Kind.JOINED && one.body().equals(user)).count();
+        requireCalls(what, plainCalls - calls, 4 + stays + Math.ceilDiv(messages.size(), 50));
+    }
+
+    private static void requireCalls(String what, int calls, long limit) {
+        Require.that(
+                "calls",
+                calls <= limit,
+                "A request made more port calls than the contract allows.",
+                what + " made " + calls + " port calls; the limit is " + limit + ".");
+    }
+
+    private void beat(RandomStream random, Runnable meanwhile) {
+        beat(connections.draw(random, draws.user(random), draws.device(random)), meanwhile);
+    }
+
+    private void beat(Connections.Link link, Runnable meanwhile) {
+        String what = "beat" + Draws.inWords(Arrays.asList(link.user(), link.device(), link.name()));
+        messenger.world().runFor(1_000); // heads may lag behind messages that fan-out has yet to push
+        ServiceModel before = model.copy();
+        long since = now();
+        Reply reply = ask(what, service -> service.beat(link.user(), link.device(), link.name()), meanwhile);
+        if (!ServiceModel.areNames(link.user(), link.device(), link.name())) {
+            Require.equal(
+                    "code", "The reply to beat", "The reply to " + what, new Reply.Rejected(Reply.Code.INVALID), reply);
+            return;
+        }
+        connections.told(link, true, since);
+        if (!(reply instanceof Reply.Heads(List<Reply.Head> heads))
+                || heads == null
+                || heads.stream().anyMatch(Objects::isNull)) {
+            throw Violation.of("API", "beat did not answer with Heads.", what + " answered " + reply + ".");
+        }
+        List<Reply.Head> earliest = before.heads(link.user());
+        List<Reply.Head> latest = model.heads(link.user());
+        Require.that(
+                "heads",
+                areAtMost(earliest, heads) && areAtMost(heads, latest) && heads.size() <= latest.size(),
+                "The heads did not list the user's conversations with the newest visible and the last read message.",
+                what + " answered " + heads + "; they should be " + latest
+                        + (earliest.equals(latest) ? "." : ", or before the concurrent requests " + earliest + "."));
+        for (Message message : model.messages().subList(before.messages().size(), model.messages().size())) {
+            boolean isInHeads = areAtMost(List.of(new Reply.Head(message.conversation(), message.seq(), 0)), heads);
+            boolean isMember = model.members(message.conversation()).contains(link.user());
+            if (!hasFailed && !isInHeads && isMember && model.audience(message).contains(link.user())) {
+                awaitPush(new Frame.Deliver(message), link::equals);
+            }
+        }
+    }
+
+    private static boolean areAtMost(List<Reply.Head> lower, List<Reply.Head> upper) {
+        return lower.stream().allMatch(low -> upper.stream().anyMatch(high ->
+                Objects.equals(low.conversation(), high.conversation())
+                        && low.lastSeq() <= high.lastSeq()
+                        && low.readUpTo() <= high.readUpTo()));
+    }
+
+    private void connect(RandomStream random) {
+        Connections.Link link = connections.draw(random, draws.user(random), draws.device(random));
+        boolean opens = random.chance(550);
+        String name = opens ? "connected" : "disconnected";
+        String what = name + Draws.inWords(Arrays.asList(link.user(), link.device(), link.name()));
+        Function<ChatService, Boolean> call = service -> {
+            if (opens) {
+                service.connected(link.user(), link.device(), link.name());
+            } else {
+                service.disconnected(link.user(), link.device(), link.name());
+            }
+            return true;
+        };
+        long since = now();
+        if (ServiceModel.areNames(link.user(), link.device(), link.name())) {
+            ask(what, call, () -> {});
+            connections.told(link, opens, since);
+        } else {
+            requireRefused(name, what, call);
+        }
+        presence(link.user());
+    }
+
+    private void presence(String user) {
+        String what = "presence" + Draws.inWords(Collections.singletonList(user));
+        if (Names.isName(user)) {
+            long since = now();
+            connections.requirePresence(user, ask(what, service -> service.presence(user), () -> {}), since);
+        } else {
+            requireRefused("presence", what, service -> service.presence(user));
+        }
+    }
+
+    private void receipt(String conversation, long seq) {
+        String what = "receipt" + Draws.inWords(Arrays.asList(conversation, seq));
+        if (Names.isName(conversation) && seq >= 0) {
+            Tick tick = ask(what, service -> service.receipt(conversation, seq), () -> {});
+            Require.equal("tick", "The tick of a message", what, model.tick(conversation, seq), tick);
+        } else {
+            requireRefused("receipt", what, service -> service.receipt(conversation, seq));
+        }
+    }
+
+    private void requireRefused(String method, String what, Function<ChatService, ?> call) {
+        Function<ChatService, Boolean> refused = service -> {
+            Require.refused(method, what, IllegalArgumentException.class, () -> {
+                Object unused = call.apply(service);
+            });
+            return true;
+        };
+        ask(what, refused, () -> {});
+    }
+
+    /** A frame reaches only open connections of its recipients; if it is due, it reaches all of them. */
+    private void requirePushed(Frame frame, Predicate<Connections.Link> isRecipient, boolean isDue) {
+        if (isDue) {
+            awaitPush(frame, isRecipient);
+        }
+        messenger.world().runFor(600);
+        for (Connections.Arrival arrival : connections.arrivals()) {
+            boolean isThis = frame instanceof Frame.ReadUpTo
+                    ? arrival.frame() instanceof Frame.ReadUpTo
+                    : frame.equals(timeless(arrival.frame()));
+            Require.that(
+                    "fan-out",
+                    !isThis
+                            || (frame.equals(timeless(arrival.frame()))
+                                    && isRecipient.test(arrival.link())
+                                    && connections.open().contains(arrival.link())),
+                    "A frame was pushed with the wrong content, or to a connection that is closed or not meant for it.",
+                    arrival.frame() + " was pushed to " + arrival.link() + ". Only " + frame + " may be pushed, to "
+                            + connections.open().stream().filter(isRecipient).toList() + ".");
+        }
+    }
+
+    private void awaitPush(Frame frame, Predicate<Connections.Link> isRecipient) {
+        for (Connections.Link link : connections.fresh().stream().filter(isRecipient).toList()) {
+            BooleanSupplier hasArrived = () -> connections.arrivals().stream()
+                    .anyMatch(arrival -> arrival.link().equals(link) && frame.equals(timeless(arrival.frame())));
+            Require.that(
+                    "fan-out",
+                    messenger.world().runUntil(hasArrived, PUSH_MILLIS),
+                    "A frame was not pushed to an open connection that had to get it.",
+                    frame + " was not pushed to the open connection " + link + ".");
+        }
+    }
+
+    /** Every message that has arrived is stored, and its recipient may see it. Clears the arrivals. */
+    private void requireNoLeaks() {
+        for (Connections.Arrival arrival : connections.arrivals()) {
+            if (timeless(arrival.frame()) instanceof Frame.Deliver(Message message)) {
+                Require.that(
+                        "I6",
+                        model.messages().contains(message) && model.audience(message).contains(arrival.link().user()),
+                        "A message was pushed that is not stored, or to a user who may not see it.",
+                        arrival.frame() + " was pushed to " + arrival.link() + ". It is not stored, or this user may"
+                                + " not see it.");
+            }
+        }
+        connections.arrivals().clear();
+    }
+
+    private static Record timeless(Record frame) {
+        return frame instanceof Frame.Deliver(Message message) && message != null
+                ? new Frame.Deliver(ServiceModel.timeless(message))
+                : frame;
+    }
+}

@@ -1,0 +1,71 @@
+package dev.assay.labs.filestorage.stress;
+
+import dev.assay.exam.Require;
+import dev.assay.kit.port.OutcomeUnknown;
+import dev.assay.kit.port.Unavailable;
+import dev.assay.labs.filestorage.DataPlane;
+import dev.assay.labs.filestorage.testbed.Cloud;
+import dev.assay.simulator.Draw;
+import dev.assay.simulator.RandomStream;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Chunks in memory. Each distinct call fails up to three times, without effect, before it works. */
+final class FlakyDataPlane implements DataPlane {
+    private static final int TRIES = 3;
+
+    private final RandomStream random;
+    private final Map<String, byte[]> stored = new HashMap<>();
+    private final Map<String, Integer> planned = new HashMap<>();
+    private final Map<String, Integer> failed = new HashMap<>();
+
+    FlakyDataPlane(RandomStream random) {
+        this.random = random;
+    }
+
+    /** Failures are drawn and counted again. */
+    void startUpload() {
+        planned.clear();
+        failed.clear();
+    }
+
+    boolean hasFailedThrice() {
+        return failed.containsValue(TRIES);
+    }
+
+    private void attempt(String call) {
+        int failures = failed.getOrDefault(call, 0);
+        Require.that("upload", failures < TRIES, "A call that had failed three times was tried again.");
+        if (failures < planned.computeIfAbsent(call, any -> Draw.oneOf(random, 0, 0, 0, 0, 1, 2, 2, TRIES))) {
+            failed.put(call, failures + 1);
+            throw random.chance(500) ? new Unavailable(call) : new OutcomeUnknown(call);
+        }
+    }
+
+    @Override
+    public Set<String> missing(String uploadId, List<String> hashes) {
+        attempt("missing " + hashes);
+        Set<String> missing = new TreeSet<>(hashes);
+        missing.removeAll(stored.keySet());
+        return missing;
+    }
+
+    @Override
+    public void putChunk(String uploadId, String hash, byte[] data) {
+        if (!Cloud.DIGEST.sha256(data).equals(hash)) {
+            throw new IllegalArgumentException("the chunk's bytes do not have the hash " + hash);
+        }
+        Require.that("J7", !stored.containsKey(hash), "An upload sent a chunk that was already stored.");
+        attempt("putChunk " + hash);
+        stored.put(hash, data.clone());
+    }
+
+    @Override
+    public Optional<byte[]> getChunk(String hash) {
+        return Optional.ofNullable(stored.get(hash)).map(byte[]::clone);
+    }
+}

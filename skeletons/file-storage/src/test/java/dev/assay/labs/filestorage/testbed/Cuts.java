@@ -1,0 +1,58 @@
+package dev.assay.labs.filestorage.testbed;
+
+import dev.assay.exam.Require;
+import dev.assay.labs.filestorage.Chunker;
+import dev.assay.simulator.RandomStream;
+
+/** Data for chunkers, and the rules for their cuts. */
+public final class Cuts {
+    private Cuts() {}
+
+    /** A chunker's cuts of a copy of the data. */
+    public static int[] cuts(Chunker chunker, byte[] data) {
+        int[] cuts = chunker.cuts(data.clone());
+        Require.that("API", cuts != null, "cuts answers null.");
+        return cuts.clone();
+    }
+
+    /** Requires cuts that cover the data with chunks of {@code min} to {@code max} bytes; {@code what} names it. */
+    public static void partition(String what, int[] cuts, int length, int min, int max) {
+        int from = 0;
+        for (int i = 0; i < cuts.length; i++) {
+            int size = cuts[i] - from;
+            Require.that("bounds", size > 0,
+                    "A chunk had no bytes: cuts must be strictly ascending.",
+                    "Chunk " + i + " of " + what + " has no bytes: it has " + size + ".");
+            Require.that(
+                    "bounds",
+                    size <= max,
+                    "A chunk was longer than the maximum.",
+                    "Chunk " + i + " of " + what + " is too long: " + size + " bytes, and at most " + max
+                            + " are allowed.");
+            Require.that(
+                    "bounds",
+                    size >= min || i == cuts.length - 1,
+                    "A chunk other than the last was shorter than the minimum.",
+                    "Chunk " + i + " of " + what + ", which is not the last, is too short: " + size
+                            + " bytes, and at least " + min + " are asked for.");
+            from = cuts[i];
+        }
+        Require.that("partition", length > 0 || from == 0, "The cuts of no data must be none.");
+        Require.that(
+                "partition",
+                from == length,
+                "The last cut was not at the end of the data.",
+                "The last cut of " + what + " is at " + from + ", and the data ends at " + length + ".");
+    }
+
+    /** Random bytes. */
+    public static byte[] random(RandomStream random, int length) {
+        byte[] data = new byte[length];
+        long state = random.nextBits();
+        for (int i = 0; i < length; i++) {
+            state = state * 6364136223846793005L + 1442695040888963407L;
+            data[i] = (byte) (state >>> 56);
+        }
+        return data;
+    }
+}

@@ -1,0 +1,145 @@
+package dev.assay.labs.filestorage.testbed;
+
+import dev.assay.exam.Require;
+import dev.assay.exam.Returned;
+import dev.assay.labs.filestorage.CopyPart;
+import dev.assay.labs.filestorage.FileChunk;
+import dev.assay.labs.filestorage.FileStorageSolution;
+import dev.assay.labs.filestorage.PartLimits;
+import dev.assay.labs.filestorage.PartOp;
+import dev.assay.labs.filestorage.UploadPart;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The rules for plans of uploads in parts. */
+public final class Plans {
+    private Plans() {}
+
+    /** The solution's plan. */
+    public static List<PartOp> plan(
+            FileStorageSolution solution, List<FileChunk> before, List<FileChunk> after, PartLimits limits) {
+        return Returned.list(
+                "A plan", PartOp.class, solution.partPlanner().plan(List.copyOf(before), List.copyOf(after), limits));
+    }
+
+    /** Requires a valid plan that sends only the chunks that the old file does not have. */
+    public static void exact(
+            FileStorageSolution solution, List<FileChunk> before, List<FileChunk> after, PartLimits limits) {
+        Set<String> known = new HashSet<>();
+        before.forEach(chunk -> known.add(chunk.hash()));
+        long least = after.stream().filter(chunk -> !known.contains(chunk.hash())).mapToLong(FileChunk::length).sum();
+        long sent = sent(plan(solution, before, after, limits), before, after, limits);
+        Require.that("plan", sent == least,
+                "A plan uploaded chunks that the old file has, although the limits allowed copying them.",
+                "The plan uploads " + sent + " bytes, " + least + " suffice.");
+    }
+
+    /** Requires that a plan keeps to the limits and makes the new file; how many bytes it sends. */
+    public static long sent(List<PartOp> plan, List<FileChunk> before, List<FileChunk> after, PartLimits limits) {
+        Require.that(
+                "plan",
+                plan.size() <= limits.maxParts(),
+                "A plan had more than maxParts parts.",
+                "The plan has " + plan.size() + " parts, " + limits.maxParts() + " are allowed.");
+        long total = length(before);
+        long wanted = length(after);
+        Cursor source = new Cursor(before);
+        Cursor target = new Cursor(after);
+        long at = 0;
+        long sent = 0;
+        for (int i = 0; i < plan.size(); i++) {
+            PartOp part = plan.get(i);
+            int number = i + 1;
+            Require.that(
+                    "plan",
+                    part.length() >= 1 && part.length() <= limits.maxPart(),
+                    "A part was empty or larger than maxPart.",
+                    "Part " + number + " has " + part.length() + " bytes; " + limits.maxPart() + " are allowed.");
+            Require.that(
+                    "plan",
+                    part.length() >= limits.minPart() || i == plan.size() - 1,
+                    "A part other than the last was smaller than minPart.",
+                    "Part " + number + " has " + part.length() + " bytes; only the last part may have fewer than "
+                            + limits.minPart() + ".");
+            Require.that(
+                    "plan",
+                    at + part.length() <= wanted,
+                    "A part went beyond the end of the new file.",
+                    "Part " + number + " goes beyond the end of the new file.");
+            if (part instanceof UploadPart upload) {
+                Require.that(
+                        "plan",
+                        upload.targetOffset() == at,
+                        "The targetOffset of an UploadPart was not the part's position in the new file.",
+                        "Part " + number + " is for offset " + upload.targetOffset() + ", but stands at " + at + ".");
+                sent += upload.length();
+            } else if (part instanceof CopyPart copy) {
+                Require.that("plan", copy.sourceOffset() >= 0 && copy.sourceOffset() + copy.length() <= total,
+                        "A CopyPart reached outside the old file.",
+                        "Part " + number + " copies what is not in the old file.");
+                target.to(at);
+                source.to(copy.sourceOffset());
+                for (long left = copy.length(); left > 0; ) {
+                    Require.that(
+                            "plan",
+                            source.chunk().hash().equals(target.chunk().hash()) && source.inner() == target.inner(),
+                            "A CopyPart copied other bytes than the new file has at its position.",
+                            "Part " + number + " copies other bytes than the new file has at " + target.at + ".");
+                    long step = Math.min(left, source.chunk().length() - source.inner());
+                    source.skip(step);
+                    target.skip(step);
+                    left -= step;
+                }
+            }
+            at += part.length();
+        }
+        Require.that(
+                "plan",
+                at == wanted,
+                "The parts did not add up to the length of the new file.",
+                "The parts make " + at + " bytes; the new file has " + wanted + ".");
+        return sent;
+    }
+
+    private static long length(List<FileChunk> file) {
+        return file.stream().mapToLong(FileChunk::length).sum();
+    }
+
+    /** Where in a file an offset lies. */
+    private static final class Cursor {
+        private final List<FileChunk> file;
+        private final long[] ends;
+        private int index;
+        private long at;
+
+        Cursor(List<FileChunk> file) {
+            this.file = file;
+            this.ends = new long[file.size()];
+            long end = 0;
+            for (int i = 0; i < ends.length; i++) {
+                end += file.get(i).length();
+                ends[i] = end;
+            }
+        }
+
+        void to(long offset) {
+            at = offset;
+            int found = Arrays.binarySearch(ends, offset);
+            index = found >= 0 ? found + 1 : -found - 1;
+        }
+
+        FileChunk chunk() {
+            return file.get(index);
+        }
+
+        long inner() {
+            return at - (ends[index] - chunk().length());
+        }
+
+        void skip(long bytes) {
+            to(at + bytes);
+        }
+    }
+}

@@ -1,0 +1,336 @@
+package dev.assay.labs.music.stress;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Part;
+import dev.assay.exam.Require;
+import dev.assay.exam.Returned;
+import dev.assay.exam.Schedules;
+import dev.assay.exam.Work;
+import dev.assay.labs.music.AudioFormat;
+import dev.assay.labs.music.CatalogSearch;
+import dev.assay.labs.music.HlsWriter;
+import dev.assay.labs.music.MusicSolution;
+import dev.assay.labs.music.PlayCounter;
+import dev.assay.labs.music.PlayEvent;
+import dev.assay.labs.music.Segment;
+import dev.assay.labs.music.Shuffle;
+import dev.assay.labs.music.Song;
+import dev.assay.labs.music.Variant;
+import dev.assay.labs.music.testbed.Alphabet;
+import dev.assay.labs.music.testbed.CacheRules;
+import dev.assay.labs.music.testbed.Crowd;
+import dev.assay.labs.music.testbed.StrictPlaylist;
+import dev.assay.simulator.Draw;
+import dev.assay.simulator.RandomStream;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Your playlist writer, cache, shuffle, search and play counter, with generated inputs. */
+@Part(id = Part.STRESS, title = "Stress")
+final class LibraryStress {
+    /** Spellings, and the words that a search must see in each. */
+    private static final List<Spelling> SPELLINGS = List.of(
+            new Spelling("Sun", "sun"),
+            new Spelling("SUNDAY", "sunday"),
+            new Spelling("s\u00fcn", "sun"),
+            new Spelling("Ca\u0301fe", "cafe"),
+            new Spelling("\u0110\u00eam", "dem"),
+            new Spelling("u2", "u2"),
+            new Spelling("42", "42"),
+            new Spelling("rock'n'roll", "rock n roll"),
+            new Spelling("\ud840\udc00x", "\ud840\udc00x"),
+            new Spelling("x", "x"),
+            new Spelling("?!", ""));
+
+    private record Spelling(String text, String words) {
+        static Spelling draw(RandomStream random) {
+            Spelling first = Draw.from(random, SPELLINGS);
+            if (random.chance(500)) {
+                return first;
+            }
+            Spelling rest = draw(random);
+            return new Spelling(first.text + Draw.oneOf(random, " ", "_", ", ") + rest.text, first.words + " "
+                    + rest.words);
+        }
+
+        List<String> list() {
+            return Arrays.stream(words.split(" ")).filter(word -> !word.isEmpty()).toList();
+        }
+    }
+
+    @Test
+    @Check(
+            id = "X1",
+            title = "Plans and durations for any format and target",
+            schedules = 40,
+            hint = "Whole frames that fit the target. Round the boundaries half up, not the durations.")
+    void plans(MusicSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("input");
+            HlsWriter writer = solution.hlsWriter();
+            AudioFormat format = new AudioFormat(Draw.scaled(random, 1, 768_000), Draw.scaled(random, 1, 65_536));
+            long target = Draw.scaled(random, 1, 3_600_000_000L);
+            long rate = format.sampleRate();
+            long frame = format.samplesPerFrame() * 1_000_000L; // its duration in microseconds, times the rate
+            long total = Draw.scaled(random, 1, Math.min(10_000_000, 200 * (1 + target * rate / frame)));
+            List<Integer> plan = Returned.list("A plan", Integer.class, writer.planSegments(total, format, target));
+            String input = total + " frames of " + format + " with a target of " + target + " us";
+            long sum = 0;
+            for (int i = 0; i < plan.size(); i++) {
+                long frames = plan.get(i);
+                boolean fits = frames == 1 || (frames > 1 && frames * frame <= target * rate);
+                Require.that(
+                        "plan",
+                        fits && (i == plan.size() - 1 || (frames + 1) * frame > target * rate),
+                        "A segment did not hold the largest number of frames that fits the target.",
+                        "Of " + input + ", segment " + i + " has " + frames + " frames.");
+                sum += frames;
+            }
+            Require.equal("plan", "The number of frames in a plan", "Of " + input + ", the frames planned", total, sum);
+            List<Long> durations = Returned.list("The durations", Long.class, writer.durationsMicros(plan, format));
+            Require.equal("durations", "The number of durations", plan.size(), durations.size());
+            BigDecimal exact = BigDecimal.ZERO;
+            long end = 0;
+            for (int i = 0; i < plan.size(); i++) {
+                exact = exact.add(BigDecimal.valueOf(plan.get(i) * frame));
+                end += durations.get(i);
+                Require.equal(
+                        "durations",
+                        "The sum of the durations up to a segment",
+                        "Of " + input + ", the sum of the durations up to segment " + i,
+                        exact.divide(BigDecimal.valueOf(rate), RoundingMode.HALF_UP).longValue(),
+                        end);
+            }
+            long frames = Draw.oneOf(random, 0L, -1L, 10_000_001L);
+            long micros = Draw.oneOf(random, 0L, -1L, 3_600_000_001L);
+            refused("A number of frames out of range", () -> writer.planSegments(frames, format, 3_600_000_000L));
+            refused("A target out of range", () -> writer.planSegments(1, format, micros));
+            refused("Durations of no segments", () -> writer.durationsMicros(List.of(), format));
+            refused("Durations of an empty segment", () -> writer.durationsMicros(List.of(1, 0), format));
+        });
+    }
+
+    @Test
+    @Check(
+            id = "X2",
+            title = "Playlists are read back as they were written, and invalid ones are refused",
+            schedules = 40,
+            hint = "See HlsWriter for every line.")
+    void playlists(MusicSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("input");
+            HlsWriter writer = solution.hlsWriter();
+            List<Segment> segments = new ArrayList<>();
+            List<Variant> variants = new ArrayList<>();
+            for (int i = random.nextInt(4); i >= 0; i--) {
+                String uri = "u" + Draw.text(random, "a/#%\u00e9 ", random.nextInt(4)) + i;
+                long halves = 500_000L * Draw.scaled(random, 0, 7_000);
+                segments.add(new Segment(uri, Math.max(1, halves + Draw.scaled(random, -1, 1_000))));
+                variants.add(new Variant(uri, 4 * Draw.scaled(random, 0, 500_000_000) + i + 1, "mp4a.40.2,x"));
+            }
+            StrictPlaylist.Media media = StrictPlaylist.media(writer.media(List.copyOf(segments)));
+            Require.equal("media", "The list of segments in a media playlist", segments, media.segments());
+            long longest = segments.stream().mapToLong(Segment::durationMicros).max().orElseThrow();
+            Require.equal(
+                    "target",
+                    "The target duration",
+                    "The target duration of " + segments,
+                    Math.max(1, Math.round(longest / 1e6)),
+                    media.targetSeconds());
+            Require.equal(
+                    "master",
+                    "The list of variants in a master playlist",
+                    variants.stream().sorted(Comparator.comparingInt(Variant::bandwidthBps)).toList(),
+                    StrictPlaylist.master(writer.master(List.copyOf(variants))));
+
+            String broken = new StringBuilder("ab").insert(random.nextInt(3), Draw.oneOf(random, "\n",
+                    "\r")).toString();
+            String uri = Draw.oneOf(random, null, "", " ", "#a", broken, broken);
+            String codecs = Draw.oneOf(random, null, "\"", "a\"b", broken);
+            refused("A segment with an invalid URI", () -> writer.media(List.of(segments.getFirst(), new Segment(uri,
+                    1))));
+            refused("A segment of 0 us", () -> writer.media(List.of(new Segment("a", 0))));
+            refused("A playlist of no segments", () -> writer.media(List.of()));
+            refused("A variant with an invalid URI", () -> writer.master(List.of(new Variant(uri, 1, "c"))));
+            refused("A variant with invalid codecs", () -> writer.master(List.of(new Variant("a", 1, codecs))));
+            refused("A variant with a bandwidth of 0", () -> writer.master(List.of(new Variant("a", 0, "c"))));
+            refused("A playlist of no variants", () -> writer.master(List.of()));
+        });
+    }
+
+    @Test
+    @Check(
+            id = "X3",
+            title = "A cache keeps to its capacity, stays fast, and resists a crawler",
+            hint = "See SegmentCache. A cache that admits every entry is emptied by a crawler.")
+    void cache(MusicSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("input");
+            for (int i = 0; i < 5; i++) {
+                CacheRules.exercise(solution, random);
+            }
+            refused("A capacity of 0", () -> solution.cache(0));
+            refused("get of null", () -> solution.cache(1).get(null));
+            refused("put of null", () -> solution.cache(1).put("p", null));
+            refused("put without a path", () -> solution.cache(1).put(null, CacheRules.entry("e", 1)));
+            requireSameCost("A request to a cache", CacheRules.work(solution, 100), CacheRules.work(solution, 1_000));
+            int[] asked = Crowd.changing(random.nextBits(), 40_000);
+            double share = (double) Crowd.hits(solution.cache(Crowd.CAPACITY), asked,
+                    Crowd.paths()) / Crowd.bestHits(asked);
+            // The target is an average over crowds. A single crowd may be some hundredths worse.
+            Require.that(
+                    "crawler",
+                    share >= 0.51,
+                    "The cache had too few hits while tastes changed and a crawler ran.",
+                    "While tastes changed and a crawler ran, the cache had " + Math.round(100 * share)
+                            + " % of the hits of a cache that knows the future. The target is 58 %.");
+        });
+    }
+
+    @Test
+    @Check(
+            id = "X4",
+            title = "A shuffle is a fair and repeatable permutation",
+            hint = "Exchange each place with one of those that are left, itself included.")
+    void shuffle(MusicSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("input");
+            Shuffle shuffle = solution.shuffle();
+            List<Integer> given = IntStream.range(0, Draw.scaled(random, 0, 60)).mapToObj(i -> i / 2).toList();
+            List<Integer> tracks = new ArrayList<>(given);
+            List<Integer> order = List.copyOf(shuffle.of(tracks, schedule.stream("shuffle")));
+            Require.equal("shuffle", "The list that was given", given, tracks);
+            Require.equal("shuffle", "The shuffled list, sorted,", given, order.stream().sorted().toList());
+            Require.equal(
+                    "shuffle",
+                    "A second shuffle with the same random numbers",
+                    order,
+                    shuffle.of(tracks, schedule.stream("shuffle")));
+            refused("A shuffle of null", () -> shuffle.of(null, random));
+            refused("A shuffle without random numbers", () -> shuffle.of(tracks, null));
+            Map<String, Integer> counts = new TreeMap<>();
+            for (int i = 0; i < 6_000; i++) {
+                counts.merge(String.join("", shuffle.of(List.of("A", "B", "C", "D"), random)), 1, Integer::sum);
+            }
+            // With 23 degrees of freedom, a fair shuffle exceeds 110 less than once in 10^11 runs.
+            double chiSquare = counts.values().stream().mapToDouble(count -> Math.pow(count - 250, 2) / 250).sum();
+            Require.that(
+                    "fair",
+                    counts.size() == 24 && chiSquare < 110,
+                    "The orders of four tracks were not equally likely.",
+                    "Each of the 24 orders should appear about 250 times in 6,000 shuffles. The counts are " + counts
+                            + ".");
+        });
+    }
+
+    @Test
+    @Check(
+            id = "X5",
+            title = "Searches while songs are added, replaced and removed",
+            schedules = 4,
+            hint = "Every word of a query but the last is a whole word. Begin with the rarest word.")
+    void search(MusicSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            CatalogSearch search = solution.search(new Alphabet());
+            Map<String, Song> songs = new TreeMap<>();
+            Map<String, List<String>> words = new TreeMap<>();
+            for (int step = 0; step < 100; step++) {
+                RandomStream random = schedule.stream("step", step);
+                String id = "s" + random.nextInt(15);
+                Spelling text = Spelling.draw(random);
+                int kind = schedule.choose(8, "step", step);
+                if (kind == 1) {
+                    search.remove(id);
+                    songs.remove(id);
+                } else if (kind == 2 || kind == 3) {
+                    Spelling artist = Spelling.draw(random);
+                    long popularity = Draw.oneOf(random, 0L, 1L, 1L, -1L, 1L << 32, Long.MIN_VALUE, Long.MAX_VALUE);
+                    songs.put(id, new Song(id, text.text(), artist.text(), popularity));
+                    words.put(id, Stream.concat(text.list().stream(), artist.list().stream()).toList());
+                    search.upsert(songs.get(id));
+                } else if (kind > 3) {
+                    Spelling query = random.chance(200) ? new Spelling(text.text() + " Su", text.words()
+                            + " su") : text;
+                    int limit = Draw.oneOf(random, 1, 2, 10, Integer.MAX_VALUE);
+                    int offset = Draw.oneOf(random, 0, 0, 0, 1, 2, Integer.MAX_VALUE);
+                    List<Song> expected = songs.values().stream()
+                            .filter(song -> matches(words.get(song.id()), query.list()))
+                            .sorted(Comparator.comparingLong(Song::popularity).reversed())
+                            .skip(offset)
+                            .limit(limit)
+                            .toList();
+                    String what = "The result of search(\"" + query.text() + "\", " + limit + ", " + offset + ")";
+                    Require.equal(
+                            "search", "The result of a search", what, expected, search.search(query.text(), limit,
+                                    offset));
+                }
+            }
+            refused("A search for null", () -> search.search(null, 1, 0));
+            refused("A limit of 0", () -> search.search("a", 0, 0));
+            refused("A negative offset", () -> search.search("a", 1, -1));
+            refused("upsert of null", () -> search.upsert(null));
+            refused("remove of null", () -> search.remove(null));
+            List<String> query = Draw.shuffled(schedule.stream("query"), List.of("common", "rare", "usual"));
+            requireSameCost("A search for " + query, work(solution, query, 30), work(solution, query, 300));
+        });
+    }
+
+    private static boolean matches(List<String> words, List<String> query) {
+        return !query.isEmpty()
+                && words.containsAll(query.subList(0, query.size() - 1))
+                && words.stream().anyMatch(word -> word.startsWith(query.getLast()));
+    }
+
+    /** The work of a search with one rare word among so many songs, as many others having been removed. */
+    private static Work work(MusicSolution solution, List<String> query, int songs) {
+        CatalogSearch search = solution.search(new Alphabet());
+        for (int i = 0; i < songs; i++) {
+            search.upsert(new Song("s" + i, "common usual", i == 0 ? "rare" : "other" + i, i));
+            search.upsert(new Song("gone", "rare" + i, "", i));
+            search.remove("gone");
+        }
+        search.search(String.join(" ", query), 10, 0); // an index may tidy up when it searches
+        return Work.of(() -> search.search(String.join(" ", query), 10, 0));
+    }
+
+    private static void requireSameCost(String what, Work small, Work large) {
+        Require.that(
+                "cost",
+                !small.isCounted() || large.stepsPerStepOf(small) <= 3,
+                "With ten times as many entries, an operation cost more than three times as much.",
+                what + " took " + small.steps() + " steps, and " + large.steps() + " with ten times as many entries.");
+    }
+
+    @Test
+    @Check(
+            id = "X6",
+            title = "Plays with pauses, jumps, repeated events and a clock that steps back",
+            schedules = 60,
+            hint = "Add up the time between events while the track plays, and report a play once.")
+    void plays(MusicSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("input");
+            PlayCounter counter = solution.plays();
+            List<Story> stories = List.of(new Story("p0", random), new Story("p1", random));
+            while (stories.stream().anyMatch(Story::hasNext)) {
+                Draw.from(random, stories).tellNext(counter);
+            }
+            refused("An event that is null", () -> counter.accept(null));
+            refused("An event without a play", () -> counter.accept(new PlayEvent.Ended(null, 1, 1)));
+            refused("A track of 0 ms", () -> counter.accept(new PlayEvent.Started("p", 1, 1, "u", "s", 0)));
+        });
+    }
+
+    private static void refused(String call, Runnable action) {
+        Require.refused(call, IllegalArgumentException.class, action);
+    }
+}

@@ -1,0 +1,247 @@
+package dev.assay.labs.music.testbed;
+
+import dev.assay.exam.Require;
+import dev.assay.kit.port.Replica;
+import dev.assay.labs.music.Add;
+import dev.assay.labs.music.Edit;
+import dev.assay.labs.music.Item;
+import dev.assay.labs.music.Move;
+import dev.assay.labs.music.MusicSolution;
+import dev.assay.labs.music.Playlist;
+import dev.assay.labs.music.PlaylistService;
+import dev.assay.labs.music.Remove;
+import dev.assay.labs.music.Session;
+import dev.assay.simulator.Violation;
+import dev.assay.simulator.service.Client;
+import dev.assay.simulator.service.Instance;
+import dev.assay.simulator.service.Request;
+import dev.assay.simulator.service.SimulatedReplica;
+import dev.assay.simulator.service.SimulatedStore;
+import dev.assay.simulator.service.World;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+
+/** A primary on which every revision of the playlist "p" is checked, replicas, and two instances of the service. */
+public final class PlaylistSite {
+    private final World world;
+    private final SimulatedStore primary;
+    private final List<SimulatedReplica> replicas = new ArrayList<>();
+    private final Instance[] instances;
+    private final PlaylistService[] services;
+    private final Map<String, List<Edit>> edits = new LinkedHashMap<>();
+    private final Map<String, Long> applied = new LinkedHashMap<>();
+    private final List<Playlist> history = new ArrayList<>(List.of(new Playlist(0, List.of(), List.of())));
+    private boolean isMadeEmpty;
+
+    /** Replicas lag behind the primary by what {@code lagMillis} gives for each write. */
+    public PlaylistSite(MusicSolution solution, World world, int replicaCount, LongSupplier lagMillis) {
+        this.world = world;
+        this.primary = new SimulatedStore(world, "primary");
+        primary.onCommit(changes -> changes.forEach(this::witness));
+        for (int i = 0; i < replicaCount; i++) {
+            replicas.add(new SimulatedReplica(world, primary, "replica" + i, lagMillis));
+        }
+        instances = new Instance[] {world.instance("i0"), world.instance("i1")};
+        services = new PlaylistService[2];
+        for (int i = 0; i < 2; i++) {
+            int number = i;
+            Runnable build = () -> services[number] = solution.playlists(primary, List.<Replica>copyOf(replicas));
+            build.run();
+            instances[i].whenDead(build);
+        }
+    }
+
+    private void witness(SimulatedStore.Change change) {
+        if (!change.id().equals("p")) {
+            return;
+        }
+        Playlist before = change.before() == null ? history.getFirst() : (Playlist) change.before().value();
+        Playlist after = (Playlist) change.after().value();
+        if (change.before() == null && after.equals(history.getFirst())) {
+            isMadeEmpty = true; // a row that says what its absence says
+            return;
+        }
+        if (after.revision() != before.revision() + 1) {
+            throw Violation.of("revision",
+                    "The revision of a playlist did not grow by exactly one.",
+                    "After revision " + before.revision() + " comes revision "
+                    + after.revision() + ".");
+        }
+        String op = after.recentOps().isEmpty() ? "" : after.recentOps().getLast();
+        if (!edits.containsKey(op) || before.recentOps().contains(op)) {
+            throw Violation.of("ops",
+                    "The last id in recentOps of a new revision was not that of the edit just applied.",
+                    "Revision " + after.revision() + " remembers the edits " + after.recentOps()
+                    + "; the last must be the one that "
+                    + "was applied.");
+        }
+        if (applied.putIfAbsent(op, after.revision()) != null) {
+            throw Violation.of("once",
+                    "An edit was applied twice.",
+                    "The edit " + op + " is applied twice.");
+        }
+        List<String> ops = new ArrayList<>(before.recentOps());
+        ops.add(op);
+        Require.equal("ops",
+                "The list recentOps of a new revision",
+                "The edits that revision " + after.revision() + " remembers",
+                ops.subList(Math.max(0, ops.size() - PlaylistService.MOST_RECENT_OPS), ops.size()),
+                after.recentOps());
+        Require.equal("items",
+                "The list of items after an edit",
+                "The items after " + edits.get(op), fold(before.items(), edits.get(op)),
+                after.items());
+        history.add(after);
+    }
+
+    /** A device edits through one of the instances, and asks again until it has an answer. */
+    public Client.Conversation<Long> edit(Client client, int[] instance, Session session, String op, List<Edit> what) {
+        edits.put(op, what);
+        return client.ask(() -> {
+            int number = instance[0]++ % 2;
+            return instances[number].begin("edit " + op, () -> services[number].edit(session, "p", op, what));
+        });
+    }
+
+    /** Begins to read the playlist through one of the instances. */
+    public Request<Playlist> read(int instance, Session session) {
+        return instances[instance].begin("read", () -> services[instance].read(session, "p"));
+    }
+
+    /** The world that all this is in. */
+    public World world() {
+        return world;
+    }
+
+    /** The primary database. */
+    public SimulatedStore primary() {
+        return primary;
+    }
+
+    /** A replica, from 0. */
+    public SimulatedReplica replica(int number) {
+        return replicas.get(number);
+    }
+
+    /** The machine of instance 0 or 1. */
+    public Instance instance(int number) {
+        return instances[number];
+    }
+
+    /** The service on that machine, in its present life. */
+    public PlaylistService service(int number) {
+        return services[number];
+    }
+
+    /** Declares an edit that a test sends to a service directly. */
+    public void announce(String op, List<Edit> what) {
+        edits.put(op, what);
+    }
+
+    /** How many revisions have been committed. */
+    public long revision() {
+        return history.size() - 1L;
+    }
+
+    /** Whether an edit has been committed. */
+    public boolean isApplied(String op) {
+        return applied.containsKey(op);
+    }
+
+    /** Requires that edits, given by their ids, were applied and answered with a revision that contains them. */
+    public void judge(Map<String, Client.Conversation<Long>> all) {
+        int acknowledged = 0;
+        for (Map.Entry<String, Client.Conversation<Long>> one : all.entrySet()) {
+            if (one.getValue().answer().isEmpty()) {
+                throw Violation.of("answer",
+                        "An edit was never answered although the client kept retrying.",
+                        "The edit " + one.getKey() + " was asked for "
+                        + one.getValue().tries().size() + " times and never answered.");
+            }
+            acknowledged++;
+            Long revision = applied.get(one.getKey());
+            if (revision == null) {
+                throw Violation.of("lost",
+                        "An edit was acknowledged but never applied.",
+                        acknowledged + " edits are acknowledged, among them " + one.getKey()
+                        + ", which was never applied.");
+            }
+            long said = one.getValue().answer().get();
+            if (said < revision || said >= history.size()) {
+                throw Violation.of("revision",
+                        "edit returned a revision that does not contain the edit, or does not exist.",
+                        "The edit " + one.getKey() + " is said to be in revision " + said
+                        + "; it is in those from " + revision + " on.");
+            }
+        }
+    }
+
+    /** Reads the playlist, which must exist, lets {@code waitMillis} pass, and checks the answer. */
+    public void look(int instance, Session session, long waitMillis) {
+        long seen = session.seen("p");
+        Request<Playlist> read = read(instance, session);
+        world.runFor(waitMillis);
+        Require.that("answer", read.isAnswered(),
+                "A read was not answered although the primary was working.",
+                "A read is not answered (" + read.state() + ").");
+        Playlist playlist = read.result();
+        if (playlist.revision() < seen) {
+            throw Violation.of("session",
+                    "A session read an older revision than it had already seen.",
+                    "A session that has seen revision " + seen + " reads revision "
+                    + playlist.revision() + ".");
+        }
+        Require.that("absent", playlist.revision() > 0 || isMadeEmpty,
+                "A playlist that is not at a replica yet is said not to be there.");
+        Require.equal("items",
+                "The list of items that a read returned for its revision",
+                "The items of revision " + playlist.revision() + " as they are read",
+                history.get((int) playlist.revision()).items(), playlist.items());
+        Require.that("session", session.seen("p") >= playlist.revision(),
+                "After a read, its session had not seen the revision that was returned.",
+                "A session that reads revision "
+                + playlist.revision()
+                + " has seen only revision " + session.seen("p") + ".");
+    }
+
+    /** What edits mean. */
+    private static List<Item> fold(List<Item> before, List<Edit> edits) {
+        List<Item> items = new ArrayList<>(before);
+        for (Edit edit : edits) {
+            switch (edit) {
+                case Add add -> {
+                    if (index(items, add.itemId()) < 0) {
+                        items.add(place(items, add.afterItemId()), new Item(add.itemId(), add.songId()));
+                    }
+                }
+                case Remove remove -> {
+                    int at = index(items, remove.itemId());
+                    if (at >= 0) {
+                        items.remove(at);
+                    }
+                }
+                case Move move -> {
+                    int at = index(items, move.itemId());
+                    if (at >= 0 && !move.itemId().equals(move.afterItemId())) {
+                        Item item = items.remove(at);
+                        items.add(place(items, move.afterItemId()), item);
+                    }
+                }
+            }
+        }
+        return items;
+    }
+
+    private static int place(List<Item> items, String after) {
+        int at = after == null ? -1 : index(items, after);
+        return after != null && at < 0 ? items.size() : at + 1;
+    }
+
+    private static int index(List<Item> items, String id) {
+        return IntStream.range(0, items.size()).filter(i -> items.get(i).itemId().equals(id)).findFirst().orElse(-1);
+    }
+}
