@@ -297,9 +297,12 @@ class OnClassPathTest {
             String message = assertThrows(IllegalStateException.class, () -> Submission.solution(type)).getMessage();
             assertTrue(message.contains(words), message);
         });
-        String message = assertThrows(
-                        IllegalStateException.class, () -> Submission.reference(GoodSolution.class))
-                .getMessage();
-        assertTrue(message.contains("an IDE has none"), message);
+    }
+
+    @Test
+    @DisplayName("open tests that ask for the reference get the student's own solution")
+    void reference() {
+        assertEquals(
+                Submission.solution(GoodSolution.class).getClass(), Submission.reference(GoodSolution.class).getClass());
     }
 }

@@ -23,6 +23,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Turns the text of a lab.json into a manifest, and says everything that is wrong with it at once. */
@@ -36,6 +38,10 @@ final class ManifestReader {
     private static final Set<String> PART = Set.of("id", "title", "points");
     private static final Set<String> TEST = Set.of(
             "id", "part", "title", "visibility", "points", "schedules", "hint", "feedback", "needs", "method");
+
+    private static final Pattern TRAILING_COMMA = Pattern.compile(",\\s*[}\\]]");
+    private static final Pattern STRING_OR_COMMENT =
+            Pattern.compile("(?s)\"(?:[^\"\\\\]++|\\\\.)*+\"|//[^\\n]*|/\\*.*?\\*/");
 
     private final String place;
     private final List<String> problems = new ArrayList<>();
@@ -62,7 +68,9 @@ final class ManifestReader {
     /** The file of an instructor's overrides, whose values are checked against each other elsewhere. */
     static Overrides overrides(Path file, String text, LabManifest lab) {
         ManifestReader reader = new ManifestReader(file.toString());
-        JsonObject object = parse(file.toString(), text);
+        // Instructors type this file, as they do a policy, so it may have comments too.
+        JsonObject object = parse(file.toString(), STRING_OR_COMMENT.matcher(text).replaceAll(found -> found.group()
+                .startsWith("/") ? found.group().replaceAll("[^\\n]", " ") : Matcher.quoteReplacement(found.group())));
         Fields fields = reader.new Fields(object, "the file", OVERRIDES, Set.of("parts", "off"));
         reader.require("schema", fields.string("schema"), Overrides.SCHEMA, "this grader reads");
         reader.require("lab", fields.string("lab"), lab.id(), "the lab is");
@@ -191,7 +199,8 @@ final class ManifestReader {
             // The library speaks to programmers who use it.
             String what = String.valueOf(e.getMessage()).lines().findFirst().orElse("")
                     .replaceFirst("Use JsonReader.* malformed JSON", "something is not written as JSON has it");
-            throw new InvalidLab(List.of("%s: is not JSON: %s".formatted(place, what)));
+            String hint = TRAILING_COMMA.matcher(text).find() ? "; remove the comma before the closing bracket" : "";
+            throw new InvalidLab(List.of("%s: is not JSON: %s%s".formatted(place, what, hint)));
         } catch (IOException e) {
             throw new InvalidLab(List.of("%s: cannot be read (%s)".formatted(place, e.getMessage())));
         }

@@ -58,6 +58,12 @@ class OverridesTest {
     }
 
     @Test
+    void comments_are_allowed_and_a_trailing_comma_is_named() throws IOException {
+        assertEquals(graded(", \"off\": [\"A3\"]"), graded(", // too hard\n\"off\": [\"A3\" /* \"A2\" */]"));
+        assertTrue(problems(", \"off\": [\"A3\",]").getFirst().endsWith("remove the comma before the closing bracket"));
+    }
+
+    @Test
     void weights_are_scaled_to_a_hundred_points_and_tests_share_their_part() throws IOException {
         LabManifest graded = graded(", \"parts\": { \"A\": 20 }");
         assertEquals(33_33, graded.part("A").points());

@@ -164,8 +164,7 @@ class ChildMainTest {
                 .finished("H10");
         assertEquals(Status.FAILED, finished.status());
         assertEquals(
-                "Your code lets OutcomeUnknown escape, the failure of a port. Calls of ports do fail; what then is your"
-                        + " code's decision.",
+                "Your code lets OutcomeUnknown escape. Calls of ports can fail, and your code has to handle that.",
                 finished.message());
     }
 
