@@ -110,7 +110,7 @@ public final class Verifier {
         if (options.seedFactor() == 1 && options.only().isEmpty() && lab.overrides().isEmpty()) {
             tests.idleTests(discovery.map(DiscoveredTests::keeps).orElse(Map.of()), matrix);
         }
-        if (options.only().isEmpty() || options.only().contains(Role.SKELETON.word())) {
+        if (options.seedFactor() == 1 && (options.only().isEmpty() || options.only().contains(Role.SKELETON.word()))) {
             findings.advice.addAll(UntestedClasses.find(lab, solutions, examiner, options.atOnce()));
         }
         Optional<VerifyReport.MutantCounts> mutants = options.isMutants() && isProven(results)

@@ -201,12 +201,13 @@ class LabManifestTest {
                         .replace("\"schedules\": 4", "\"schedules\": 0")
                         .replace("\"points\": 40 }", "\"points\": 40.5 }")
                         .replace("\"visibility\": \"public\"", "\"visibility\": \"PUBLIC\""),
-                "labs/tiny/lab.json: the lab has an unknown field \"versoin\"; the fields are [contract, design,"
-                    + " entry, fuelPerTest, id, parts, schema, skeletonFloor, solution, studentPackage, tests, title, "
-                    + "version]",
+                "labs/tiny/lab.json: the lab has an unknown field \"versoin\"; the fields are [closed, contract,"
+                    + " design, entry, fuelPerTest, id, parts, rules, schema, skeletonFloor, solution, stress,"
+                    + " studentPackage, tests, title, version]",
                 "labs/tiny/lab.json: the lab lacks the field \"version\"; add it",
                 "labs/tiny/lab.json: part \"B\" has points = 40.5; it must be a whole number from 0 to 100",
-                "labs/tiny/lab.json: test \"P1\" has visibility = \"PUBLIC\"; it must be \"public\" or \"hidden\"",
+                "labs/tiny/lab.json: test \"P1\" has visibility = \"PUBLIC\"; it must be \"public\" or \"hidden\" or "
+                        + "\"open\"",
                 "labs/tiny/lab.json: test \"A1\" has schedules = 0; it must be a whole number from 1 to 1000000");
     }
 

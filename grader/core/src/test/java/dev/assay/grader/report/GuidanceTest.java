@@ -150,7 +150,7 @@ class GuidanceTest {
                 .filter(test -> test.toString().contains("4711"))
                 .map(test -> test.get("visibility").getAsString())
                 .toList();
-        assertEquals(List.of("after_due_date", "after_due_date"), visibilitiesOfValues);
+        assertEquals(List.of("after_due_date"), visibilitiesOfValues);
     }
 
     @Test

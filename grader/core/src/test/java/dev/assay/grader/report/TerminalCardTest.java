@@ -167,7 +167,7 @@ class TerminalCardTest {
                       delayMs)
 
             It compiles, but uses what a submission may not use, so no
-            test has run. Mend what stands above, and try again.
+            test has run. Fix the problems above, and try again.
             """, card);
     }
 

@@ -49,6 +49,7 @@ class VerifierTest {
     private DiscoveredTests discovery;
     private final Map<String, String> troubles = new HashMap<>();
     private final List<String> papers = Collections.synchronizedList(new ArrayList<>());
+    private String statement = "It broke.";
 
     @BeforeAll
     static void compiler() throws IOException {
@@ -151,7 +152,7 @@ class VerifierTest {
                     || classes.contains("fails under %d %s".formatted(paper.rootSeed(), test.id()));
             outcomes.add(unmet.map(need -> Outcome.skipped(test.id(), need)).orElseGet(() -> new Outcome(
                     test.id(), fails ? Outcome.Status.FAILED : Outcome.Status.PASSED, fails ? "M1" : "",
-                    fails ? "It broke." : "", "", 0, fails ? 7 : -1, 1, 1, "")));
+                    fails ? "It broke." : "", "", 0, fails ? 7 : -1, 1, 1, "", Optional.empty(), statement, "")));
         }
         return new ExaminationResult.Outcomes(outcomes, "", 0, facts);
     }
@@ -364,6 +365,14 @@ class VerifierTest {
                         + "or `reference`"),
                 report.problems());
         assertEquals(List.of("[A1] x1"), papers);
+    }
+
+    @Test
+    void a_failure_without_a_statement_is_advice_and_no_problem() {
+        statement = "";
+        VerifyReport report = verify(VerifyOptions.QUICK);
+        assertTrue(report.holds(), report.text());
+        assertTrue(report.advice().getFirst().contains("First.edit: fails A1 without a statement"), report.text());
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.LabManifest.Feedback;
 import dev.assay.grader.questions.Consequence.Form;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,6 +19,7 @@ final class ConsequenceReader {
     private static final int MOST_CHARS = 180;
     private static final int MOST_CHARS_QUOTED = 280;
     private static final String NUMBER = "#";
+    private static final String WRONG_RESULT = " with a wrong result: ";
     private static final Pattern EXCEPTION = Pattern.compile(" threw |\\.java:");
     private static final Pattern EXCEPTION_OF_JAVA =
             Pattern.compile(" threw (?:java\\.\\w+\\.)?(\\w{1,40}Exception)\\b");
@@ -31,6 +33,8 @@ final class ConsequenceReader {
             Pattern.compile("(?:\\. They begin to differ at |; the sizes must be and are ).*");
     /** How a test says that bad input was taken; the kinds of exceptions are no more than noise in a question. */
     private static final Pattern REFUSAL = Pattern.compile(" must be refused with \\S+, but .*");
+    /** Perhaps sentences that set the scene, and then the name of a thing: {@code The reply to a stranger}. */
+    private static final Pattern NOUN_PHRASE = Pattern.compile("(?:.*[.] )?(The|An?|What|Whether|How)( [^.]+)");
     private static final Pattern FAULT = Pattern.compile("(?<=\\.) \\([^()]+\\)$");
     private static final Pattern SENTENCE_END = Pattern.compile("(?<=[.!?])\\s+(?=\\p{Lu})");
     private final LabManifest lab;
@@ -73,7 +77,7 @@ final class ConsequenceReader {
         if (words.filter(text -> text.length() <= MOST_CHARS_QUOTED).isPresent()) {
             return Optional.of(new Consequence(id, failure.rule(), words.get(), failure.testId(), Form.LONG));
         }
-        return Optional.of(title(failure));
+        return Optional.of(title(failure, words.flatMap(ConsequenceReader::wrongResult).orElse("")));
     }
 
     /** Words of a test as one of four answers; those of a public one after its id, by which its source is found. */
@@ -91,7 +95,7 @@ final class ConsequenceReader {
         String test = outcome.testId();
         return new Consequence(
                 Consequence.titleId(test), outcome.rule(), "The test %s fails%s.".formatted(testName(test), how), test,
-                isHidden(test) ? Form.BARE_TITLE : Form.TITLE);
+                isHidden(test) && !how.startsWith(WRONG_RESULT) ? Form.BARE_TITLE : Form.TITLE);
     }
 
     boolean isHidden(String testId) {
@@ -112,6 +116,15 @@ final class ConsequenceReader {
     private static Optional<String> subject(String sentence) {
         Matcher comparison = COMPARISON.matcher(sentence);
         return comparison.matches() ? Optional.of(comparison.group(1)) : Optional.empty();
+    }
+
+    /** How a test fails, by a comparison without its values; empty unless what they are values of can stand alone. */
+    private static Optional<String> wrongResult(String sentence) {
+        return subject(sentence)
+                .filter(ConsequenceReader::isTelling)
+                .map(NOUN_PHRASE::matcher)
+                .filter(Matcher::matches)
+                .map(subject -> WRONG_RESULT + subject.group(1).toLowerCase(Locale.ROOT) + subject.group(2));
     }
 
     /** Whether words can be read at a glance. */

@@ -71,7 +71,7 @@ class LauncherTest {
         Files.createDirectories(project.resolve(".assay/lib"));
         List<String> words = run(project, jdk, "check", "a b").lines().toList();
         assertTrue(words.contains("-Dassay.home=" + project.toRealPath().resolve(".assay")), words.toString());
-        assertTrue(words.contains("-Dassay.cache=" + folder.resolve(".cache/assay/@lab.id@")), words.toString());
+        assertTrue(words.contains("-Dassay.cache=" + folder.resolve(".cache/assay/@program.id@")), words.toString());
         assertTrue(words.contains("-Dassay.name=./assay"), words.toString());
         assertEquals(
                 List.of("dev.assay.grader.cli.Assay", "check", "a b"), words.subList(words.size() - 3, words.size()));
