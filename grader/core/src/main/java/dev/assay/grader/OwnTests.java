@@ -102,7 +102,8 @@ public record OwnTests(List<SourceFile> sources, List<String> edited) {
         String name = method.methodName().stringValue();
         // Ids become file names, and traces allow only letters, digits and single separators in them.
         String plain = name.replaceAll("[^A-Za-z0-9]+", "-").replaceFirst("(.{50}).*", "$1");
-        String stem = ExaminationOrder.OWN_PREFIX + plain.replaceAll("^-|-$", "").replaceFirst("^$", "test");
+        String stem =
+                ExaminationOrder.OWN_PREFIX + plain.replaceAll("^-|-$", "").replaceFirst("^$", "test");
         String id = stem;
         for (int number = 2; !takenIds.add(id); number++) {
             id = stem + number;

@@ -47,20 +47,21 @@ public record StressSearch(long seed, int runs, int atOnce) {
         long[] seeds = new SplittableRandom(seed).longs(runs).toArray();
         AtomicInteger firstStop = new AtomicInteger(runs);
         AtomicInteger passed = new AtomicInteger();
-        List<Optional<Stop>> results = Parallel.map(IntStream.range(0, runs).boxed().toList(), atOnce, index -> {
-            if (index > firstStop.get()) {
-                return Optional.empty();
-            }
-            ExaminationRequest seeded = request.withSeed(seeds[index], 1);
-            ExaminationResult result = examine.apply(seeded);
-            if (result instanceof ExaminationResult.Outcomes all
-                    && all.outcomes().stream().allMatch(Outcome::hasPassed)) {
-                progress.accept(passed.incrementAndGet());
-                return Optional.empty();
-            }
-            firstStop.accumulateAndGet(index, Math::min);
-            return Optional.of(new Stop(index + 1, seeded, result));
-        });
+        List<Optional<Stop>> results =
+                Parallel.map(IntStream.range(0, runs).boxed().toList(), atOnce, index -> {
+                    if (index > firstStop.get()) {
+                        return Optional.empty();
+                    }
+                    ExaminationRequest seeded = request.withSeed(seeds[index], 1);
+                    ExaminationResult result = examine.apply(seeded);
+                    if (result instanceof ExaminationResult.Outcomes all
+                            && all.outcomes().stream().allMatch(Outcome::hasPassed)) {
+                        progress.accept(passed.incrementAndGet());
+                        return Optional.empty();
+                    }
+                    firstStop.accumulateAndGet(index, Math::min);
+                    return Optional.of(new Stop(index + 1, seeded, result));
+                });
         return results.stream().flatMap(Optional::stream).findFirst();
     }
 }

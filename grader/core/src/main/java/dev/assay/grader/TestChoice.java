@@ -69,7 +69,8 @@ public record TestChoice(OwnTests own, List<String> only) {
             tests.removeIf(test -> !only.contains(test.id()));
             tests.replaceAll(LabManifest.Test::withoutNeeds);
         }
-        Lab chosen = new Lab(lab.manifest().withPart(OwnTests.PART).withTests(tests).withPublicTests(), lab.folder());
+        Lab chosen =
+                new Lab(lab.manifest().withPart(OwnTests.PART).withTests(tests).withPublicTests(), lab.folder());
         return new Chosen(
                 new ExaminationRequest(
                         chosen, tests, classes, all.reference(), all.rootSeed(), all.seedFactor(), all.withTraces()),

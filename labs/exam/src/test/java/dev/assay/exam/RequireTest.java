@@ -29,7 +29,8 @@ class RequireTest {
         assertEquals("", Violation.of("rule", FixedText.of("Lost: ", computed)).statement());
         assertEquals("", Violation.of("rule", "Lost.").withHint(computed).hint());
         assertEquals(
-                "Lost.", Violation.of("rule", "Lost.").during(computed, computed).statement());
+                "Lost.",
+                Violation.of("rule", "Lost.").during(computed, computed).statement());
     }
 
     @Test

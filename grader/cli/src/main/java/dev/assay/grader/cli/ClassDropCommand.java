@@ -14,13 +14,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "drop",
         sortOptions = false,
-        description = {
-            "Leaves a student out of all exports, reports and feedback. Their data stays in the store."
-        },
+        description = {"Leaves a student out of all exports, reports and feedback. Their data stays in the store."},
         footerHeading = "%nExample:%n",
-        footer = {
-            "  assay class drop ada --reason \"Left the course in week 4.\""
-        })
+        footer = {"  assay class drop ada --reason \"Left the course in week 4.\""})
 final class ClassDropCommand implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -45,7 +41,9 @@ final class ClassDropCommand implements Callable<Integer> {
         try (ClassStore grades = store.openExisting()) {
             Person person = store.person(grades, student, "");
             if (grades.ledger().isDropped(person.id())) {
-                terminal.out().println(PrintableText.line(person.student().label(), Integer.MAX_VALUE) + " is already dropped");
+                terminal.out()
+                        .println(PrintableText.line(person.student().label(), Integer.MAX_VALUE)
+                                + " is already dropped");
                 return ExitCode.HOLDS;
             }
             long number = grades.history().add(Action.of(Action.Kind.DROP, person.key(), "", reason.text()));

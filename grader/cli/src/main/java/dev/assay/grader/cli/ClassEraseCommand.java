@@ -25,9 +25,7 @@ import picocli.CommandLine.Parameters;
                     + " the history, so it should not name the student."
         },
         footerHeading = "%nExample:%n",
-        footer = {
-            "  assay class erase ada --reason \"Deletion request of 3 November.\""
-        })
+        footer = {"  assay class erase ada --reason \"Deletion request of 3 November.\""})
 final class ClassEraseCommand implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -52,7 +50,9 @@ final class ClassEraseCommand implements Callable<Integer> {
         try (ClassStore grades = store.openExisting()) {
             Person person = store.person(grades, student, "");
             grades.erase(person, anonymous(reason.text(), person));
-            terminal.out().println(PrintableText.line(person.student().label(), Integer.MAX_VALUE) + " is erased from the store");
+            terminal.out()
+                    .println(PrintableText.line(person.student().label(), Integer.MAX_VALUE)
+                            + " is erased from the store");
             store.say("class lists, downloads, exports, feedback and backups are not changed; remove the"
                     + " student there too");
         }
@@ -60,7 +60,9 @@ final class ClassEraseCommand implements Callable<Integer> {
     }
 
     private static String anonymous(String reason, Person person) {
-        String names = Stream.concat(person.identifiers().stream().map(Identifier::value), Stream.of(person.student().name()))
+        String names = Stream.concat(
+                        person.identifiers().stream().map(Identifier::value),
+                        Stream.of(person.student().name()))
                 .sorted(Comparator.comparingInt(String::length).reversed())
                 .map(Pattern::quote)
                 .collect(Collectors.joining("|"));

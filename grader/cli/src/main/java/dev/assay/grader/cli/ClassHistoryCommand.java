@@ -27,13 +27,9 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "history",
         sortOptions = false,
-        description = {
-            "Lists the runs, actions and corrections in the store, oldest first, with their reasons."
-        },
+        description = {"Lists the runs, actions and corrections in the store, oldest first, with their reasons."},
         footerHeading = "%nExample:%n",
-        footer = {
-            "  assay class history"
-        })
+        footer = {"  assay class history"})
 final class ClassHistoryCommand implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -53,9 +49,14 @@ final class ClassHistoryCommand implements Callable<Integer> {
             ZoneId zone = store.zone(grades).orElse(ZoneOffset.UTC);
             lines(grades).stream()
                     .sorted(Comparator.comparing(line -> line.time().orElse(Instant.MIN)))
-                    .forEach(line -> terminal.out().println("%-25s %s".formatted(
-                            line.time().map(time -> ClassStatusCommand.time(time.truncatedTo(ChronoUnit.SECONDS), zone)).orElse("-"),
-                            PrintableText.line(line.text(), Integer.MAX_VALUE))));
+                    .forEach(line -> terminal.out()
+                            .println("%-25s %s"
+                                    .formatted(
+                                            line.time()
+                                                    .map(time -> ClassStatusCommand.time(
+                                                            time.truncatedTo(ChronoUnit.SECONDS), zone))
+                                                    .orElse("-"),
+                                            PrintableText.line(line.text(), Integer.MAX_VALUE))));
         }
         return ExitCode.HOLDS;
     }
@@ -66,7 +67,8 @@ final class ClassHistoryCommand implements Callable<Integer> {
         List<Line> lines = new ArrayList<>();
         Set<Long> withdrawn = grades.history().withdrawnRuns();
         for (History.RunSummary run : grades.history().runs()) {
-            String state = withdrawn.contains(run.number()) ? " [withdrawn]" : run.isFinished() ? "" : " [not finished]";
+            String state =
+                    withdrawn.contains(run.number()) ? " [withdrawn]" : run.isFinished() ? "" : " [not finished]";
             lines.add(new Line(run.startedAt(), describe(run) + state));
         }
         Ledger ledger = grades.ledger();
@@ -74,30 +76,40 @@ final class ClassHistoryCommand implements Callable<Integer> {
         for (Action action : grades.history().actions()) {
             lines.add(new Line(
                     Optional.of(action.time()),
-                    "action %d: %s%s. Reason: %s".formatted(
-                            action.number(), describe(action), inForce.contains(action.number()) ? "" : " [undone]", action.reason())));
+                    "action %d: %s%s. Reason: %s"
+                            .formatted(
+                                    action.number(),
+                                    describe(action),
+                                    inForce.contains(action.number()) ? "" : " [undone]",
+                                    action.reason())));
         }
         for (String lab : ledger.labs()) {
-            ledger.corrections(lab).forEach(one -> lines.add(new Line(
-                    Optional.of(one.time()),
-                    "correction: %s of %s in %s set to %s. Reason: %s".formatted(
-                            one.testId().orElse("the score"),
-                            one.studentId(),
-                            lab,
-                            one.points().map(StoredScore::points).orElse("the computed points"),
-                            one.reason()))));
+            ledger.corrections(lab)
+                    .forEach(one -> lines.add(new Line(
+                            Optional.of(one.time()),
+                            "correction: %s of %s in %s set to %s. Reason: %s"
+                                    .formatted(
+                                            one.testId().orElse("the score"),
+                                            one.studentId(),
+                                            lab,
+                                            one.points()
+                                                    .map(StoredScore::points)
+                                                    .orElse("the computed points"),
+                                            one.reason()))));
         }
         return lines;
     }
 
     static String describe(History.RunSummary run) {
-        String what = run.labId().isEmpty() ? "class list" : "%s, %d submissions".formatted(run.labId(), run.submissions());
+        String what =
+                run.labId().isEmpty() ? "class list" : "%s, %d submissions".formatted(run.labId(), run.submissions());
         return "run %d (%s%s)".formatted(run.number(), what, run.source().isEmpty() ? "" : ", from " + run.source());
     }
 
     static String describe(Action action) {
         String student = Identifier.parse(action.account()).toString();
-        String submission = "submission %s of %s in %s".formatted(Submission.abbreviate(action.subject()), student, action.labId());
+        String submission =
+                "submission %s of %s in %s".formatted(Submission.abbreviate(action.subject()), student, action.labId());
         return switch (action.kind()) {
             case WITHDRAW -> "withdraw " + submission;
             case WITHDRAW_RUN -> "withdraw run " + action.value();
@@ -106,8 +118,13 @@ final class ClassHistoryCommand implements Callable<Integer> {
             case SEPARATE -> "separate %s from %s".formatted(student, Identifier.parse(action.value()));
             case DROP -> "drop " + student;
             case ERASE -> "erase a student";
-            case POINTS -> "give %s %s points for %s in %s".formatted(
-                    student, StoredScore.points(Integer.parseInt(action.value())), action.subject(), action.labId());
+            case POINTS ->
+                "give %s %s points for %s in %s"
+                        .formatted(
+                                student,
+                                StoredScore.points(Integer.parseInt(action.value())),
+                                action.subject(),
+                                action.labId());
             case UNDO -> "undo action " + action.value();
         };
     }

@@ -27,9 +27,7 @@ import picocli.CommandLine.Parameters;
                     + " they are graded before or after the import."
         },
         footerHeading = "%nExample:%n",
-        footer = {
-            "  assay class import canvas-gradebook.csv classroom_roster.csv"
-        })
+        footer = {"  assay class import canvas-gradebook.csv classroom_roster.csv"})
 final class ClassImportCommand implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -57,9 +55,11 @@ final class ClassImportCommand implements Callable<Integer> {
             }
             SkippedStudents absent = new SkippedStudents();
             grades.ledger().people().stream()
-                    .filter(person -> person.isListed() && person.accounts().stream().noneMatch(one -> accounts.contains(one.key())))
+                    .filter(person -> person.isListed()
+                            && person.accounts().stream().noneMatch(one -> accounts.contains(one.key())))
                     .forEach(person -> absent.add(
-                            "only on an earlier list; `assay class drop` removes a student who has left", person.student().label()));
+                            "only on an earlier list; `assay class drop` removes a student who has left",
+                            person.student().label()));
             absent.notes().forEach(store::say);
             Term.identityWarnings(grades.ledger()).forEach(store::say);
         } catch (UnusableDataException unfit) {

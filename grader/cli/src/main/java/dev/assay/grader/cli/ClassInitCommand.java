@@ -49,7 +49,11 @@ final class ClassInitCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--course", paramLabel = "FILE", defaultValue = CourseFile.NAME, description = "The file to write (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--course",
+            paramLabel = "FILE",
+            defaultValue = CourseFile.NAME,
+            description = "The file to write (default: ${DEFAULT-VALUE}).")
     private Path target;
 
     @Option(names = "--title", paramLabel = "TEXT", description = "The name of the course.")
@@ -58,7 +62,10 @@ final class ClassInitCommand implements Callable<Integer> {
     @Option(names = "--lab", paramLabel = "LAB[=DUE]", description = "A lab and its deadline; may be repeated.")
     private List<String> labs = List.of();
 
-    @Option(names = "--time-zone", paramLabel = "ZONE", description = "Time zone for times without an offset, such as Europe/Berlin.")
+    @Option(
+            names = "--time-zone",
+            paramLabel = "ZONE",
+            description = "Time zone for times without an offset, such as Europe/Berlin.")
     private String zone;
 
     @Option(names = "--percent-per-day", paramLabel = "N", description = "The penalty for each late day.")
@@ -73,7 +80,10 @@ final class ClassInitCommand implements Callable<Integer> {
     @Option(names = "--course-key", paramLabel = "FILE", description = "The file with the course key.")
     private Path courseKey;
 
-    @Option(names = "--store", paramLabel = "STORE", description = "A file or a PostgreSQL URL without a password (default: class.db).")
+    @Option(
+            names = "--store",
+            paramLabel = "STORE",
+            description = "A file or a PostgreSQL URL without a password (default: class.db).")
     private String store = "class.db";
 
     ClassInitCommand(Terminal terminal, Supplier<Installation> installation) {
@@ -92,7 +102,13 @@ final class ClassInitCommand implements Callable<Integer> {
         }
         Path folder = file.toAbsolutePath().normalize().getParent();
         try {
-            String text = new GsonBuilder().setPrettyPrinting().serializeNulls().disableHtmlEscaping().create().toJson(json(folder)) + "\n";
+            String text = new GsonBuilder()
+                            .setPrettyPrinting()
+                            .serializeNulls()
+                            .disableHtmlEscaping()
+                            .create()
+                            .toJson(json(folder))
+                    + "\n";
             CourseFile.parse(file, text);
             OutputFolder out = new OutputFolder(folder);
             out.write(CourseFile.SCHEMA_FILE, CourseFile.schema());
@@ -120,13 +136,17 @@ final class ClassInitCommand implements Callable<Integer> {
         JsonObject rules = rules();
         json.add("attempts", rules.has("attempts") ? rules.get("attempts") : new JsonPrimitive("best"));
         JsonObject late = object(rules, "late");
-        Stream.of("graceMinutes", "freeDays", "percentPerDay").filter(name -> !late.has(name)).forEach(name -> late.addProperty(name, 0));
+        Stream.of("graceMinutes", "freeDays", "percentPerDay")
+                .filter(name -> !late.has(name))
+                .forEach(name -> late.addProperty(name, 0));
         if (percentPerDay != null) {
             late.addProperty("percentPerDay", percentPerDay);
         }
         json.add("late", late);
         JsonObject byLab = new JsonObject();
-        object(rules, "due").entrySet().forEach(due -> object(byLab, due.getKey()).add("due", due.getValue()));
+        object(rules, "due")
+                .entrySet()
+                .forEach(due -> object(byLab, due.getKey()).add("due", due.getValue()));
         for (String lab : labs) {
             String[] parts = lab.split("=", 2);
             installation.get().labFolders().lab(parts[0]);
@@ -158,7 +178,9 @@ final class ClassInitCommand implements Callable<Integer> {
 
     private static String relative(Path folder, Path file) {
         Path absolute = file.toAbsolutePath().normalize();
-        return (absolute.startsWith(folder) ? folder.relativize(absolute) : absolute).toString().replace(File.separatorChar, '/');
+        return (absolute.startsWith(folder) ? folder.relativize(absolute) : absolute)
+                .toString()
+                .replace(File.separatorChar, '/');
     }
 
     private ParameterException usage(String message) {

@@ -57,13 +57,16 @@ final class ClassLinkCommand implements Callable<Integer> {
         try (ClassStore grades = store.openExisting()) {
             ClassList people = grades.ledger().classList();
             // A new platform account is accepted in either position.
-            boolean isSwapped = people.find(to, "").isEmpty() && !Identifier.parse(to).value().equals(to);
+            boolean isSwapped = people.find(to, "").isEmpty()
+                    && !Identifier.parse(to).value().equals(to);
             String alias = isSwapped ? to : from;
             Person target = store.person(grades, isSwapped ? from : to, "");
             String key = alias;
             if (people.find(alias, "").isEmpty()) {
                 store.say("%s is not in the store yet, so it becomes an alias".formatted(alias));
-                grades.history().start("", "link", Optional.empty(), Fact.of(Student.of(alias)), List.of()).finish(false);
+                grades.history()
+                        .start("", "link", Optional.empty(), Fact.of(Student.of(alias)), List.of())
+                        .finish(false);
             } else {
                 key = StoreOption.account(store.person(grades, alias, ""), alias);
             }
@@ -73,7 +76,11 @@ final class ClassLinkCommand implements Callable<Integer> {
             }
             long number = grades.history().add(Action.of(Action.Kind.MERGE, key, targetKey, reason));
             Person merged = grades.ledger().classList().owner(key).orElseThrow();
-            ReasonOption.confirm(terminal, number, "%s and %s are the student %s".formatted(from, to, merged.student().label()));
+            ReasonOption.confirm(
+                    terminal,
+                    number,
+                    "%s and %s are the student %s"
+                            .formatted(from, to, merged.student().label()));
         }
         return ExitCode.HOLDS;
     }

@@ -28,9 +28,7 @@ import picocli.CommandLine.Parameters;
                     + " replaces the earlier one. The points are added after the late penalty."
         },
         footerHeading = "%nExample:%n",
-        footer = {
-            "  assay class points reports.csv --lab chat"
-        })
+        footer = {"  assay class points reports.csv --lab chat"})
 final class ClassPointsCommand implements Callable<Integer> {
     private final Terminal terminal;
 

@@ -15,13 +15,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "retime",
         sortOptions = false,
-        description = {
-            "Gives a submission another time. The new time stays when the same download is graded again."
-        },
+        description = {"Gives a submission another time. The new time stays when the same download is graded again."},
         footerHeading = "%nExample:%n",
-        footer = {
-            "  assay class retime ada --lab chat --to \"2026-10-09 23:40\" --reason \"Sent by e-mail.\""
-        })
+        footer = {"  assay class retime ada --lab chat --to \"2026-10-09 23:40\" --reason \"Sent by e-mail.\""})
 final class ClassRetimeCommand implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -34,7 +30,11 @@ final class ClassRetimeCommand implements Callable<Integer> {
     @Mixin
     private SubmissionOption submission;
 
-    @Option(names = "--to", paramLabel = "TIME", required = true, description = "The right time, in the course's time zone unless it has an offset.")
+    @Option(
+            names = "--to",
+            paramLabel = "TIME",
+            required = true,
+            description = "The right time, in the course's time zone unless it has an offset.")
     private String time;
 
     @Mixin
@@ -52,9 +52,12 @@ final class ClassRetimeCommand implements Callable<Integer> {
         try (ClassStore grades = store.openExisting()) {
             Instant right = SubmissionOption.parseTime(store, grades, "--to", time);
             for (SubmissionOption.Selected one : submission.select(store, grades, student, false)) {
-                if (grades.ledger().fact(one.labId(), one.person(), Fact.Kind.LOCAL_CLOCK).isPresent()) {
-                    throw store.usage("the times of %s have no time zone; first grade the download again with --time-zone"
-                            .formatted(one.labId()));
+                if (grades.ledger()
+                        .fact(one.labId(), one.person(), Fact.Kind.LOCAL_CLOCK)
+                        .isPresent()) {
+                    throw store.usage(
+                            "the times of %s have no time zone; first grade the download again with --time-zone"
+                                    .formatted(one.labId()));
                 }
                 long number = grades.history().add(one.action(Action.Kind.RETIME, right.toString(), reason.text()));
                 ReasonOption.confirm(terminal, number, one.describe() + " now has the time " + right);

@@ -16,13 +16,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "separate",
         sortOptions = false,
-        description = {
-            "Keeps two accounts apart that were matched, or could be, by name, address or spelling."
-        },
+        description = {"Keeps two accounts apart that were matched, or could be, by name, address or spelling."},
         footerHeading = "%nExample:%n",
-        footer = {
-            "  assay class separate moodle:chat:12 ada --reason \"Two students have this name.\""
-        })
+        footer = {"  assay class separate moodle:chat:12 ada --reason \"Two students have this name.\""})
 final class ClassSeparateCommand implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -52,17 +48,19 @@ final class ClassSeparateCommand implements Callable<Integer> {
             String first = StoreOption.account(person, one);
             String second = StoreOption.account(store.person(grades, other, ""), other);
             if (first.equals(second)) {
-                throw store.usage("name two different accounts; %s has: %s".formatted(
-                        person.id(),
-                        person.accounts().stream()
-                                .map(account -> Identifier.parse(account.key()).toString())
-                                .collect(Collectors.joining(", "))));
+                throw store.usage("name two different accounts; %s has: %s"
+                        .formatted(
+                                person.id(),
+                                person.accounts().stream()
+                                        .map(account ->
+                                                Identifier.parse(account.key()).toString())
+                                        .collect(Collectors.joining(", "))));
             }
             long number = grades.history().add(Action.of(Action.Kind.SEPARATE, first, second, reason.text()));
             ClassList people = grades.ledger().classList();
             if (people.owner(first).equals(people.owner(second))) {
-                store.say(("%s and %s are still joined through other links; undo those in `assay class"
-                        + " history`").formatted(one, other));
+                store.say(("%s and %s are still joined through other links; undo those in `assay class" + " history`")
+                        .formatted(one, other));
                 return ExitCode.DOES_NOT_HOLD;
             }
             ReasonOption.confirm(terminal, number, "%s and %s are different students".formatted(one, other));

@@ -16,9 +16,7 @@ import picocli.CommandLine.Parameters;
             "Reverts a withdrawal, a new time, a link, a drop or manual points. The history keeps both entries."
         },
         footerHeading = "%nExample:%n",
-        footer = {
-            "  assay class undo 3 --reason \"It was the wrong student.\""
-        })
+        footer = {"  assay class undo 3 --reason \"It was the wrong student.\""})
 final class ClassUndoCommand implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -45,7 +43,8 @@ final class ClassUndoCommand implements Callable<Integer> {
                     .filter(one -> one.number() == number)
                     .findFirst()
                     .orElseThrow(() -> store.usage(
-                            "there is no action %d that is in force; `assay class history` lists the actions".formatted(number)));
+                            "there is no action %d that is in force; `assay class history` lists the actions"
+                                    .formatted(number)));
             if (action.kind() == Action.Kind.ERASE) {
                 throw store.usage("erased data cannot be restored; grade the student's submissions again");
             }

@@ -80,19 +80,23 @@ final class ClassWithdrawCommand implements Callable<Integer> {
                 .filter(one -> run.equals(Long.toString(one.number()))
                         || (run.equals("last") && (one.submissions() > 0 || !one.isFinished())))
                 .findFirst()
-                .orElseThrow(() -> store.usage(
-                        "--run %s: there is no such run that still counts; `assay class history` lists them".formatted(run)));
+                .orElseThrow(() ->
+                        store.usage("--run %s: there is no such run that still counts; `assay class history` lists them"
+                                .formatted(run)));
         long before = counted(grades, meant.labId());
         long number = grades.withdrawRun(meant.number(), reason.text());
         ReasonOption.confirm(terminal, number, ClassHistoryCommand.describe(meant) + " is withdrawn");
         if (!meant.labId().isEmpty()) {
-            terminal.out().println("%s: %d submissions counted before, and %d from other runs count now"
-                    .formatted(meant.labId(), before, counted(grades, meant.labId())));
+            terminal.out()
+                    .println("%s: %d submissions counted before, and %d from other runs count now"
+                            .formatted(meant.labId(), before, counted(grades, meant.labId())));
         }
     }
 
     private static long counted(ClassStore grades, String labId) {
         Ledger ledger = grades.ledger();
-        return ledger.people().stream().mapToLong(person -> ledger.counted(labId, person.id()).size()).sum();
+        return ledger.people().stream()
+                .mapToLong(person -> ledger.counted(labId, person.id()).size())
+                .sum();
     }
 }

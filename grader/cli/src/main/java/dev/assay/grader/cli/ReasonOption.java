@@ -13,7 +13,11 @@ final class ReasonOption {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
-    @Option(names = "--reason", paramLabel = "TEXT", required = true, description = "Why; `assay class history` shows it.")
+    @Option(
+            names = "--reason",
+            paramLabel = "TEXT",
+            required = true,
+            description = "Why; `assay class history` shows it.")
     private String reason;
 
     /**
@@ -23,13 +27,16 @@ final class ReasonOption {
      */
     String text() {
         if (reason.isBlank() || reason.length() > MAX_CHARS) {
-            throw new ParameterException(spec.commandLine(), "--reason must have 1 to %d characters".formatted(MAX_CHARS));
+            throw new ParameterException(
+                    spec.commandLine(), "--reason must have 1 to %d characters".formatted(MAX_CHARS));
         }
         return reason.strip();
     }
 
     /** Prints what an action has done, and how to undo it. */
     static void confirm(Terminal terminal, long number, String what) {
-        terminal.out().println("%s (`assay class undo %d` reverts this)".formatted(PrintableText.line(what, Integer.MAX_VALUE), number));
+        terminal.out()
+                .println("%s (`assay class undo %d` reverts this)"
+                        .formatted(PrintableText.line(what, Integer.MAX_VALUE), number));
     }
 }

@@ -36,19 +36,27 @@ final class RunWarnings {
     List<String> of(Ledger before, List<Result> results, Run.Outcome outcome) {
         Map<String, Result> latest = new LinkedHashMap<>();
         results.forEach(result -> latest.put(result.handin().student().id(), result));
-        boolean wasGraded = before.labs().contains(labId) && before.people().stream().noneMatch(Person::isListed);
+        boolean wasGraded =
+                before.labs().contains(labId) && before.people().stream().noneMatch(Person::isListed);
         latest.forEach((account, result) -> {
             for (Person person : ledger.recipients(labId, account)) {
                 about(person, result);
-                if (wasGraded && person.accounts().stream().allMatch(one -> before.classList().owner(one.key()).isEmpty())) {
-                    found.add("new students; `assay class link FROM TO` joins an id to an earlier one", person.student().label());
+                if (wasGraded
+                        && person.accounts().stream()
+                                .allMatch(one ->
+                                        before.classList().owner(one.key()).isEmpty())) {
+                    found.add(
+                            "new students; `assay class link FROM TO` joins an id to an earlier one",
+                            person.student().label());
                 }
             }
         });
         outcome.replaced().forEach(row -> add("corrected by this run, so the earlier entry no longer counts", row));
-        outcome.absent().forEach(row -> add(
-                "no longer in the roster, but still an attempt; `assay class withdraw` removes one", row));
-        return Stream.concat(found.notes().stream(), Term.identityWarnings(ledger).stream()).toList();
+        outcome.absent()
+                .forEach(row ->
+                        add("no longer in the roster, but still an attempt; `assay class withdraw` removes one", row));
+        return Stream.concat(found.notes().stream(), Term.identityWarnings(ledger).stream())
+                .toList();
     }
 
     private void about(Person person, Result result) {
@@ -57,7 +65,10 @@ final class RunWarnings {
         if (result.status() == Status.UNGRADABLE) {
             found.add("cannot be graded (%s)".formatted(message), student);
         } else if (!message.isEmpty() && (result.status() == Status.GRADED || result.status() == Status.KNOWN)) {
-            found.add("left out of the submission (%s)".formatted(PrintableText.line(result.message(), Integer.MAX_VALUE)), student);
+            found.add(
+                    "left out of the submission (%s)"
+                            .formatted(PrintableText.line(result.message(), Integer.MAX_VALUE)),
+                    student);
         }
         if (ledger.isDropped(person.id())) {
             found.add("dropped from the course, so the grade is not exported", student);
@@ -67,7 +78,10 @@ final class RunWarnings {
             found.add("the latest submission is withdrawn, and does not count", student);
         }
         List<Submission> counted = ledger.counted(labId, person.id());
-        if (counted.size() > 1 && counted.get(counted.size() - 2).digest().equals(counted.getLast().digest())) {
+        if (counted.size() > 1
+                && counted.get(counted.size() - 2)
+                        .digest()
+                        .equals(counted.getLast().digest())) {
             found.add("the same sources count at two times; `assay class withdraw` removes a wrong one", student);
         }
     }
@@ -76,8 +90,11 @@ final class RunWarnings {
         for (Person person : ledger.recipients(labId, row.account())) {
             found.add(
                     reason,
-                    "%s (%s%s)".formatted(
-                            person.id(), Submission.abbreviate(row.submission()), row.submittedAt().map(time -> " at " + time).orElse("")));
+                    "%s (%s%s)"
+                            .formatted(
+                                    person.id(),
+                                    Submission.abbreviate(row.submission()),
+                                    row.submittedAt().map(time -> " at " + time).orElse("")));
         }
     }
 }

@@ -122,7 +122,8 @@ final class StressCommand implements Callable<Integer> {
         Examiner examiner = Examiner.forLongRuns(program, line::announce);
         try (Compiler compiler = new Compiler(AotCaches.postponedIn(program.cache(), line::announce))) {
             line.show("compiling");
-            SubmittedSources sources = new Intake().forPackage(lab.manifest().studentPackage()).read(named.path());
+            SubmittedSources sources =
+                    new Intake().forPackage(lab.manifest().studentPackage()).read(named.path());
             SolutionExaminer preparer = new SolutionExaminer(
                     program, lab, compiler, request -> examiner.examine(request, ExaminationProgress.NONE));
             if (preparer.prepare(sources) instanceof PreparedSolution.Fit fit) {

@@ -25,7 +25,10 @@ final class SubmissionOption {
             description = "The beginning of its digest, as `assay class status --lab` shows it (default: the latest).")
     private String digest = "";
 
-    @Option(names = "--submitted-at", paramLabel = "TIME", description = "Its time, if the same sources were submitted twice.")
+    @Option(
+            names = "--submitted-at",
+            paramLabel = "TIME",
+            description = "Its time, if the same sources were submitted twice.")
     private String time;
 
     @Option(names = "--group", description = "For every member of the student's group.")
@@ -62,11 +65,18 @@ final class SubmissionOption {
         Person person = options.person(store, student, lab);
         Optional<Instant> at = Optional.ofNullable(time).map(text -> parseTime(options, store, "--submitted-at", text));
         List<Submission> fitting = ledger.counted(lab, person.id()).stream()
-                .filter(one -> one.digest().startsWith(digest) && (at.isEmpty() || one.submittedAt().equals(at)))
+                .filter(one -> one.digest().startsWith(digest)
+                        && (at.isEmpty() || one.submittedAt().equals(at)))
                 .toList();
-        if (fitting.isEmpty() || (!digest.isEmpty() && fitting.stream().map(Submission::digest).distinct().count() > 1)) {
+        if (fitting.isEmpty()
+                || (!digest.isEmpty()
+                        && fitting.stream().map(Submission::digest).distinct().count() > 1)) {
             throw options.usage("%s has %s for %s; `assay class status --lab %s` lists them"
-                    .formatted(person.id(), fitting.isEmpty() ? "no such submission" : "several such submissions", lab, lab));
+                    .formatted(
+                            person.id(),
+                            fitting.isEmpty() ? "no such submission" : "several such submissions",
+                            lab,
+                            lab));
         }
         Set<List<Object>> meant = (isEvery ? fitting : List.of(fitting.getLast()))
                 .stream().map(SubmissionOption::attempt).collect(Collectors.toSet());

@@ -78,7 +78,8 @@ class ContractChargesTest {
         List<ClassModel> classes = new ArrayList<>();
         for (Path folder : folders) {
             try (Stream<Path> files = Files.walk(folder)) {
-                for (Path file : files.filter(each -> each.toString().endsWith(".class")).toList()) {
+                for (Path file :
+                        files.filter(each -> each.toString().endsWith(".class")).toList()) {
                     classes.add(ClassFile.of().parse(file));
                 }
             }
@@ -90,23 +91,29 @@ class ContractChargesTest {
     private static boolean isCallable(ClassModel type, MethodModel method) {
         return type.flags().has(AccessFlag.PUBLIC)
                 && method.flags().has(AccessFlag.PUBLIC)
-                && !List.of("toString", "hashCode", "equals").contains(method.methodName().stringValue());
+                && !List.of("toString", "hashCode", "equals")
+                        .contains(method.methodName().stringValue());
     }
 
     /** Whether a method has code that calls nothing but a constructor of the JDK's root classes or a null check. */
     private static boolean cannotCopy(MethodModel method) {
         return method.code().isPresent()
-                && calls(method).allMatch(call -> call.name().equalsString("requireNonNull")
-                        || List.of("java/lang/Object", "java/lang/Record").contains(call.owner().asInternalName()));
+                && calls(method)
+                        .allMatch(call -> call.name().equalsString("requireNonNull")
+                                || List.of("java/lang/Object", "java/lang/Record")
+                                        .contains(call.owner().asInternalName()));
     }
 
     private static long charges(Metering metering, ClassModel type, MethodModel method) {
         boolean hasReceiver = !method.flags().has(AccessFlag.STATIC) && !isConstructor(method);
         MethodTypeDesc signature = method.methodTypeSymbol().changeReturnType(ConstantDescs.CD_void);
-        MethodTypeDesc ofCaller = hasReceiver ? signature.insertParameterTypes(0, type.thisClass().asSymbol()) : signature;
+        MethodTypeDesc ofCaller =
+                hasReceiver ? signature.insertParameterTypes(0, type.thisClass().asSymbol()) : signature;
         byte[] caller = ClassFile.of()
-                .build(CALLER, builder -> builder.withMethodBody(
-                        "call", ofCaller, ClassFile.ACC_STATIC, code -> call(code, ofCaller, type, method)));
+                .build(
+                        CALLER,
+                        builder -> builder.withMethodBody(
+                                "call", ofCaller, ClassFile.ACC_STATIC, code -> call(code, ofCaller, type, method)));
         byte[] woven = metering.weave(Map.of("student/Caller", caller)).get("student/Caller");
         return ClassFile.of().parse(woven).methods().stream()
                 .flatMap(ContractChargesTest::calls)

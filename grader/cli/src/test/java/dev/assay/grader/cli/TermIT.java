@@ -49,16 +49,21 @@ class TermIT {
                 100,
                 false);
         String[] words = Stream.concat(Stream.of("class"), Stream.of(arguments))
-                .map(word -> word.startsWith("./") ? folder.resolve(word.substring(2)).toString() : word)
+                .map(word -> word.startsWith("./")
+                        ? folder.resolve(word.substring(2)).toString()
+                        : word)
                 .toArray(String[]::new);
-        int actual = Assay.commandLine(terminal, Installation::fromSystemProperties).execute(words);
+        int actual =
+                Assay.commandLine(terminal, Installation::fromSystemProperties).execute(words);
         out = outBytes.toString(StandardCharsets.UTF_8).replace("\r\n", "\n");
         err = errBytes.toString(StandardCharsets.UTF_8);
         assertEquals(exitCode, actual, String.join(" ", arguments) + "\n" + out + err);
     }
 
     private void inCourse(int exitCode, String... arguments) {
-        run(exitCode, Stream.concat(Stream.of(arguments), Stream.of("--course", "./")).toArray(String[]::new));
+        run(
+                exitCode,
+                Stream.concat(Stream.of(arguments), Stream.of("--course", "./")).toArray(String[]::new));
     }
 
     private void copy(String from, String to) throws IOException {
@@ -74,7 +79,8 @@ class TermIT {
 
     /** In raft-election, anna has 6 points on 8 October and 100 later; ben's and carl's cannot be graded. */
     private void releasedStore() throws IOException {
-        Path released = Checkout.root().resolve("grader/course/src/test/resources/dev/assay/grader/course/store-version-1.db.gz");
+        Path released = Checkout.root()
+                .resolve("grader/course/src/test/resources/dev/assay/grader/course/store-version-1.db.gz");
         try (InputStream packed = new GZIPInputStream(Files.newInputStream(released))) {
             Files.write(folder.resolve("class.db"), packed.readAllBytes());
         }
@@ -89,7 +95,15 @@ class TermIT {
     @DisplayName("takes its settings from the course file, and every mistake can be undone")
     void courseFile() throws IOException {
         releasedStore();
-        inCourse(0, "init", "--time-zone", "Europe/Berlin", "--lab", RAFT + "=2026-10-30 23:59", "--percent-per-day", "10");
+        inCourse(
+                0,
+                "init",
+                "--time-zone",
+                "Europe/Berlin",
+                "--lab",
+                RAFT + "=2026-10-30 23:59",
+                "--percent-per-day",
+                "10");
         assertEquals(
                 List.of(),
                 SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
@@ -110,7 +124,8 @@ class TermIT {
         inCourse(0, "merge", "carl", "ben");
         inCourse(0, "drop", "dora", "--reason", "Left in week 2.");
         inCourse(0, "export", "--lab", RAFT);
-        assertTrue(out.contains(RAFT + ",85,100,2,0,\"2 days late, 0 of them free. Points for report: 5 (Clear).\""), out);
+        assertTrue(
+                out.contains(RAFT + ",85,100,2,0,\"2 days late, 0 of them free. Points for report: 5 (Clear).\""), out);
         assertEquals(3, out.lines().count(), out);
 
         Files.writeString(
@@ -177,7 +192,19 @@ class TermIT {
                 folder.resolve("overrides.json"),
                 "{\"schema\": \"assay/overrides/v1\", \"lab\": \"" + LAB + "\", \"parts\": {\"C\": 0}}");
 
-        run(0, "grade", "--store", "./class.db", "--lab", LAB, "--submissions", "./in", "--jobs", "1", "--overrides", "./overrides.json");
+        run(
+                0,
+                "grade",
+                "--store",
+                "./class.db",
+                "--lab",
+                LAB,
+                "--submissions",
+                "./in",
+                "--jobs",
+                "1",
+                "--overrides",
+                "./overrides.json");
         assertTrue(err.lines().anyMatch(line -> line.contains("my-solution") && line.endsWith(": bo")), err);
         run(2, "grade", "--store", "./class.db", "--lab", LAB, "--submissions", "./in");
         assertTrue(err.contains("with overrides (part C weighs 0)") && err.contains("assay class regrade"), err);

@@ -27,10 +27,17 @@ final class Inheritance {
         for (String name : new TreeMap<>(shapes).keySet()) {
             int paths = inheritance.paths(name);
             if (paths == CYCLE) {
-                findings.add(name, 0, Refusal.Rule.BOOTSTRAP, "a class that inherits from itself",
+                findings.add(
+                        name,
+                        0,
+                        Refusal.Rule.BOOTSTRAP,
+                        "a class that inherits from itself",
                         "ordinary Java, compiled by the grader");
             } else if (paths > limits.supertypes()) {
-                findings.add(name, 0, Refusal.Rule.SIZE,
+                findings.add(
+                        name,
+                        0,
+                        Refusal.Rule.SIZE,
                         "a class inherits along more than %d paths".formatted(limits.supertypes()),
                         "fewer levels of interfaces that extend each other");
             }
@@ -48,7 +55,8 @@ final class Inheritance {
             return known;
         }
         int sum = 0;
-        for (String parent : Stream.concat(shape.superclass().stream(), shape.interfaces().stream()).toList()) {
+        for (String parent : Stream.concat(shape.superclass().stream(), shape.interfaces().stream())
+                .toList()) {
             int above = paths(parent);
             if (above == CYCLE) {
                 return CYCLE;

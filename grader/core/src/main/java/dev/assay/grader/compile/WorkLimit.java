@@ -47,7 +47,8 @@ public record WorkLimit(Duration processorTime, long allocatedBytes) {
      */
     public <T> T run(String name, Callable<T> work) throws Exceeded, ExecutionException {
         FutureTask<T> task = new FutureTask<>(work);
-        Thread thread = Thread.ofPlatform().daemon().name(name).stackSize(STACK_BYTES).start(task);
+        Thread thread =
+                Thread.ofPlatform().daemon().name(name).stackSize(STACK_BYTES).start(task);
         try {
             for (long millis = FIRST_CHECK_MILLIS; ; millis = CHECK_MILLIS) {
                 try {

@@ -25,15 +25,16 @@ record GitLocation(String folder, String ref, Path top, List<String> below) {
             String ref = text.substring(at + 1);
             if (Files.isDirectory(Path.of(folder))) {
                 if (ref.isEmpty() || ref.startsWith("-") || ref.chars().anyMatch(Character::isISOControl)) {
-                    throw Rejected.usage("%s names no revision; write git:DIR@REF, like git:%s@HEAD"
-                            .formatted(name, folder));
+                    throw Rejected.usage(
+                            "%s names no revision; write git:DIR@REF, like git:%s@HEAD".formatted(name, folder));
                 }
                 return inRepository(folder, ref);
             }
         }
-        throw Rejected.usage(text.indexOf('@') < 0
-                ? "%s names no revision; write git:DIR@REF, like git:%s@HEAD".formatted(name, text)
-                : "%s names a folder that is not there; write git:DIR@REF".formatted(name));
+        throw Rejected.usage(
+                text.indexOf('@') < 0
+                        ? "%s names no revision; write git:DIR@REF, like git:%s@HEAD".formatted(name, text)
+                        : "%s names a folder that is not there; write git:DIR@REF".formatted(name));
     }
 
     private static GitLocation inRepository(String folder, String ref) {

@@ -73,8 +73,8 @@ final class GitRepository implements AutoCloseable {
         }
         for (String elsewhere : List.of("commondir", "objects/info/alternates", "objects/info/http-alternates")) {
             if (Files.exists(gitDir.resolve(elsewhere), LinkOption.NOFOLLOW_LINKS)) {
-                throw Rejected.ungradable("the repository takes its objects from another one (%s); clone it again"
-                        .formatted(elsewhere));
+                throw Rejected.ungradable(
+                        "the repository takes its objects from another one (%s); clone it again".formatted(elsewhere));
             }
         }
         if (Files.isSymbolicLink(gitDir)) {
@@ -191,7 +191,8 @@ final class GitRepository implements AutoCloseable {
         boolean isComplete = false;
         try {
             // Transfer reads one byte more than its limit, which leaves the line feed after the contents.
-            isComplete = FileTree.transfer(answers, header.bytes() - 1, out) == header.bytes() && answers.read() == '\n';
+            isComplete =
+                    FileTree.transfer(answers, header.bytes() - 1, out) == header.bytes() && answers.read() == '\n';
         } finally {
             if (!isComplete) {
                 close();
@@ -206,8 +207,8 @@ final class GitRepository implements AutoCloseable {
     /** Fails if the time for this repository is used up. */
     void checkTime() throws Rejected {
         if (isLate || System.nanoTime() - deadlineNanos > 0) {
-            throw Rejected.ungradable("git did not answer within %d s; clone the repository again"
-                    .formatted(maxTime.toSeconds()));
+            throw Rejected.ungradable(
+                    "git did not answer within %d s; clone the repository again".formatted(maxTime.toSeconds()));
         }
     }
 
@@ -216,13 +217,22 @@ final class GitRepository implements AutoCloseable {
     }
 
     private void start() throws Rejected {
-        String nowhere = System.getProperty("os.name").toLowerCase(Locale.ROOT).startsWith("windows")
-                ? "NUL"
-                : "/dev/null";
+        String nowhere =
+                System.getProperty("os.name").toLowerCase(Locale.ROOT).startsWith("windows") ? "NUL" : "/dev/null";
         ProcessBuilder git = new ProcessBuilder(
-                        "git", "--git-dir=" + gitDir.toAbsolutePath(), "--no-pager", "--no-replace-objects",
-                        "--no-optional-locks", "-c", "protocol.allow=never", "-c", "core.fsmonitor=false", "-c",
-                        "core.hooksPath=" + nowhere, "cat-file", "--batch")
+                        "git",
+                        "--git-dir=" + gitDir.toAbsolutePath(),
+                        "--no-pager",
+                        "--no-replace-objects",
+                        "--no-optional-locks",
+                        "-c",
+                        "protocol.allow=never",
+                        "-c",
+                        "core.fsmonitor=false",
+                        "-c",
+                        "core.hooksPath=" + nowhere,
+                        "cat-file",
+                        "--batch")
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
         Map<String, String> environment = git.environment();
         environment.keySet().retainAll(Set.of("PATH", "Path", "SystemRoot"));

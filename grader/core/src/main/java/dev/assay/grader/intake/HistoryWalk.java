@@ -50,13 +50,16 @@ final class HistoryWalk {
     SourceHistory walk(Reader digestOfAbsent) throws IOException, Rejected {
         GitRepository.Commit tip =
                 repository.commit(location.resolve(repository, "commit")).orElseThrow(GitRepository::damaged);
-        String tipFolder = GitTree.folder(repository, tip.tree(), location.below()).orElseThrow(location::notInRevision);
+        String tipFolder =
+                GitTree.folder(repository, tip.tree(), location.below()).orElseThrow(location::notInRevision);
         List<SourceHistory.Commit> changes = new ArrayList<>();
         if (version(tip).equals(Version.ABSENT)) {
             changes.add(change(tip, digestOfAbsent.read(tipFolder)));
         }
-        Queue<GitRepository.Commit> newestFirst = new PriorityQueue<>(
-                Comparator.comparing(GitRepository.Commit::committedAt).reversed().thenComparing(GitRepository.Commit::id));
+        Queue<GitRepository.Commit> newestFirst =
+                new PriorityQueue<>(Comparator.comparing(GitRepository.Commit::committedAt)
+                        .reversed()
+                        .thenComparing(GitRepository.Commit::id));
         newestFirst.add(tip);
         Set<String> seen = new HashSet<>(Set.of(tip.id()));
         boolean isComplete = true;

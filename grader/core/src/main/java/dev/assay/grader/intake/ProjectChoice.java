@@ -15,7 +15,8 @@ final class ProjectChoice {
                     (Project project) -> !project.archive().isEmpty())
             .thenComparing(project -> Project.isNamedLikeCopy(project.archive()))
             .thenComparing(project -> project.root().isEmpty())
-            .thenComparing(project -> project.root().chars().filter(c -> c == '/').count())
+            .thenComparing(
+                    project -> project.root().chars().filter(c -> c == '/').count())
             .thenComparing(project -> Project.isNamedLikeCopy(project.root()));
 
     private ProjectChoice() {}
@@ -83,7 +84,8 @@ final class ProjectChoice {
         }
         for (int i = 0; i < ours.size(); i++) {
             Optional<byte[]> our = SourceSearch.peek(one.tree(), ours.get(i).entry(), limits);
-            Optional<byte[]> their = SourceSearch.peek(other.tree(), theirs.get(i).entry(), limits);
+            Optional<byte[]> their =
+                    SourceSearch.peek(other.tree(), theirs.get(i).entry(), limits);
             if (!ours.get(i).path().equals(theirs.get(i).path())
                     || our.isEmpty()
                     || !Arrays.equals(our.get(), their.orElse(null))) {

@@ -40,8 +40,10 @@ final class SourceChoice {
      */
     static List<Source> of(Project project, String studentPackage, IntakeLimits limits, List<Diagnostic> notes)
             throws Rejected {
-        List<Source> chosen = project.isOfLab() ? withoutUnused(project, studentPackage, limits, notes) : project.sources();
-        Set<String> folders = chosen.stream().map(source -> folder(source.entry().path())).collect(Collectors.toSet());
+        List<Source> chosen =
+                project.isOfLab() ? withoutUnused(project, studentPackage, limits, notes) : project.sources();
+        Set<String> folders =
+                chosen.stream().map(source -> folder(source.entry().path())).collect(Collectors.toSet());
         refuseHidden(project.entries().stream()
                 .filter(entry -> folders.contains(folder(entry.path())))
                 .filter(entry -> !project.root().isEmpty() || SubmissionPaths.isSource(entry.path()))
@@ -62,7 +64,8 @@ final class SourceChoice {
             } else if (entry.kind() == FileTree.Kind.LINK
                     && (SubmissionPaths.isSource(path) || path.lastIndexOf('.') <= path.lastIndexOf('/'))) {
                 errors.add(Diagnostic.error(
-                        SubmissionPaths.shown(path), "is a symbolic link; hand in the file itself, or delete the link"));
+                        SubmissionPaths.shown(path),
+                        "is a symbolic link; hand in the file itself, or delete the link"));
             }
         }
         Rejected.ifAny(errors);
@@ -97,7 +100,9 @@ final class SourceChoice {
             if (source.isOfLab() || isUsed || (!project.root().isEmpty() && !hasPackageOfItsOwn(source))) {
                 kept.add(source);
             } else {
-                unusedByFolder.computeIfAbsent(folder(source.path()), _ -> new ArrayList<>()).add(source);
+                unusedByFolder
+                        .computeIfAbsent(folder(source.path()), _ -> new ArrayList<>())
+                        .add(source);
             }
         }
         unusedByFolder.forEach((folder, sources) -> notes.add(Diagnostic.warning(
@@ -132,11 +137,11 @@ final class SourceChoice {
             Set<String> types = source.outline().types();
             Source original = (types.contains(source.stem()) ? Set.of(source.stem()) : types)
                     .stream()
-                    .sorted()
-                    .map(type -> originals.get(source.outline().packageName() + "." + type))
-                    .filter(other -> other != null && ORIGINAL_FIRST.compare(other, source) < 0)
-                    .findFirst()
-                    .orElse(null);
+                            .sorted()
+                            .map(type -> originals.get(source.outline().packageName() + "." + type))
+                            .filter(other -> other != null && ORIGINAL_FIRST.compare(other, source) < 0)
+                            .findFirst()
+                            .orElse(null);
             if (original == null) {
                 kept.add(source);
             } else {

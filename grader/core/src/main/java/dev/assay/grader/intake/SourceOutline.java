@@ -18,14 +18,16 @@ record SourceOutline(String packageName, Set<String> types, int placeholders) {
 
     private static final int MAX_TYPES = 20;
     private static final Set<String> TYPE_KEYWORDS = Set.of("class", "interface", "enum", "record");
-    private static final Pattern STUB = Pattern.compile("throw new UnsupportedOperationException\\(\"\\w+\\.\\w+\"\\);");
+    private static final Pattern STUB =
+            Pattern.compile("throw new UnsupportedOperationException\\(\"\\w+\\.\\w+\"\\);");
 
     static SourceOutline of(String text) {
         Declarations found = new Declarations();
         tokens(text, found);
         long placeholders = text.lines()
                 .map(String::strip)
-                .filter(line -> !line.startsWith("//") && (line.contains(" // TODO") || STUB.matcher(line).matches()))
+                .filter(line -> !line.startsWith("//")
+                        && (line.contains(" // TODO") || STUB.matcher(line).matches()))
                 .count();
         return new SourceOutline(found.packageName.toString(), Set.copyOf(found.types), (int) placeholders);
     }

@@ -89,7 +89,8 @@ final class StressCheck {
                 return inPublic;
             }
         }
-        return new StressSearch(options.rootSeeds().equals(VerifyOptions.QUICK.rootSeeds())
+        return new StressSearch(
+                        options.rootSeeds().equals(VerifyOptions.QUICK.rootSeeds())
                                 ? StressSearch.DEFAULT_SEED
                                 : options.rootSeeds().getFirst(),
                         options.stressRuns(),
@@ -103,7 +104,10 @@ final class StressCheck {
     private ExaminationResult untilFailure(ExaminationRequest request) {
         List<LabManifest.Test> chained = new ArrayList<>();
         for (LabManifest.Test test : request.tests()) {
-            chained.add(chained.isEmpty() ? test : test.withNeeds(List.of(chained.getLast().id())));
+            chained.add(
+                    chained.isEmpty()
+                            ? test
+                            : test.withNeeds(List.of(chained.getLast().id())));
         }
         return exam.examine(request.withTests(chained));
     }

@@ -141,17 +141,19 @@ public final class ProcessStatics {
         } else if (hasState && StaticLayout.isEnum(model) && name.equals(INIT_NAME)) {
             builder.withMethodBody(
                     ENUM_CONSTRUCTOR,
-                    method.methodTypeSymbol().insertParameterTypes(0, model.thisClass().asSymbol()),
+                    method.methodTypeSymbol()
+                            .insertParameterTypes(0, model.thisClass().asSymbol()),
                     GENERATED,
                     code -> enumConstructor(code, model, method));
         } else {
-            builder.withMethodBody(name, method.methodTypeSymbol(), method.flags().flagsMask(), code -> {
-                if (initializesClass(model, method)) {
-                    firstLine(code, method);
-                    initializeNearest(code, layout.lineage(model).toList());
-                }
-                body(code, model, method);
-            });
+            builder.withMethodBody(
+                    name, method.methodTypeSymbol(), method.flags().flagsMask(), code -> {
+                        if (initializesClass(model, method)) {
+                            firstLine(code, method);
+                            initializeNearest(code, layout.lineage(model).toList());
+                        }
+                        body(code, model, method);
+                    });
         }
     }
 
@@ -205,11 +207,15 @@ public final class ProcessStatics {
     /** Creates the constants once for all processes, without running any of the student's code. */
     private void sharedConstants(ClassBuilder builder, ClassModel model) {
         ClassDesc self = model.thisClass().asSymbol();
-        builder.withMethodBody(INIT_NAME, NAME_AND_ORDINAL, ClassFile.ACC_SYNTHETIC, code -> code.aload(0)
-                .aload(1)
-                .iload(2)
-                .invokespecial(model.superclass().orElseThrow().asSymbol(), INIT_NAME, NAME_AND_ORDINAL)
-                .return_());
+        builder.withMethodBody(
+                INIT_NAME,
+                NAME_AND_ORDINAL,
+                ClassFile.ACC_SYNTHETIC,
+                code -> code.aload(0)
+                        .aload(1)
+                        .iload(2)
+                        .invokespecial(model.superclass().orElseThrow().asSymbol(), INIT_NAME, NAME_AND_ORDINAL)
+                        .return_());
         if (!layout.home(StaticLayout.name(model)).equals(StaticLayout.name(model))) {
             return;
         }
@@ -250,7 +256,8 @@ public final class ProcessStatics {
     }
 
     private boolean isRebuiltEnum(String name) {
-        return layout.hasState(name) && layout.model(name).filter(StaticLayout::isEnum).isPresent();
+        return layout.hasState(name)
+                && layout.model(name).filter(StaticLayout::isEnum).isPresent();
     }
 
     // ------------------------------------------------------------------ instructions

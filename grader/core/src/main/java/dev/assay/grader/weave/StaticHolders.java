@@ -41,7 +41,8 @@ final class StaticHolders {
     static String nameOf(FieldModel field) {
         String owner = StaticLayout.name(field.parent().orElseThrow());
         return field.fieldName().stringValue()
-                + (field.flags().has(AccessFlag.STATIC) && !StaticLayout.isEnum(field.parent().orElseThrow())
+                + (field.flags().has(AccessFlag.STATIC)
+                                && !StaticLayout.isEnum(field.parent().orElseThrow())
                         ? ""
                         : "$" + owner.substring(owner.lastIndexOf('/') + 1));
     }
@@ -68,18 +69,28 @@ final class StaticHolders {
                 .withSuperclass(FIELDS)
                 .withField(KEY, FIELDS, ClassFile.ACC_PUBLIC | ClassFile.ACC_STATIC | ClassFile.ACC_FINAL);
         fields.forEach(field -> builder.withField(nameOf(field), typeOf(field), ClassFile.ACC_PUBLIC));
-        builder.withMethodBody(INIT_NAME, MTD_void, ClassFile.ACC_PRIVATE, code -> code.aload(0)
-                .invokespecial(FIELDS, INIT_NAME, MTD_void)
-                .return_());
-        builder.withMethodBody(CLASS_INIT_NAME, MTD_void, ClassFile.ACC_STATIC, code -> create(code, self)
-                .putstatic(self, KEY, FIELDS)
-                .return_());
-        builder.withMethodBody("blank", MethodTypeDesc.of(FIELDS), ClassFile.ACC_PROTECTED, code -> create(code, self)
-                .areturn());
+        builder.withMethodBody(
+                INIT_NAME,
+                MTD_void,
+                ClassFile.ACC_PRIVATE,
+                code -> code.aload(0).invokespecial(FIELDS, INIT_NAME, MTD_void).return_());
+        builder.withMethodBody(
+                CLASS_INIT_NAME,
+                MTD_void,
+                ClassFile.ACC_STATIC,
+                code -> create(code, self).putstatic(self, KEY, FIELDS).return_());
+        builder.withMethodBody(
+                "blank",
+                MethodTypeDesc.of(FIELDS),
+                ClassFile.ACC_PROTECTED,
+                code -> create(code, self).areturn());
         boolean isInterface = owner.flags().has(AccessFlag.INTERFACE);
-        builder.withMethodBody("initialize", MTD_void, ClassFile.ACC_PROTECTED, code -> code.invokestatic(
-                        owner.thisClass().asSymbol(), INITIALIZER, MTD_void, isInterface)
-                .return_());
+        builder.withMethodBody(
+                "initialize",
+                MTD_void,
+                ClassFile.ACC_PROTECTED,
+                code -> code.invokestatic(owner.thisClass().asSymbol(), INITIALIZER, MTD_void, isInterface)
+                        .return_());
     }
 
     private static CodeBuilder create(CodeBuilder code, ClassDesc self) {

@@ -150,10 +150,11 @@ final class StaticLayout {
 
     /** The declaration of a field that an instruction uses (JVMS 5.4.3.2), if it is the submission's. */
     Optional<FieldModel> resolve(String owner, String field) {
-        return model(owner).flatMap(model -> Optional.ofNullable(fields.get(owner).get(field))
-                .or(() -> Stream.concat(model.interfaces().stream(), model.superclass().stream())
-                        .flatMap(parent -> resolve(parent.asInternalName(), field).stream())
-                        .findFirst()));
+        return model(owner)
+                .flatMap(model -> Optional.ofNullable(fields.get(owner).get(field))
+                        .or(() -> Stream.concat(model.interfaces().stream(), model.superclass().stream())
+                                .flatMap(parent -> resolve(parent.asInternalName(), field).stream())
+                                .findFirst()));
     }
 
     /** The constants of an enum, in order. */

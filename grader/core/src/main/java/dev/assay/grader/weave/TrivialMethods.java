@@ -21,7 +21,8 @@ final class TrivialMethods {
     /** Names and descriptors, {@code size()I}. */
     static Set<String> of(ClassModel model) {
         return model.methods().stream()
-                .filter(method -> method.code().filter(TrivialMethods::isTrivial).isPresent())
+                .filter(method ->
+                        method.code().filter(TrivialMethods::isTrivial).isPresent())
                 .filter(method -> !isOverridable(model, method))
                 .map(method -> method.methodName().stringValue() + method.methodType())
                 .collect(Collectors.toUnmodifiableSet());

@@ -46,7 +46,11 @@ class LabSourcesTest {
     private String notes() throws Rejected {
         SubmittedSources submission = read(work);
         assertEquals(EXPECTED, submission.files());
-        return String.join("\n", submission.notes().stream().map(note -> note.file() + ": " + note.message()).toList());
+        return String.join(
+                "\n",
+                submission.notes().stream()
+                        .map(note -> note.file() + ": " + note.message())
+                        .toList());
     }
 
     @Test
@@ -70,7 +74,9 @@ class LabSourcesTest {
             archive.file("javadoc/" + i + ".html", new byte[0]);
         }
         archive.with(ROOT + "raft/Node.java", FINISHED);
-        assertEquals(EXPECTED, read(Files.write(work.resolve(kind.fileName), archive.bytes())).files());
+        assertEquals(
+                EXPECTED,
+                read(Files.write(work.resolve(kind.fileName), archive.bytes())).files());
     }
 
     @Test
@@ -80,7 +86,9 @@ class LabSourcesTest {
         inner.with(ROOT + "raft/Node.java", FINISHED);
         ArchiveBuilder outer = ArchiveBuilder.Kind.TAR.builder();
         outer.file("work.tar", inner.bytes());
-        assertEquals(EXPECTED, read(Files.write(work.resolve("upload.tar"), outer.bytes())).files());
+        assertEquals(
+                EXPECTED,
+                read(Files.write(work.resolve("upload.tar"), outer.bytes())).files());
     }
 
     @Test
@@ -130,7 +138,10 @@ class LabSourcesTest {
         write(ROOT + "raft/Node.java", SKELETON);
         Files.write(
                 work.resolve("mine.zip"),
-                ArchiveBuilder.Kind.ZIP.builder().with(ROOT + "raft/Node.java", FINISHED).bytes());
+                ArchiveBuilder.Kind.ZIP
+                        .builder()
+                        .with(ROOT + "raft/Node.java", FINISHED)
+                        .bytes());
         assertTrue(notes().contains("in mine.zip/" + ROOT + " were graded"));
     }
 

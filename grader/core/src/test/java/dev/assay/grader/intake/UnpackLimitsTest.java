@@ -42,7 +42,9 @@ class UnpackLimitsTest {
     Path temp;
 
     private List<SourceFile> read(byte[] archive) throws IOException, Rejected {
-        return new Intake().read(Files.write(temp.resolve("work.zip"), archive).toString()).files();
+        return new Intake()
+                .read(Files.write(temp.resolve("work.zip"), archive).toString())
+                .files();
     }
 
     private String rejection(byte[] archive) {
@@ -52,7 +54,10 @@ class UnpackLimitsTest {
     }
 
     private static byte[] project(ArchiveBuilder.Kind kind) throws IOException {
-        return kind.builder().with("pom.xml", "<project/>").with(A, "class A {}").bytes();
+        return kind.builder()
+                .with("pom.xml", "<project/>")
+                .with(A, "class A {}")
+                .bytes();
     }
 
     private static int crc(byte[] bytes, int start, int length) {
@@ -119,7 +124,8 @@ class UnpackLimitsTest {
     void a_7z_with_an_unsupported_method_says_so() throws Exception {
         byte[] sevenZ = project(ArchiveBuilder.Kind.SEVEN_Z);
         String hex = HexFormat.of().formatHex(sevenZ).replace("21210108", "03030401"); // LZMA2 becomes PPMd.
-        assertTrue(rejection(sealed(HexFormat.of().parseHex(hex), headerAt(sevenZ))).contains("such as PPMd"));
+        assertTrue(rejection(sealed(HexFormat.of().parseHex(hex), headerAt(sevenZ)))
+                .contains("such as PPMd"));
     }
 
     /** The same 7z with its header stored as a packed stream, as 7-Zip writes it, and with this stated size. */
@@ -157,7 +163,8 @@ class UnpackLimitsTest {
     @Test
     void the_holes_of_a_sparse_file_count_as_unpacked() throws Exception {
         byte[] tar = tarWithHeader("30 GNU.sparse.size=2000000000\n31 GNU.sparse.map=2000000000,0\n");
-        assertEquals("the archive has more than 512 MB unpacked; pack the sources of the project alone", rejection(tar));
+        assertEquals(
+                "the archive has more than 512 MB unpacked; pack the sources of the project alone", rejection(tar));
     }
 
     @Test
@@ -178,9 +185,11 @@ class UnpackLimitsTest {
     @Test
     void an_error_rejects_only_this_submission() {
         for (Error error : List.of(new OutOfMemoryError(), new StackOverflowError())) {
-            Rejected rejected = assertThrows(Rejected.class, () -> Intake.contained("work.7z", () -> {
-                throw error;
-            }));
+            Rejected rejected = assertThrows(
+                    Rejected.class,
+                    () -> Intake.contained("work.7z", () -> {
+                        throw error;
+                    }));
             assertEquals(Rejected.Kind.UNGRADABLE, rejected.kind());
             assertTrue(rejected.getMessage().contains(error.getClass().getSimpleName()));
         }
@@ -188,9 +197,11 @@ class UnpackLimitsTest {
 
     @Test
     void a_full_disk_is_not_the_students_fault() {
-        Rejected rejected = assertThrows(Rejected.class, () -> Intake.contained("work.7z", () -> {
-            throw new ScratchFile.Failure(new IOException("No space left on device"));
-        }));
+        Rejected rejected = assertThrows(
+                Rejected.class,
+                () -> Intake.contained("work.7z", () -> {
+                    throw new ScratchFile.Failure(new IOException("No space left on device"));
+                }));
         assertEquals(Rejected.Kind.USAGE, rejected.kind());
     }
 
@@ -207,14 +218,16 @@ class UnpackLimitsTest {
                 sealed(damaged, headerAt(good));
             }
             UnpackBudget budget = new UnpackBudget(IntakeLimits.STANDARD);
-            try (FileTree tree = Archives.open(new SeekableInMemoryByteChannel(damaged), IntakeLimits.STANDARD, budget)) {
+            try (FileTree tree =
+                    Archives.open(new SeekableInMemoryByteChannel(damaged), IntakeLimits.STANDARD, budget)) {
                 assertEquals(1, new Intake().read(tree).files().size());
             } catch (Rejected rejected) {
                 assertEquals(Rejected.Kind.UNGRADABLE, rejected.kind());
                 rejections++;
             }
         }
-        assertTrue(rejections > 0 && rejections < 300, "the damage should be neither harmless nor total: " + rejections);
+        assertTrue(
+                rejections > 0 && rejections < 300, "the damage should be neither harmless nor total: " + rejections);
     }
 
     private static byte[] damaged(byte[] good, Random random) {

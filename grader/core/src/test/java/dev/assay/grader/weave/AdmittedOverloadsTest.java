@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 
 /** Every admitted overload of unmetered JDK code has a stand-in, or a price for each operand that can be large. */
 class AdmittedOverloadsTest {
-    private static final List<Class<?>> SIZED = List.of(
-            CharSequence.class, ByteBuffer.class, Collection.class, Map.class, BaseStream.class);
+    private static final List<Class<?>> SIZED =
+            List.of(CharSequence.class, ByteBuffer.class, Collection.class, Map.class, BaseStream.class);
 
     private final AdmittedJdk jdk = new AdmittedJdk();
     private final JdkCalls calls;

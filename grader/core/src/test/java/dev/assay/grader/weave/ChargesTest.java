@@ -23,11 +23,15 @@ class ChargesTest {
     static void run(@TempDir Path folder) throws Exception {
         Workshop workshop = new Workshop(folder);
         Path lab = workshop.compile("lab", List.of(), "lab/Depot.java");
-        Path exam = Path.of(Footprint.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        Path exam = Path.of(Footprint.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
         Path plain = workshop.compile("student", List.of(lab, exam, TinyLab.runtime()), "Charges.java");
         Path woven = workshop.weave(plain, List.of(lab, exam));
-        String output =
-                workshop.run(ChildFlags.ALL, List.of(lab, exam), woven.toString(), "charges.Charges", "500000000", "all");
+        String output = workshop.run(
+                ChildFlags.ALL, List.of(lab, exam), woven.toString(), "charges.Charges", "500000000", "all");
         assertTrue(output.lines().count() > 40, output);
         output.lines().map(line -> line.split("=", 2)).forEach(pair -> REPORT.put(pair[0], pair[1]));
     }

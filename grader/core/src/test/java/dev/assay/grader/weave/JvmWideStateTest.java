@@ -38,7 +38,8 @@ class JvmWideStateTest {
                 if (!calls.hasStandIn(type, member)) {
                     visit(
                             member.getDeclaringClass().getName().replace('.', '/'),
-                            AdmittedJdk.name(member) + AdmittedJdk.descriptor(member).descriptorString());
+                            AdmittedJdk.name(member)
+                                    + AdmittedJdk.descriptor(member).descriptorString());
                 }
             }
         }
@@ -48,7 +49,8 @@ class JvmWideStateTest {
     /** The library is loaded once for all tests and nodes, so its static fields are JVM-wide too. */
     @Test
     void theMeteredLibraryAssignsStaticFieldsOnlyToCacheValues(@TempDir Path folder) throws Exception {
-        for (byte[] bytes : LibraryTest.classes(new Workshop(folder).library().jar()).values()) {
+        for (byte[] bytes :
+                LibraryTest.classes(new Workshop(folder).library().jar()).values()) {
             for (MethodModel method : ClassFile.of().parse(bytes).methods()) {
                 for (CodeElement element : code(method)) {
                     if (element instanceof FieldInstruction field
@@ -75,7 +77,8 @@ class JvmWideStateTest {
     }
 
     private void visit(String owner, CodeElement element) {
-        if (element instanceof InvokeInstruction call && !call.owner().asInternalName().startsWith("[")) {
+        if (element instanceof InvokeInstruction call
+                && !call.owner().asInternalName().startsWith("[")) {
             String called = call.owner().asInternalName();
             String key = call.name().stringValue() + call.type();
             if (called.equals(owner)) {

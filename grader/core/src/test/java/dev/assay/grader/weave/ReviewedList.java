@@ -24,7 +24,8 @@ final class ReviewedList {
                     .toList();
         }
         List<String> unexplained = findings.stream()
-                .filter(finding -> listed.stream().noneMatch(line -> line.matcher(finding).matches()))
+                .filter(finding ->
+                        listed.stream().noneMatch(line -> line.matcher(finding).matches()))
                 .toList();
         assertEquals("", String.join("\n", unexplained), "fix these, or list them with a reason in " + resource);
         assertEquals(

@@ -27,7 +27,9 @@ public final class ClassImport {
      */
     public Set<String> read(Path file, String labId) throws IOException, UnusableDataException {
         List<Fact> facts = labId.isEmpty() ? ClassListFile.students(file) : ClassListFile.groups(file);
-        store.history().start(labId, source(file), Optional.empty(), facts, List.of()).finish(false);
+        store.history()
+                .start(labId, source(file), Optional.empty(), facts, List.of())
+                .finish(false);
         store.history().record(labId, setting(file), ClassStore.sha256(Files.readAllBytes(file)));
         return facts.stream().map(Fact::account).collect(Collectors.toSet());
     }

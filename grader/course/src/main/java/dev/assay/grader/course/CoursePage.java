@@ -29,8 +29,14 @@ public final class CoursePage {
         List<Map<String, Object>> students = new ArrayList<>();
         for (Term.Row row : rows) {
             students.add(Map.of(
-                    "name", isAnonymous ? "student " + (students.size() + 1) : PrintableText.line(row.student().label(), MAX_CHARS),
-                    "cells", row.marks().stream().map(mark -> Map.of("lab", mark.labId(), "text", Term.cell(mark))).toList(),
+                    "name",
+                            isAnonymous
+                                    ? "student " + (students.size() + 1)
+                                    : PrintableText.line(row.student().label(), MAX_CHARS),
+                    "cells",
+                            row.marks().stream()
+                                    .map(mark -> Map.of("lab", mark.labId(), "text", Term.cell(mark)))
+                                    .toList(),
                     "total", StoredScore.points(row.total()) + " / " + StoredScore.points(row.possible()),
                     "late", row.daysLate(),
                     "free", row.freeDaysLeft()));
@@ -45,19 +51,31 @@ public final class CoursePage {
                 "labCount", term.labs().size(),
                 "attentionCount", attention.size(),
                 "hasAttention", !attention.isEmpty(),
-                "attention", isAnonymous ? List.of("The details name students, so this page leaves them out.") : attention,
-                "labs", term.labs().stream().map(lab -> summary(lab, term.marks(lab))).toList(),
+                "attention",
+                        isAnonymous ? List.of("The details name students, so this page leaves them out.") : attention,
+                "labs",
+                        term.labs().stream()
+                                .map(lab -> summary(lab, term.marks(lab)))
+                                .toList(),
                 "students", students);
-        return Mustache.compiler().compile(ClassReport.text(CoursePage.class, "course-page.mustache")).execute(page);
+        return Mustache.compiler()
+                .compile(ClassReport.text(CoursePage.class, "course-page.mustache"))
+                .execute(page);
     }
 
     private static Map<String, Object> summary(String labId, List<Mark> marks) {
-        IntSummaryStatistics points = marks.stream().flatMap(mark -> mark.points().stream()).mapToInt(one -> one).summaryStatistics();
+        IntSummaryStatistics points = marks.stream()
+                .flatMap(mark -> mark.points().stream())
+                .mapToInt(one -> one)
+                .summaryStatistics();
         return Map.of(
                 "id", labId,
                 "graded", points.getCount(),
                 "late", marks.stream().filter(mark -> mark.daysLate() > 0).count(),
-                "missing", marks.stream().filter(mark -> mark.points().isEmpty() && !mark.isExcused()).count(),
+                "missing",
+                        marks.stream()
+                                .filter(mark -> mark.points().isEmpty() && !mark.isExcused())
+                                .count(),
                 "mean", points.getCount() == 0 ? "–" : ClassReport.decimal(points.getAverage()));
     }
 }

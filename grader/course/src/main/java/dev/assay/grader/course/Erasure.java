@@ -37,15 +37,15 @@ final class Erasure {
                 table -> batches.add(new StoreDatabase.Batch("delete from " + table + " where student = ?", keys)));
         BY_ACCOUNT.forEach(
                 table -> batches.add(new StoreDatabase.Batch("delete from " + table + " where account = ?", keys)));
-        batches.add(new StoreDatabase.Batch(
-                "delete from action where value = ? and kind in ('MERGE', 'SEPARATE')", keys));
+        batches.add(
+                new StoreDatabase.Batch("delete from action where value = ? and kind in ('MERGE', 'SEPARATE')", keys));
         // The path of a run for one student is often named after that student.
         batches.add(StoreDatabase.Batch.of("update run set source = '' where id not in (select run from fact)"));
         // This also removes sources and grades that no submission refers to any longer, and so may be this student's.
         String unused = " not in (select submission from handin) and %s not in (select task_instance from"
                 + " scheduled_tasks)";
-        BY_SUBMISSION.forEach(table -> batches.add(StoreDatabase.Batch.of(
-                "delete from " + table + " where submission" + unused.formatted("submission"))));
+        BY_SUBMISSION.forEach(table -> batches.add(
+                StoreDatabase.Batch.of("delete from " + table + " where submission" + unused.formatted("submission"))));
         batches.add(StoreDatabase.Batch.of("delete from submission where digest" + unused.formatted("digest")));
         batches.add(withoutSimilarity(person, accounts));
         database.transaction(batches);
@@ -70,19 +70,20 @@ final class Erasure {
     private List<StoreDatabase.Batch> handOver(Person person, Set<String> accounts) {
         List<StoreDatabase.Batch> batches = new ArrayList<>();
         for (String lab : ledger.labs()) {
-            ledger.submissions(lab).forEach((id, submissions) -> submissions.stream()
-                    .filter(one -> !id.equals(person.id()) && accounts.contains(one.account()))
-                    .forEach(one -> batches.add(StoreDatabase.Batch.of(
-                            """
+            ledger.submissions(lab)
+                    .forEach((id, submissions) -> submissions.stream()
+                            .filter(one -> !id.equals(person.id()) && accounts.contains(one.account()))
+                            .forEach(one -> batches.add(StoreDatabase.Batch.of(
+                                    """
                             insert into handin
                             select lab, ?, submission, submitted_at, lab_digest, grader, jdk, score_digest from handin
                             where lab = ? and student = ? and submission = ? and submitted_at = ?
                             on conflict do nothing""",
-                            ledger.classList().withId(id).orElseThrow().key(),
-                            lab,
-                            one.account(),
-                            one.digest(),
-                            StoreDatabase.millis(one.storedAt())))));
+                                    ledger.classList().withId(id).orElseThrow().key(),
+                                    lab,
+                                    one.account(),
+                                    one.digest(),
+                                    StoreDatabase.millis(one.storedAt())))));
         }
         return batches;
     }

@@ -71,7 +71,9 @@ final class Facts {
                 Map<Fact.Kind, Stated> stated = byLab.computeIfAbsent(labId, unused -> new HashMap<>())
                         .computeIfAbsent(fact.account(), unused -> new EnumMap<>(Fact.Kind.class));
                 Stated before = stated.put(fact.kind(), new Stated(run, fact.value()));
-                if (fact.kind() == Fact.Kind.GROUP && before != null && !before.value().equals(fact.value())) {
+                if (fact.kind() == Fact.Kind.GROUP
+                        && before != null
+                        && !before.value().equals(fact.value())) {
                     // A student who has changed groups loses the old group's submissions.
                     stated.computeIfPresent(Fact.Kind.GROUP_ACCOUNT, (kind, old) -> old.run() == run ? old : null);
                 }

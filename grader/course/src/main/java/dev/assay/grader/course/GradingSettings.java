@@ -48,7 +48,8 @@ public record GradingSettings(String overrides, String courseKey) {
                 .setting(labId, OVERRIDES)
                 .orElseGet(() -> statedOverrides(ledger.scoreJson(graded.get())));
         if (!oldOverrides.equals(overrides)) {
-            differences.add("it was graded %s, and this run is %s".formatted(describe(oldOverrides), describe(overrides)));
+            differences.add(
+                    "it was graded %s, and this run is %s".formatted(describe(oldOverrides), describe(overrides)));
         }
         String oldKey = store.history().setting(labId, COURSE_KEY).orElse(courseKey);
         if (!oldKey.equals(courseKey)) {
@@ -63,7 +64,8 @@ public record GradingSettings(String overrides, String courseKey) {
 
     /** Whether an earlier release has graded a lab, and so the store cannot tell under which course key. */
     public static boolean isKeyUnknown(ClassStore store, String labId) {
-        return store.ledger().labs().contains(labId) && store.history().setting(labId, COURSE_KEY).isEmpty();
+        return store.ledger().labs().contains(labId)
+                && store.history().setting(labId, COURSE_KEY).isEmpty();
     }
 
     /** Records that a lab is graded under these settings from now on. */

@@ -69,15 +69,12 @@ public final class History {
         long number = database.insertNumbered(
                 """
                 insert into run select coalesce(max(id), 0) + 1, ?, ?, ?, ?, 0 from run where true
-                on conflict do nothing returning id""",
-                labId,
-                source,
-                zoneName,
-                Instant.now().toEpochMilli());
+                on conflict do nothing returning id""", labId, source, zoneName, Instant.now().toEpochMilli());
         database.updateAll(
                 "insert into fact values (?, ?, ?, ?) on conflict do nothing",
                 facts.stream()
-                        .map(fact -> List.<Object>of(number, fact.account(), fact.kind().name(), fact.value()))
+                        .map(fact -> List.<Object>of(
+                                number, fact.account(), fact.kind().name(), fact.value()))
                         .toList());
         return new Run(database, this, number, labId, source, zoneName, deliveries);
     }

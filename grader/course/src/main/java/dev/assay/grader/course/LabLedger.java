@@ -162,7 +162,8 @@ final class LabLedger {
             return Optional.empty();
         }
         List<String> names = List.of(person.id(), person.student().name());
-        List<String> found = names.stream().filter(teams::containsKey).distinct().toList();
+        List<String> found =
+                names.stream().filter(teams::containsKey).distinct().toList();
         if (found.isEmpty()) {
             List<String> letters = names.stream().map(Names::letters).toList();
             found = teams.keySet().stream()
@@ -215,8 +216,10 @@ final class LabLedger {
 
     private static Optional<Action> latest(List<Action> actions, Action.Kind kind, Stored row) {
         return actions.reversed().stream()
-                .filter(action -> action.kind() == kind && action.subject().equals(row.key().submission()))
-                .filter(action -> action.submittedAt().isEmpty() || action.submittedAt().equals(row.time()))
+                .filter(action -> action.kind() == kind
+                        && action.subject().equals(row.key().submission()))
+                .filter(action ->
+                        action.submittedAt().isEmpty() || action.submittedAt().equals(row.time()))
                 .findFirst();
     }
 

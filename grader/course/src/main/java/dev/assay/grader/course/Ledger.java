@@ -40,7 +40,9 @@ public final class Ledger {
         List<Action> inForce = Action.inForce(history.actions());
         facts = new Facts(database, withdrawnRuns);
         classList = new ClassList(facts.accounts(), links(inForce));
-        actions = inForce.stream().map(action -> action.forAccount(current(action.account(), inForce))).toList();
+        actions = inForce.stream()
+                .map(action -> action.forAccount(current(action.account(), inForce)))
+                .toList();
         database.forEach("select id, lab, finished from run order by id", row -> {
             if (!withdrawnRuns.contains(row.getLong(1))) {
                 isFinished.put(row.getString(2), row.getInt(3) == 1);
@@ -101,7 +103,8 @@ public final class Ledger {
         return classList.people().stream()
                 .filter(person -> !isDropped(person.id()))
                 .filter(person -> labs.values().stream().noneMatch(lab -> lab.isTeamName(person.id()))
-                        || labs.values().stream().anyMatch(lab -> lab.submissions().containsKey(person.id())))
+                        || labs.values().stream()
+                                .anyMatch(lab -> lab.submissions().containsKey(person.id())))
                 .toList();
     }
 
@@ -118,7 +121,8 @@ public final class Ledger {
     /** The ids of the labs that have submissions, sorted. */
     public List<String> labs() {
         return labs.entrySet().stream()
-                .filter(lab -> !lab.getValue().submissions().isEmpty() || !lab.getValue().waiting().isEmpty())
+                .filter(lab -> !lab.getValue().submissions().isEmpty()
+                        || !lab.getValue().waiting().isEmpty())
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -130,7 +134,9 @@ public final class Ledger {
 
     /** All submissions for a lab by student id, latest last, including withdrawn ones and those of dropped students. */
     public Map<String, List<Submission>> submissions(String labId) {
-        return labs.containsKey(labId) ? Collections.unmodifiableMap(labs.get(labId).submissions()) : Map.of();
+        return labs.containsKey(labId)
+                ? Collections.unmodifiableMap(labs.get(labId).submissions())
+                : Map.of();
     }
 
     /** A student's submissions for a lab that are not withdrawn, latest last. */
@@ -143,7 +149,9 @@ public final class Ledger {
     /** The ids of students with a submission that is not graded yet. */
     public Set<String> waiting(String labId) {
         return labs.containsKey(labId)
-                ? labs.get(labId).waiting().stream().filter(id -> !isDropped(id)).collect(Collectors.toSet())
+                ? labs.get(labId).waiting().stream()
+                        .filter(id -> !isDropped(id))
+                        .collect(Collectors.toSet())
                 : Set.of();
     }
 
@@ -201,8 +209,8 @@ public final class Ledger {
                         List.of(row.getString(1), row.getString(2)),
                         new Grade(StoredScore.read(row.getBytes(3)), new Attempt.Cost(row.getLong(4), row.getLong(5)))),
                 labId);
-        Map<List<String>, List<Correction>> corrections =
-                corrections(labId).stream().collect(Collectors.groupingBy(one -> List.of(one.studentId(), one.submission())));
+        Map<List<String>, List<Correction>> corrections = corrections(labId).stream()
+                .collect(Collectors.groupingBy(one -> List.of(one.studentId(), one.submission())));
         List<Attempt> all = new ArrayList<>();
         for (Person person : people()) {
             for (Submission submission : counted(labId, person.id())) {

@@ -2,7 +2,9 @@ package dev.assay.grader.course;
 
 /** Why a platform's download has no submission to grade for a student who has worked on the lab. */
 public enum PlatformStatus {
-    DRAFT("The submission is a draft and was never submitted.", "a draft that was never submitted, so it is not graded"),
+    DRAFT(
+            "The submission is a draft and was never submitted.",
+            "a draft that was never submitted, so it is not graded"),
     REOPENED(
             "The submission was reopened, and no new attempt was submitted.",
             "reopened; Moodle's download omits the earlier attempt, so grade an earlier"

@@ -101,7 +101,8 @@ public final class Run {
         Outcome outcome = compare(
                 own,
                 earlier.stream()
-                        .filter(run -> run.source().equals(source) && (isRoster || !run.zone().equals(zone)))
+                        .filter(run -> run.source().equals(source)
+                                && (isRoster || !run.zone().equals(zone)))
                         .toList(),
                 withdrawn);
         database.update("update run set finished = 1 where id = ?", number);
@@ -148,7 +149,8 @@ public final class Run {
     private static boolean corrects(Row row, Row old) {
         return old.submittedAt().isPresent()
                 && row.submittedAt().isPresent()
-                && (row.submission().equals(old.submission()) || row.submittedAt().equals(old.submittedAt()));
+                && (row.submission().equals(old.submission())
+                        || row.submittedAt().equals(old.submittedAt()));
     }
 
     private Set<Row> rows(long run, Set<Long> withdrawn) {

@@ -28,8 +28,10 @@ class ClassGradingTest {
     @Test
     @DisplayName("ends the run if it is the store that fails")
     void store() {
-        assertThrows(StoreException.class, () -> ClassGrading.Result.orTrouble(ADA, () -> {
-            throw new StoreException("the disk is full", null);
-        }));
+        assertThrows(
+                StoreException.class,
+                () -> ClassGrading.Result.orTrouble(ADA, () -> {
+                    throw new StoreException("the disk is full", null);
+                }));
     }
 }

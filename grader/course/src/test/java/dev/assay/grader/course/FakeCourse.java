@@ -88,10 +88,13 @@ final class FakeCourse implements AutoCloseable {
 
     /** Commits everything in a folder. */
     void commit(String path, String time) throws IOException, InterruptedException {
-        for (String command : List.of("init -q", "add -A", "-c user.name=A -c user.email=a@example.org commit -qm work")) {
-            List<String> words = new ArrayList<>(List.of("git", "-C", folder.resolve(path).toString()));
+        for (String command :
+                List.of("init -q", "add -A", "-c user.name=A -c user.email=a@example.org commit -qm work")) {
+            List<String> words =
+                    new ArrayList<>(List.of("git", "-C", folder.resolve(path).toString()));
             words.addAll(List.of(command.split(" ")));
-            ProcessBuilder git = new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+            ProcessBuilder git =
+                    new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
             git.environment().put("GIT_COMMITTER_DATE", time);
             assertEquals(0, git.start().waitFor(), command);
         }
@@ -107,7 +110,9 @@ final class FakeCourse implements AutoCloseable {
                 lab,
                 zone,
                 intake,
-                worksheet.isEmpty() ? Optional.empty() : Optional.of(MoodleWorksheet.read(folder.resolve(worksheet.get()))),
+                worksheet.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(MoodleWorksheet.read(folder.resolve(worksheet.get()))),
                 Optional.empty(),
                 store.history().setting(lab, "prefix"),
                 100,
@@ -119,7 +124,8 @@ final class FakeCourse implements AutoCloseable {
             for (Delivery delivery : handins.deliveries()) {
                 SubmittedSources sources = intake.read(delivery.handin().path());
                 Matcher stated = POINTS.matcher(sources.files().getFirst().text());
-                byte[] score = score(stated.find() ? Integer.parseInt(stated.group(1)) : otherwise.applyAsInt(delivery));
+                byte[] score =
+                        score(stated.find() ? Integer.parseInt(stated.group(1)) : otherwise.applyAsInt(delivery));
                 GradeKey key = new GradeKey(sources.digest(), IDENTITY);
                 store.keep(sources);
                 store.keep(key, score, new Attempt.Cost(1, 1), Map.of());
@@ -155,7 +161,8 @@ final class FakeCourse implements AutoCloseable {
     }
 
     long act(Action.Kind kind, String student, String value) {
-        return store.history().add(Action.of(kind, student.isEmpty() ? "" : person(student).key(), value, "A reason."));
+        return store.history()
+                .add(Action.of(kind, student.isEmpty() ? "" : person(student).key(), value, "A reason."));
     }
 
     Term term() {
@@ -165,7 +172,10 @@ final class FakeCourse implements AutoCloseable {
     /** The final grades of a lab, as "{ada=100, bo=-}". */
     String grades(String lab) {
         Map<String, String> grades = new TreeMap<>();
-        term().marks(lab).forEach(mark -> grades.put(mark.student().id(), mark.points().map(StoredScore::points).orElse("-")));
+        term().marks(lab)
+                .forEach(mark -> grades.put(
+                        mark.student().id(),
+                        mark.points().map(StoredScore::points).orElse("-")));
         return grades.toString();
     }
 

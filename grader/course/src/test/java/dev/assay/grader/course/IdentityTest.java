@@ -60,7 +60,8 @@ class IdentityTest {
 
         CanvasColumn filled = canvas(rows);
         assertTrue(text(filled).endsWith("klee2,S,\n\"Berg, Ola\",9005,,oberg,S,100\n"), text(filled));
-        assertTrue(filled.notes().toString().contains("not in the export: 9001 (Kim Lee) [has the name of canvas:9002"));
+        assertTrue(
+                filled.notes().toString().contains("not in the export: 9001 (Kim Lee) [has the name of canvas:9002"));
 
         course.importList("list.csv", "student,canvas\n9001,9002\n");
         assertTrue(text(canvas(rows)).contains("klee2,S,100"));
@@ -98,8 +99,9 @@ class IdentityTest {
     @Test
     @DisplayName("stays apart from another person who gave the same address, or was given the same id")
     void contradictions() throws Exception {
-        course.write("one.csv", "student,name,email,path\n1,Ann Lee,team@example.org,full\n2,Bo"
-                + " Lind,team@example.org,partial\n");
+        course.write(
+                "one.csv",
+                "student,name,email,path\n1,Ann Lee,team@example.org,full\n2,Bo" + " Lind,team@example.org,partial\n");
         course.write("two.csv", "student,name,email,path\n2,Cy Moss,cy@example.org,full\n");
         course.grade("one.csv");
         course.grade("two.csv");
@@ -161,7 +163,9 @@ class IdentityTest {
         course.write("roster.csv", "student,path,submitted_at\nann,full,2026-10-11T12:00:00Z\nBlue Team,partial,\n");
         course.grade("roster.csv");
         new ClassImport(course.store)
-                .read(course.write("groups.csv", "student,group\nann,Red\nbo,Red\ncy,blue-team\ndi,blue-team\n"), FakeCourse.LAB);
+                .read(
+                        course.write("groups.csv", "student,group\nann,Red\nbo,Red\ncy,blue-team\ndi,blue-team\n"),
+                        FakeCourse.LAB);
         course.policy = Policy.read(course.write("policy.json", """
                 {"schema": "assay/policy/v1", "late": {"percentPerDay": 10}, "due": {"kv": "%s"},
                  "students": {"BO": {"extraDays": {"kv": 2}}}}""".formatted(FakeCourse.DUE)));
@@ -182,7 +186,8 @@ class IdentityTest {
             course.write("forms/Solution - " + name + ".java", "class Solution {} // worth 62");
         }
         course.grade("forms", "forms", Optional.empty());
-        assertTrue(course.grades("forms").endsWith("A.Kumar=62, A.Patel=62, John A. Smith=62}"), course.grades("forms"));
+        assertTrue(
+                course.grades("forms").endsWith("A.Kumar=62, A.Patel=62, John A. Smith=62}"), course.grades("forms"));
     }
 
     @Test
@@ -191,7 +196,8 @@ class IdentityTest {
         course.project("in/submission_1", 100);
         course.project("in/submission_2", 62);
         String entry = "submission_%d:\n  :submitters:\n  - :sid: %s\n  :created_at: 2026-10-08 20:00:00.000000000 Z\n";
-        course.write("in/submission_metadata.yml", "---\n" + entry.formatted(1, "ann") + "...\n" + entry.formatted(2, "bo"));
+        course.write(
+                "in/submission_metadata.yml", "---\n" + entry.formatted(1, "ann") + "...\n" + entry.formatted(2, "bo"));
         course.grade("in");
 
         assertEquals("{ann=100, bo=62}", course.grades());

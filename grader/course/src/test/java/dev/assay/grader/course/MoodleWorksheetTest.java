@@ -78,12 +78,17 @@ class MoodleWorksheetTest {
 
     private FilledWorksheet fill(String lab, String worksheet) throws Exception {
         return FilledWorksheet.of(
-                MoodleWorksheet.read(folder.resolve(worksheet)), course.term().marks(lab), course.store.ledger().classList());
+                MoodleWorksheet.read(folder.resolve(worksheet)),
+                course.term().marks(lab),
+                course.store.ledger().classList());
     }
 
     private List<String> column(byte[] file, String... titles) throws Exception {
         DelimitedTable table = DelimitedTable.read(Files.write(folder.resolve("filled.csv"), file));
-        return table.rows().stream().skip(1).map(row -> DelimitedTable.cell(row, table.column(titles))).toList();
+        return table.rows().stream()
+                .skip(1)
+                .map(row -> DelimitedTable.cell(row, table.column(titles)))
+                .toList();
     }
 
     private String grades(String lab, String worksheet) throws Exception {
@@ -102,7 +107,9 @@ class MoodleWorksheetTest {
         grade(FakeCourse.LAB, download, worksheet);
 
         assertEquals(RIGHT, grades(FakeCourse.LAB, worksheet));
-        assertTrue(course.remarks.toString().contains("Dana Draft (dana@example.edu): a draft"), course.remarks.toString());
+        assertTrue(
+                course.remarks.toString().contains("Dana Draft (dana@example.edu): a draft"),
+                course.remarks.toString());
         assertTrue(course.remarks.toString().contains("Rita Reopen (rita@example.edu): reopened"));
     }
 
@@ -126,7 +133,9 @@ class MoodleWorksheetTest {
         byte[] filled = fill(FakeCourse.LAB, "worksheet-override-en.csv").file();
 
         assertEquals(List.of("100", "94"), column(filled, "Grade").subList(0, 2));
-        assertEquals(List.of("Nice work, see me about the lock.", ""), column(filled, "Feedback comments").subList(0, 2));
+        assertEquals(
+                List.of("Nice work, see me about the lock.", ""),
+                column(filled, "Feedback comments").subList(0, 2));
     }
 
     @ParameterizedTest
@@ -135,7 +144,8 @@ class MoodleWorksheetTest {
     void teams(String download) throws Exception {
         course.importList("list.csv", Files.readString(folder.resolve(copy("gradebook-de.csv"))));
         grade(FakeCourse.LAB, "single.zip", "worksheet-single-en.csv");
-        course.otherwise = delivery -> delivery.origin().startsWith("Team") ? 100 : delivery.origin().startsWith("Default") ? 94 : 74;
+        course.otherwise = delivery ->
+                delivery.origin().startsWith("Team") ? 100 : delivery.origin().startsWith("Default") ? 94 : 74;
         course.grade("teams", copy(download), Optional.empty());
         grade("teams", download, "worksheet-teams-en.csv");
 
@@ -144,7 +154,8 @@ class MoodleWorksheetTest {
         assertEquals(10, course.store.students().size());
         assertEquals(
                 List.of("teams"),
-                FilledWorksheet.labsOf(MoodleWorksheet.read(folder.resolve("worksheet-teams-en.csv")), course.store.ledger()));
+                FilledWorksheet.labsOf(
+                        MoodleWorksheet.read(folder.resolve("worksheet-teams-en.csv")), course.store.ledger()));
     }
 
     @Test
@@ -153,26 +164,47 @@ class MoodleWorksheetTest {
         grade(FakeCourse.LAB, "teams-en.zip", "worksheet-teams-en.csv");
         String zoe = "zoe@example.edu";
         course.store.correct(new Correction(
-                FakeCourse.LAB, zoe, course.store.ledger().counted(FakeCourse.LAB, zoe).getLast().digest(),
-                Optional.empty(), Optional.of(50_00), "Missed the oral exam.", Instant.EPOCH));
+                FakeCourse.LAB,
+                zoe,
+                course.store.ledger().counted(FakeCourse.LAB, zoe).getLast().digest(),
+                Optional.empty(),
+                Optional.of(50_00),
+                "Missed the oral exam.",
+                Instant.EPOCH));
         LabManifest lab = new LabManifest(
-                FakeCourse.LAB, "Key/value server", "1", "dev.assay.labs.kv", "kv", "kv.Solution",
-                "dev.assay.labs.kv.KvSolution", 0, 1, List.of(), List.of(), List.of());
+                FakeCourse.LAB,
+                "Key/value server",
+                "1",
+                "dev.assay.labs.kv",
+                "kv",
+                "kv.Solution",
+                "dev.assay.labs.kv.KvSolution",
+                0,
+                1,
+                List.of(),
+                List.of(),
+                List.of());
 
         ClassFeedback feedback = ClassFeedback.of(
                 course.store, lab, course.term().marks(FakeCourse.LAB), Optional.of(folder.resolve("teams-en.zip")));
 
         assertEquals(10, feedback.moodle());
         Set<String> folders = new TreeSet<>();
-        try (ZipInputStream zip =
-                new ZipInputStream(new ByteArrayInputStream(feedback.files().items().get(ClassFeedback.MOODLE).bytes()))) {
+        try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(
+                feedback.files().items().get(ClassFeedback.MOODLE).bytes()))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 folders.add(entry.getName().substring(0, entry.getName().indexOf("_assign")));
-                assertFalse(new String(zip.readAllBytes(), StandardCharsets.UTF_8).contains("oral exam"), entry.getName());
+                assertFalse(
+                        new String(zip.readAllBytes(), StandardCharsets.UTF_8).contains("oral exam"), entry.getName());
             }
         }
         assertEquals(Set.of("Default group", "Team Rot_1", "Équipe 2 (AB)_2"), folders);
-        assertTrue(new String(feedback.files().items().get("students/" + zoe + "/feedback.txt").bytes(), StandardCharsets.UTF_8)
+        assertTrue(new String(
+                        feedback.files()
+                                .items()
+                                .get("students/" + zoe + "/feedback.txt")
+                                .bytes(),
+                        StandardCharsets.UTF_8)
                 .contains("oral exam"));
     }
 
@@ -182,7 +214,9 @@ class MoodleWorksheetTest {
         grade(FakeCourse.LAB, "anonymous-en.zip", "worksheet-anonymous-en.csv");
         byte[] accepted = Files.readAllBytes(folder.resolve(copy("worksheet-filled-anonymous-en.csv")));
         String blank = Files.readString(folder.resolve("worksheet-anonymous-en.csv"));
-        course.write("french.csv", blank.replace("Maximum grade", "Note maximale").replace("Submitted for grading", "Remis"));
+        course.write(
+                "french.csv",
+                blank.replace("Maximum grade", "Note maximale").replace("Submitted for grading", "Remis"));
 
         assertEquals(column(accepted, "Grade").toString(), grades(FakeCourse.LAB, "worksheet-anonymous-en.csv"));
         assertEquals(column(accepted, "Grade").toString(), grades(FakeCourse.LAB, "french.csv"));
@@ -201,14 +235,18 @@ class MoodleWorksheetTest {
     @DisplayName("escapes manual points' reasons, which Moodle reads as HTML, and repeats none on a second export")
     void manualPoints() throws Exception {
         grade(FakeCourse.LAB, "single.zip", "worksheet-single-en.csv");
-        Path points = course.write("points.csv", "student;item;points;reason\nli@example.edu;report;2,5;Used"
-                + " List<String>, \"well\".\n");
-        PointsFile.read(points, FakeCourse.LAB, Set.of(FakeCourse.LAB), course.store.ledger()).forEach(course.store.history()::add);
+        Path points = course.write(
+                "points.csv",
+                "student;item;points;reason\nli@example.edu;report;2,5;Used" + " List<String>, \"well\".\n");
+        PointsFile.read(points, FakeCourse.LAB, Set.of(FakeCourse.LAB), course.store.ledger())
+                .forEach(course.store.history()::add);
         byte[] first = fill(FakeCourse.LAB, "worksheet-single-en.csv").file();
         Files.write(folder.resolve("again.csv"), first);
 
         assertEquals("76.5", column(first, "Grade").get(2));
-        assertEquals("Points for report: 2.5 (Used List&lt;String&gt;, \"well\").", column(first, "Feedback comments").get(2));
+        assertEquals(
+                "Points for report: 2.5 (Used List&lt;String&gt;, \"well\").",
+                column(first, "Feedback comments").get(2));
         assertArrayEquals(first, fill(FakeCourse.LAB, "again.csv").file());
         assertEquals(List.of(), PointsFile.read(points, FakeCourse.LAB, Set.of(FakeCourse.LAB), course.store.ledger()));
     }
@@ -219,7 +257,12 @@ class MoodleWorksheetTest {
     void garbledNames() throws Exception {
         course.project("jose", 94);
         String rename = "mkdir in && mv jose \"in/$(printf 'Jos+\\251 N+\\246ez_7_assignsubmission_file')\"";
-        assertEquals(0, new ProcessBuilder("sh", "-c", rename).directory(folder.toFile()).start().waitFor());
+        assertEquals(
+                0,
+                new ProcessBuilder("sh", "-c", rename)
+                        .directory(folder.toFile())
+                        .start()
+                        .waitFor());
         course.grade(FakeCourse.LAB, "in", Optional.of(copy("worksheet-single-en.csv")));
 
         assertTrue(course.grades().contains("jose@example.edu=94"), course.grades());
@@ -229,7 +272,9 @@ class MoodleWorksheetTest {
     @Test
     @DisplayName("of another assignment is refused")
     void otherAssignment() {
-        assertTrue(assertThrows(UnusableDataException.class, () -> grade(FakeCourse.LAB, "single.zip", "worksheet-teams-en.csv"))
+        assertTrue(assertThrows(
+                        UnusableDataException.class,
+                        () -> grade(FakeCourse.LAB, "single.zip", "worksheet-teams-en.csv"))
                 .getMessage()
                 .contains("from the same Moodle assignment"));
     }

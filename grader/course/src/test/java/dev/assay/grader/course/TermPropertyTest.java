@@ -76,18 +76,21 @@ class TermPropertyTest {
             List<Command> shuffled = new ArrayList<>(commands);
             commands.stream().filter(command -> random.nextInt(3) == 0).forEach(shuffled::add);
             Collections.shuffle(shuffled, random);
-            try (FakeCourse course = new FakeCourse(folder, folder.resolve(order + ".db").toString())) {
+            try (FakeCourse course =
+                    new FakeCourse(folder, folder.resolve(order + ".db").toString())) {
                 for (Command command : shuffled) {
                     command.run(course);
                     // Before the class list arrives, Canvas has only a name to go by, and such a match is reported.
                     boolean hasList = course.store.ledger().people().stream().anyMatch(Person::isListed);
-                    grades(course).forEach((key, score) -> assertTrue(
-                            (!hasList && key.startsWith("canvas")) || score <= expected.getOrDefault(key, -1),
-                            key + " has " + score));
+                    grades(course)
+                            .forEach((key, score) -> assertTrue(
+                                    (!hasList && key.startsWith("canvas")) || score <= expected.getOrDefault(key, -1),
+                                    key + " has " + score));
                 }
                 assertEquals(expected, grades(course));
                 assertEquals(STUDENTS, course.store.students().size());
-                exports.add(MarkTable.CSV.of(course.term().marks(), new MarkTable.Terms(Instant.EPOCH, BigDecimal.ONE, Set.of())));
+                exports.add(MarkTable.CSV.of(
+                        course.term().marks(), new MarkTable.Terms(Instant.EPOCH, BigDecimal.ONE, Set.of())));
             }
         }
         assertEquals(1, exports.size(), exports.toString());
@@ -96,8 +99,9 @@ class TermPropertyTest {
     private static Map<String, Integer> grades(FakeCourse course) {
         Map<String, Integer> grades = new TreeMap<>();
         for (Mark mark : course.term().marks()) {
-            mark.points().ifPresent(points ->
-                    grades.put(mark.labId() + " " + mark.student().email().toLowerCase(Locale.ROOT), points / 100));
+            mark.points()
+                    .ifPresent(points -> grades.put(
+                            mark.labId() + " " + mark.student().email().toLowerCase(Locale.ROOT), points / 100));
         }
         return grades;
     }
@@ -109,7 +113,8 @@ class TermPropertyTest {
         StringBuilder list = new StringBuilder("student,name,email,canvas\n");
         for (int i = 1; i <= STUDENTS; i++) {
             // University ids, Canvas numbers and Moodle numbers all come from the same few numbers.
-            Member member = new Member("00" + i, NAMES.get(random.nextInt(NAMES.size())), "s" + i + "@example.org", canvas.get(i - 1));
+            Member member = new Member(
+                    "00" + i, NAMES.get(random.nextInt(NAMES.size())), "s" + i + "@example.org", canvas.get(i - 1));
             members.add(member);
             list.append("%s,%s,%s,%d\n".formatted(member.id(), member.name(), member.email(), member.canvas()));
         }
@@ -125,7 +130,8 @@ class TermPropertyTest {
     }
 
     private List<Integer> numbers() {
-        List<Integer> numbers = new ArrayList<>(IntStream.rangeClosed(1, STUDENTS).boxed().toList());
+        List<Integer> numbers =
+                new ArrayList<>(IntStream.rangeClosed(1, STUDENTS).boxed().toList());
         Collections.shuffle(numbers, random);
         return numbers;
     }
@@ -147,10 +153,13 @@ class TermPropertyTest {
             if (submits(member)) {
                 String path = "roster" + round + "/" + member.id();
                 submit("roster", path, List.of(member));
-                String id = List.of(member.id(), member.id().substring(2), "renamed" + member.id()).get(random.nextInt(3));
-                String email = random.nextBoolean() ? member.email() : member.email().toUpperCase(Locale.ROOT);
+                String id = List.of(member.id(), member.id().substring(2), "renamed" + member.id())
+                        .get(random.nextInt(3));
+                String email =
+                        random.nextBoolean() ? member.email() : member.email().toUpperCase(Locale.ROOT);
                 // The class list's own spelling is the one that an export shows.
-                roster.append("%s,%s,%s,%s\n".formatted(id, member.name(), id.equals(member.id()) ? member.email() : email, path));
+                roster.append("%s,%s,%s,%s\n"
+                        .formatted(id, member.name(), id.equals(member.id()) ? member.email() : email, path));
             }
         }
         files.write("roster" + round + ".csv", roster.toString());
@@ -160,8 +169,12 @@ class TermPropertyTest {
     private void canvas(int round) throws IOException {
         for (Member member : members) {
             if (submits(member)) {
-                String name = Names.letters(String.join("", List.of(member.name().split(" ")).reversed()));
-                submit("canvas", "canvas%d/%s_%d_%d_kv".formatted(round, name, member.canvas(), round * 100), List.of(member));
+                String name = Names.letters(
+                        String.join("", List.of(member.name().split(" ")).reversed()));
+                submit(
+                        "canvas",
+                        "canvas%d/%s_%d_%d_kv".formatted(round, name, member.canvas(), round * 100),
+                        List.of(member));
             }
         }
         commands.add(course -> course.grade("canvas", "canvas" + round, Optional.empty()));
@@ -176,17 +189,20 @@ class TermPropertyTest {
             String group = "Team " + (first / size + 1);
             boolean hasSubmitted = submits(authors.getFirst());
             if (hasSubmitted) {
-                String entry = hasGroups ? group + "_" + (first / size + 1) : authors.getFirst().name() + "_" + numbers.get(first);
+                String entry = hasGroups
+                        ? group + "_" + (first / size + 1)
+                        : authors.getFirst().name() + "_" + numbers.get(first);
                 submit(lab, lab + round + "/" + entry + "_assignsubmission_file", authors);
             }
             for (Member author : authors) {
-                worksheet.append("Participant %d,%s,%s,%s,%s,100.00,Yes,%s,-\n".formatted(
-                        numbers.get(members.indexOf(author)),
-                        author.name(),
-                        author.email(),
-                        hasSubmitted ? "Submitted for grading" : "No submission",
-                        hasGroups ? group + "," : "",
-                        hasSubmitted ? "\"Monday, %d October 2026, 6:59 PM\"".formatted(round) : "-"));
+                worksheet.append("Participant %d,%s,%s,%s,%s,100.00,Yes,%s,-\n"
+                        .formatted(
+                                numbers.get(members.indexOf(author)),
+                                author.name(),
+                                author.email(),
+                                hasSubmitted ? "Submitted for grading" : "No submission",
+                                hasGroups ? group + "," : "",
+                                hasSubmitted ? "\"Monday, %d October 2026, 6:59 PM\"".formatted(round) : "-"));
             }
         }
         files.write(lab + round + ".csv", worksheet.toString());

@@ -58,7 +58,8 @@ class UndoTest {
             assertEquals("{ann=100, bo=62, ty=100}", course.grades());
 
             Run.Outcome third = grade(course, "roster.csv", "ann,,,full,\nbo,,,partial,\n");
-            assertEquals(List.of("ty"), third.absent().stream().map(Run.Row::account).toList());
+            assertEquals(
+                    List.of("ty"), third.absent().stream().map(Run.Row::account).toList());
         }
     }
 
@@ -84,18 +85,26 @@ class UndoTest {
     @DisplayName("about one submission stays fixed when the same roster is graded again")
     void withdrawAndRetime(String place) throws Exception {
         try (FakeCourse course = open(place)) {
-            grade(course, "roster.csv", "ann,,,full,2026-10-08T10:00:00Z\nbo,,,full,2026-10-12T10:00:00Z\ncy,,,full,\n");
+            grade(
+                    course,
+                    "roster.csv",
+                    "ann,,,full,2026-10-08T10:00:00Z\nbo,,,full,2026-10-12T10:00:00Z\ncy,,,full,\n");
             for (Action action : List.of(
                     Action.of(Action.Kind.WITHDRAW, "ann", "", "It was Bo's."),
                     Action.of(Action.Kind.RETIME, "bo", "2026-10-10T10:00:00Z", "Sent by e-mail."))) {
-                Submission meant = course.store.ledger().counted(FakeCourse.LAB, action.account()).getLast();
+                Submission meant = course.store
+                        .ledger()
+                        .counted(FakeCourse.LAB, action.account())
+                        .getLast();
                 course.store.history().add(action.about(FakeCourse.LAB, meant.digest(), meant.storedAt()));
             }
             course.act(Action.Kind.DROP, "cy", "");
             course.grade("roster.csv");
 
             assertEquals("{ann=-, bo=90}", course.grades());
-            assertEquals("The submission was withdrawn: It was Bo's.", course.term().marks().getFirst().remark());
+            assertEquals(
+                    "The submission was withdrawn: It was Bo's.",
+                    course.term().marks().getFirst().remark());
         }
     }
 
@@ -105,7 +114,11 @@ class UndoTest {
     void merge(String place) throws Exception {
         try (FakeCourse course = open(place)) {
             grade(course, "roster.csv", "ann,,,full,\nalee,,,partial,\n");
-            String partial = course.store.ledger().counted(FakeCourse.LAB, "alee").getLast().digest();
+            String partial = course.store
+                    .ledger()
+                    .counted(FakeCourse.LAB, "alee")
+                    .getLast()
+                    .digest();
             long merge = course.act(Action.Kind.MERGE, "alee", "ann");
             course.store.correct(new Correction(
                     FakeCourse.LAB, "ann", partial, Optional.empty(), Optional.of(70_00), "Oral exam.", Instant.EPOCH));
@@ -122,13 +135,17 @@ class UndoTest {
     void erase(String place) throws Exception {
         try (FakeCourse course = open(place)) {
             course.write("own/src/main/java/kv/Solution.java", "package kv; class Solution {} // worth 41");
-            long wrong = grade(course, "wrong.csv", "zq-old,Zelda Quist,zelda@example.org,own,\n").number();
+            long wrong = grade(course, "wrong.csv", "zq-old,Zelda Quist,zelda@example.org,own,\n")
+                    .number();
             course.store.withdrawRun(wrong, "Wrong file.");
-            course.write("roster.csv", "student,name,email,path,group\nzq7,Zelda"
-                    + " Quist,zelda@example.org,full,Red\nbo,,,,Red\n");
+            course.write(
+                    "roster.csv",
+                    "student,name,email,path,group\nzq7,Zelda" + " Quist,zelda@example.org,full,Red\nbo,,,,Red\n");
             course.grade("roster.csv");
             String own = new Intake().read(folder.resolve("own").toString()).digest();
-            course.store.note(FakeCourse.LAB, new Similarity(List.of(new Similarity.Pair("zq7", "bo", 90)), List.of(), List.of()));
+            course.store.note(
+                    FakeCourse.LAB,
+                    new Similarity(List.of(new Similarity.Pair("zq7", "bo", 90)), List.of(), List.of()));
             course.act(Action.Kind.DROP, "zq7", "");
 
             course.store.erase(course.person("zq7"), "On request.");
@@ -137,7 +154,8 @@ class UndoTest {
             assertEquals(Optional.empty(), course.store.submission(own));
             String stored = place.equals("file") ? bytesOfStore() : rowsOfStore(course);
             assertTrue(stored.contains("On request."));
-            Stream.of("zq7", "zq-old", "Quist", "zelda@", own).forEach(text -> assertFalse(stored.contains(text), text));
+            Stream.of("zq7", "zq-old", "Quist", "zelda@", own)
+                    .forEach(text -> assertFalse(stored.contains(text), text));
         }
     }
 
@@ -147,8 +165,10 @@ class UndoTest {
         try (FakeCourse course = open("file")) {
             grade(course, "roster.csv", "ann,,ann@example.org,partial,\n");
             course.importList("list.csv", "student,email\ns17,ann@example.org\n");
-            course.store.history().add(Action.of(Action.Kind.POINTS, course.person("s17").key(), "500", "Clear.")
-                    .about(FakeCourse.LAB, "report", Optional.empty()));
+            course.store
+                    .history()
+                    .add(Action.of(Action.Kind.POINTS, course.person("s17").key(), "500", "Clear.")
+                            .about(FakeCourse.LAB, "report", Optional.empty()));
             course.store.withdrawRun(course.store.history().runs().getLast().number(), "Last year's list.");
 
             assertEquals("{ann=67}", course.grades());

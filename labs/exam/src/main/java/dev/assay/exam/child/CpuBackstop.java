@@ -51,8 +51,8 @@ final class CpuBackstop implements AutoCloseable {
         try {
             Thread.sleep(allowance.dividedBy(QUIET_FRACTION));
             OperatingSystemMXBean system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
-            CpuAllowance bucket =
-                    new CpuAllowance(allowance, MachineSpeed.slowdown(), system.getProcessCpuTime(), CountedWork.steps());
+            CpuAllowance bucket = new CpuAllowance(
+                    allowance, MachineSpeed.slowdown(), system.getProcessCpuTime(), CountedWork.steps());
             do {
                 Thread.sleep(INTERVAL);
             } while (!bucket.isExceededAt(system.getProcessCpuTime(), CountedWork.steps()));

@@ -49,7 +49,11 @@ final class PlainJson {
             case List<?> list -> tagged("List", list);
             case Set<?> set -> tagged("Set", set);
             case Map<?, ?> map ->
-                tagged("Map", map.entrySet().stream().map(entry -> Arrays.asList(entry.getKey(), entry.getValue())).toList());
+                tagged(
+                        "Map",
+                        map.entrySet().stream()
+                                .map(entry -> Arrays.asList(entry.getKey(), entry.getValue()))
+                                .toList());
             case Enum<?> constant -> tagged(constant.getDeclaringClass().getName(), List.of(constant.name()));
             case Record row -> tagged(row.getClass().getName(), components(row));
             default -> tagged(value.getClass().getSimpleName(), List.of(value.toString()));
@@ -81,7 +85,10 @@ final class PlainJson {
             return json.isJsonNull() ? null : json.getAsString();
         }
         String tag = json.getAsJsonArray().get(0).getAsString();
-        List<Object> parts = json.getAsJsonArray().asList().stream().skip(1).map(PlainJson::decode).toList();
+        List<Object> parts = json.getAsJsonArray().asList().stream()
+                .skip(1)
+                .map(PlainJson::decode)
+                .toList();
         String text = parts.size() == 1 && parts.getFirst() instanceof String only ? only : "";
         return switch (tag) {
             case "Boolean" -> Boolean.valueOf(text);
@@ -115,8 +122,9 @@ final class PlainJson {
                         .findFirst()
                         .orElseThrow();
             }
-            Constructor<?> constructor = type.getDeclaredConstructor(
-                    Arrays.stream(type.getRecordComponents()).map(RecordComponent::getType).toArray(Class<?>[]::new));
+            Constructor<?> constructor = type.getDeclaredConstructor(Arrays.stream(type.getRecordComponents())
+                    .map(RecordComponent::getType)
+                    .toArray(Class<?>[]::new));
             constructor.setAccessible(true);
             return constructor.newInstance(parts.toArray());
         } catch (ReflectiveOperationException e) {

@@ -57,13 +57,12 @@ public final class FaultSwarm implements Faults {
     public Fault at(PortCall call) {
         Faults faults = isActive ? byPort.get(call.port()) : null;
         Fault fault = faults == null ? NONE : faults.at(call);
-        long lasts =
-                switch (fault) {
-                    case Fault.Pause pause -> pause.millis();
-                    case Fault.PauseFor pause -> pause.mostMillis();
-                    case Fault.LateEffect late -> late.millis();
-                    default -> 0;
-                };
+        long lasts = switch (fault) {
+            case Fault.Pause pause -> pause.millis();
+            case Fault.PauseFor pause -> pause.mostMillis();
+            case Fault.LateEffect late -> late.millis();
+            default -> 0;
+        };
         lingerMillis = Math.max(lingerMillis, lasts);
         return fault;
     }

@@ -80,7 +80,8 @@ final class CanvasRows {
         Student student = ids.get(id(entry, column));
         boolean isOtherPerson = student != null
                 && id(entry, column).matches("\\d+")
-                && (Names.areUnrelated(name(student), entry.name()) || (column == 0 && has(student, Identifier.Kind.CANVAS)));
+                && (Names.areUnrelated(name(student), entry.name())
+                        || (column == 0 && has(student, Identifier.Kind.CANVAS)));
         return isOtherPerson ? null : student;
     }
 
@@ -89,7 +90,8 @@ final class CanvasRows {
             return;
         }
         Map<String, Student> names = owners(student -> Stream.of(Names.key(name(student))));
-        Map<String, List<Entry>> rows = entries.stream().collect(Collectors.groupingBy(entry -> Names.key(entry.name())));
+        Map<String, List<Entry>> rows =
+                entries.stream().collect(Collectors.groupingBy(entry -> Names.key(entry.name())));
         names.forEach((name, student) -> {
             List<Entry> own = rows.getOrDefault(name, List.of());
             if (found.containsKey(student.id()) || own.isEmpty()) {
@@ -99,13 +101,17 @@ final class CanvasRows {
             boolean isContradicted = own.size() > 1
                     || has(student, Identifier.Kind.CANVAS)
                     || values(student, Identifier.Kind.ID).anyMatch(id -> knowsOurIds || id.matches("\\d+"))
-                    || (has(student, Identifier.Kind.EMAIL) && entry.ids().stream().anyMatch(Identifier::isAddress));
+                    || (has(student, Identifier.Kind.EMAIL)
+                            && entry.ids().stream().anyMatch(Identifier::isAddress));
             if (!isContradicted && take(entry, student)) {
-                byName.add("%s as Canvas user %s".formatted(student.label(), entry.ids().getFirst()));
+                byName.add("%s as Canvas user %s"
+                        .formatted(student.label(), entry.ids().getFirst()));
             } else {
                 namesakes.put(
                         student.id(),
-                        own.stream().map(one -> Identifier.canvas(one.ids().getFirst())).collect(Collectors.joining(" or ")));
+                        own.stream()
+                                .map(one -> Identifier.canvas(one.ids().getFirst()))
+                                .collect(Collectors.joining(" or ")));
             }
         });
     }
@@ -123,14 +129,19 @@ final class CanvasRows {
         Map<String, Student> owners = new TreeMap<>();
         Set<String> shared = new HashSet<>(Set.of(""));
         for (Student student : students.keySet()) {
-            features.apply(student).distinct().filter(one -> owners.put(one, student) != null).forEach(shared::add);
+            features.apply(student)
+                    .distinct()
+                    .filter(one -> owners.put(one, student) != null)
+                    .forEach(shared::add);
         }
         owners.keySet().removeAll(shared);
         return owners;
     }
 
     private Stream<String> values(Student student, Identifier.Kind... kinds) {
-        return students.get(student).stream().filter(one -> List.of(kinds).contains(one.kind())).map(Identifier::folded);
+        return students.get(student).stream()
+                .filter(one -> List.of(kinds).contains(one.kind()))
+                .map(Identifier::folded);
     }
 
     private boolean has(Student student, Identifier.Kind kind) {
@@ -147,7 +158,9 @@ final class CanvasRows {
 
     /** A student's rows; one, unless the gradebook lacks the student or repeats them. */
     List<EditableTable.Row> of(Student student) {
-        return found.getOrDefault(student.id(), List.of()).stream().map(Entry::row).toList();
+        return found.getOrDefault(student.id(), List.of()).stream()
+                .map(Entry::row)
+                .toList();
     }
 
     /** Descriptions of the matches that rest on a name alone. */

@@ -51,8 +51,18 @@ public record CourseFile(
     public static final String SCHEMA = "assay/course/v1";
 
     private static final List<String> FIELDS = List.of(
-            "$schema", "schema", "title", "store", "timeZone", "courseKey", "feedback", "classList", "attempts", "late",
-            "labs", "students");
+            "$schema",
+            "schema",
+            "title",
+            "store",
+            "timeZone",
+            "courseKey",
+            "feedback",
+            "classList",
+            "attempts",
+            "late",
+            "labs",
+            "students");
     private static final List<String> LAB_FIELDS =
             List.of("due", "overrides", "groups", "testPoints", "column", "repositoryPrefix");
     private static final int FULL_POINTS = 100;
@@ -100,7 +110,8 @@ public record CourseFile(
         try {
             return parse(file, TextFile.read(file).text());
         } catch (IOException e) {
-            throw new Policy.Unfit("%s cannot be read as text; `assay class init` writes a course file".formatted(file));
+            throw new Policy.Unfit(
+                    "%s cannot be read as text; `assay class init` writes a course file".formatted(file));
         }
     }
 

@@ -41,7 +41,8 @@ public record FilledWorksheet(byte[] file, List<String> notes) {
             counts.put(
                     lab,
                     rows.stream()
-                            .filter(row -> ledger.classList().owner(key(lab, row)).isPresent())
+                            .filter(row ->
+                                    ledger.classList().owner(key(lab, row)).isPresent())
                             .count());
         }
         long best = counts.values().stream().max(Long::compare).orElse(0L);
@@ -61,14 +62,16 @@ public record FilledWorksheet(byte[] file, List<String> notes) {
     public static FilledWorksheet of(MoodleWorksheet worksheet, List<Mark> marks, ClassList people)
             throws UnusableDataException {
         String labId = marks.getFirst().labId();
-        Map<String, Mark> byId = marks.stream().collect(Collectors.toMap(mark -> mark.student().id(), mark -> mark));
+        Map<String, Mark> byId =
+                marks.stream().collect(Collectors.toMap(mark -> mark.student().id(), mark -> mark));
         Map<String, List<MoodleWorksheet.Participant>> rows = new LinkedHashMap<>();
         SkippedStudents skipped = new SkippedStudents();
         for (MoodleWorksheet.Participant row : worksheet.participants()) {
             owner(labId, row, people)
                     .filter(person -> byId.containsKey(person.id()))
                     .ifPresentOrElse(
-                            person -> rows.computeIfAbsent(person.id(), unused -> new ArrayList<>()).add(row),
+                            person -> rows.computeIfAbsent(person.id(), unused -> new ArrayList<>())
+                                    .add(row),
                             () -> skipped.add("dropped, or not in the store, so the row stays as it is", row.label()));
         }
         if (rows.isEmpty()) {
@@ -78,16 +81,22 @@ public record FilledWorksheet(byte[] file, List<String> notes) {
         }
         int filled = 0;
         for (Mark mark : marks) {
-            List<MoodleWorksheet.Participant> own = rows.getOrDefault(mark.student().id(), List.of());
+            List<MoodleWorksheet.Participant> own =
+                    rows.getOrDefault(mark.student().id(), List.of());
             if (own.size() > 1) {
-                skipped.add("in several rows, which stay as they are", mark.student().label());
+                skipped.add(
+                        "in several rows, which stay as they are",
+                        mark.student().label());
             } else if (own.size() == 1) {
                 filled += fill(worksheet, own.getFirst(), mark, skipped) ? 1 : 0;
             } else if (mark.points().isPresent()) {
-                skipped.add("has a grade, but no row; `assay class link` joins two ids of one student", mark.student().label());
+                skipped.add(
+                        "has a grade, but no row; `assay class link` joins two ids of one student",
+                        mark.student().label());
             }
         }
-        List<String> notes = new ArrayList<>(List.of("filled in %s for %s".formatted(MarkTable.count(filled, "grade"), labId)));
+        List<String> notes =
+                new ArrayList<>(List.of("filled in %s for %s".formatted(MarkTable.count(filled, "grade"), labId)));
         notes.addAll(skipped.notes());
         return new FilledWorksheet(worksheet.table().bytes(), notes);
     }
@@ -130,7 +139,10 @@ public record FilledWorksheet(byte[] file, List<String> notes) {
         if (scaled.compareTo(maximum) > 0) {
             skipped.add("above Moodle's maximum, and so reduced to it", participant.label());
         }
-        if (!before.isEmpty() && LocalNumber.read(before).filter(old -> old.compareTo(grade) == 0).isEmpty()) {
+        if (!before.isEmpty()
+                && LocalNumber.read(before)
+                        .filter(old -> old.compareTo(grade) == 0)
+                        .isEmpty()) {
             if (mark.attempt().filter(attempt -> !attempt.hasPoints()).isPresent()) {
                 skipped.add("cannot be graded, so the grade in Moodle stays", label);
                 return false;

@@ -86,7 +86,9 @@ public final class MoodleWorksheet {
 
         /** The name and the address, or the number under anonymous marking. */
         public String label() {
-            return name.isEmpty() ? "participant " + number : "%s (%s)".formatted(name, email.isEmpty() ? number : email);
+            return name.isEmpty()
+                    ? "participant " + number
+                    : "%s (%s)".formatted(name, email.isEmpty() ? number : email);
         }
     }
 
@@ -104,8 +106,11 @@ public final class MoodleWorksheet {
                 ? titled
                 : IntStream.range(2, titles.size() - 1)
                         .filter(column -> !rows.isEmpty()
-                                && rows.stream().allMatch(row -> MAXIMUM.matcher(row.text(column)).matches()))
-                        .filter(column -> rows.stream().allMatch(row -> row.text(column + 1).matches("\\p{L}+")))
+                                && rows.stream()
+                                        .allMatch(row -> MAXIMUM.matcher(row.text(column))
+                                                .matches()))
+                        .filter(column -> rows.stream()
+                                .allMatch(row -> row.text(column + 1).matches("\\p{L}+")))
                         .max()
                         .orElse(-1);
     }
@@ -122,7 +127,7 @@ public final class MoodleWorksheet {
         return parse(file)
                 .orElseThrow(() -> new UnusableDataException(
                         ("%s is not a Moodle grading worksheet; enable \"Offline grading worksheet\" in the"
-                                + " assignment and download it there")
+                                        + " assignment and download it there")
                                 .formatted(file)));
     }
 
@@ -139,11 +144,16 @@ public final class MoodleWorksheet {
         return EditableTable.read(file, row -> row.cells().size() >= MIN_COLUMNS)
                 .map(table -> new MoodleWorksheet(file, table))
                 .filter(sheet -> sheet.maximum > 0
-                        && sheet.rows.stream().allMatch(row -> PARTICIPANT.matcher(row.text(0)).matches()));
+                        && sheet.rows.stream()
+                                .allMatch(
+                                        row -> PARTICIPANT.matcher(row.text(0)).matches()));
     }
 
     private int column(String... names) {
-        return Stream.of(names).mapToInt(name -> titles.indexOf(Names.letters(name))).max().orElseThrow();
+        return Stream.of(names)
+                .mapToInt(name -> titles.indexOf(Names.letters(name)))
+                .max()
+                .orElseThrow();
     }
 
     /** The file that it was read from. */
@@ -160,8 +170,8 @@ public final class MoodleWorksheet {
         if (!isKnownLanguage) {
             throw new UnusableDataException(
                     ("needs the statuses and dates of %s in English or German; add &lang=en to the"
-                            + " address of the assignment's page and download the worksheet again. `assay class"
-                            + " export --into` fills a worksheet in any language")
+                                    + " address of the assignment's page and download the worksheet again. `assay class"
+                                    + " export --into` fills a worksheet in any language")
                             .formatted(file));
         }
     }

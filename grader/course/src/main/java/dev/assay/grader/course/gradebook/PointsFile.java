@@ -56,10 +56,12 @@ public final class PointsFile {
             String rowItem = DelimitedTable.cell(row, item).isEmpty() ? "the rubric" : DelimitedTable.cell(row, item);
             String who = DelimitedTable.cell(row, student);
             String why = DelimitedTable.cell(row, reason);
-            List<Person> members = groups.computeIfAbsent(rowLab, ledger::groups).getOrDefault(who, List.of());
+            List<Person> members =
+                    groups.computeIfAbsent(rowLab, ledger::groups).getOrDefault(who, List.of());
             List<Person> people = members.isEmpty() ? ledger.classList().find(who, rowLab) : members;
             Optional<BigDecimal> value = LocalNumber.read(DelimitedTable.cell(row, points))
-                    .filter(number -> number.stripTrailingZeros().scale() <= 2 && number.abs().compareTo(MAX_POINTS) <= 0);
+                    .filter(number -> number.stripTrailingZeros().scale() <= 2
+                            && number.abs().compareTo(MAX_POINTS) <= 0);
             Consumer<String> problem = text -> problems.add("row %d: %s".formatted(row.getRecordNumber(), text));
             if (!labs.contains(rowLab)) {
                 problem.accept("\"%s\" is not a lab; use --lab or a column lab".formatted(rowLab));
@@ -71,7 +73,8 @@ public final class PointsFile {
             } else if (why.isEmpty() || why.length() > MAX_REASON_CHARS) {
                 problem.accept("%s needs a reason of 1 to %d characters".formatted(who, MAX_REASON_CHARS));
             } else {
-                String hundredths = Integer.toString(value.get().movePointRight(2).intValueExact());
+                String hundredths =
+                        Integer.toString(value.get().movePointRight(2).intValueExact());
                 for (Person person : people) {
                     Action action = Action.of(Action.Kind.POINTS, person.key(), hundredths, why)
                             .about(rowLab, rowItem, Optional.empty());
@@ -82,7 +85,8 @@ public final class PointsFile {
             }
         }
         if (!problems.isEmpty()) {
-            throw new UnusableDataException("%s was not imported:\n  %s".formatted(file, String.join("\n  ", problems)));
+            throw new UnusableDataException(
+                    "%s was not imported:\n  %s".formatted(file, String.join("\n  ", problems)));
         }
         ofGroups.putAll(ofStudents);
         Map<List<String>, Action> inForce = new HashMap<>();
@@ -92,7 +96,8 @@ public final class PointsFile {
                         .owner(action.account())
                         .ifPresent(person -> inForce.put(key(action, person), action)));
         inForce.forEach((key, old) -> ofGroups.computeIfPresent(
-                key, (unused, now) -> now.value().equals(old.value()) && now.reason().equals(old.reason()) ? null : now));
+                key,
+                (unused, now) -> now.value().equals(old.value()) && now.reason().equals(old.reason()) ? null : now));
         return List.copyOf(ofGroups.values());
     }
 

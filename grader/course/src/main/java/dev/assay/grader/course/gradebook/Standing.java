@@ -39,7 +39,8 @@ public record Standing(
      */
     public record ManualPoints(String item, int points, String reason) {
         String sentence() {
-            return "Points for %s: %s (%s).".formatted(item, StoredScore.points(points), reason.replaceFirst("\\.$", ""));
+            return "Points for %s: %s (%s)."
+                    .formatted(item, StoredScore.points(points), reason.replaceFirst("\\.$", ""));
         }
     }
 }

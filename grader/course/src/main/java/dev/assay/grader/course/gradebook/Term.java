@@ -58,7 +58,10 @@ public final class Term {
         Map<String, Set<String>> waiting = new HashMap<>();
         for (Mark computed : new Gradebook(this.policy, this::standing).marks(ledger.students(), attempts)) {
             String id = computed.student().id();
-            Mark mark = waiting.computeIfAbsent(computed.labId(), ledger::waiting).contains(id) ? computed.waiting() : computed;
+            Mark mark =
+                    waiting.computeIfAbsent(computed.labId(), ledger::waiting).contains(id)
+                            ? computed.waiting()
+                            : computed;
             byLab.computeIfAbsent(mark.labId(), unused -> new ArrayList<>()).add(mark);
             byStudent.computeIfAbsent(id, unused -> new ArrayList<>()).add(mark);
         }
@@ -66,7 +69,8 @@ public final class Term {
 
     private void add(Person person, Action points) {
         manualPoints
-                .computeIfAbsent(List.of(points.labId(), person.id()), unused -> new TreeMap<>(String.CASE_INSENSITIVE_ORDER))
+                .computeIfAbsent(
+                        List.of(points.labId(), person.id()), unused -> new TreeMap<>(String.CASE_INSENSITIVE_ORDER))
                 .put(
                         points.subject(),
                         new Standing.ManualPoints(points.subject(), Integer.parseInt(points.value()), points.reason()));
@@ -78,29 +82,45 @@ public final class Term {
         Map<String, Set<String>> excused = new HashMap<>();
         Map<String, Map<String, Integer>> credit = new HashMap<>();
         stated.students().forEach((text, rule) -> {
-            rule.extraDays().forEach((lab, count) -> meant(text, lab)
-                    .ifPresent(id -> days.computeIfAbsent(id, unused -> new HashMap<>()).merge(lab, count, Math::max)));
-            rule.excused().forEach(lab -> meant(text, lab)
-                    .ifPresent(id -> excused.computeIfAbsent(id, unused -> new HashSet<>()).add(lab)));
-            rule.extraCredit().forEach((lab, points) -> meant(text, lab)
-                    .ifPresent(id -> credit.computeIfAbsent(id, unused -> new HashMap<>()).merge(lab, points, Math::max)));
+            rule.extraDays()
+                    .forEach((lab, count) -> meant(text, lab)
+                            .ifPresent(id -> days.computeIfAbsent(id, unused -> new HashMap<>())
+                                    .merge(lab, count, Math::max)));
+            rule.excused()
+                    .forEach(lab -> meant(text, lab)
+                            .ifPresent(id -> excused.computeIfAbsent(id, unused -> new HashSet<>())
+                                    .add(lab)));
+            rule.extraCredit()
+                    .forEach((lab, points) -> meant(text, lab)
+                            .ifPresent(id -> credit.computeIfAbsent(id, unused -> new HashMap<>())
+                                    .merge(lab, points, Math::max)));
         });
         Map<String, Policy.Exceptions> students = new HashMap<>();
-        Stream.of(days.keySet(), excused.keySet(), credit.keySet()).flatMap(Set::stream).forEach(id -> students.put(
-                id,
-                new Policy.Exceptions(
-                        days.getOrDefault(id, Map.of()), excused.getOrDefault(id, Set.of()), credit.getOrDefault(id, Map.of()))));
+        Stream.of(days.keySet(), excused.keySet(), credit.keySet())
+                .flatMap(Set::stream)
+                .forEach(id -> students.put(
+                        id,
+                        new Policy.Exceptions(
+                                days.getOrDefault(id, Map.of()),
+                                excused.getOrDefault(id, Set.of()),
+                                credit.getOrDefault(id, Map.of()))));
         return new Policy(
-                stated.attempts(), stated.grace(), stated.freeDays(), stated.mostFreeDays(), stated.lossPerDay(),
-                stated.mostDays(), stated.due(), students);
+                stated.attempts(),
+                stated.grace(),
+                stated.freeDays(),
+                stated.mostFreeDays(),
+                stated.lossPerDay(),
+                stated.mostDays(),
+                stated.due(),
+                students);
     }
 
     private Optional<String> meant(String text, String labId) {
         List<Person> found = ledger.classList().find(text, labId);
         if (found.size() > 1) {
-            policyProblems.add(("the exception for \"%s\" has no effect, because it fits several students; use one"
-                    + " of: %s")
-                    .formatted(text, found.stream().map(Person::id).collect(Collectors.joining(", "))));
+            policyProblems.add(
+                    ("the exception for \"%s\" has no effect, because it fits several students; use one" + " of: %s")
+                            .formatted(text, found.stream().map(Person::id).collect(Collectors.joining(", "))));
         }
         return found.size() == 1 ? Optional.of(found.getFirst().id()) : Optional.empty();
     }
@@ -115,7 +135,9 @@ public final class Term {
                 ledger.fact(labId, person, Fact.Kind.DEADLINE).map(Instant::parse),
                 ledger.fact(labId, person, Fact.Kind.LOCAL_CLOCK).isPresent(),
                 testPoints.applyAsInt(labId),
-                List.copyOf(manualPoints.getOrDefault(List.of(labId, student.id()), Map.of()).values()),
+                List.copyOf(manualPoints
+                        .getOrDefault(List.of(labId, student.id()), Map.of())
+                        .values()),
                 withdrawn.or(() -> status(labId, person).map(PlatformStatus::forStudent)));
     }
 
@@ -159,10 +181,16 @@ public final class Term {
                     return new Row(
                             student,
                             marks,
-                            marks.stream().mapToInt(mark -> mark.points().orElse(0)).sum(),
-                            (int) marks.stream().filter(mark -> !mark.isExcused()).count() * LabManifest.MAX_POINTS,
+                            marks.stream()
+                                    .mapToInt(mark -> mark.points().orElse(0))
+                                    .sum(),
+                            (int) marks.stream()
+                                            .filter(mark -> !mark.isExcused())
+                                            .count()
+                                    * LabManifest.MAX_POINTS,
                             marks.stream().mapToInt(Mark::daysLate).sum(),
-                            policy.freeDays() - marks.stream().mapToInt(Mark::freeDays).sum());
+                            policy.freeDays()
+                                    - marks.stream().mapToInt(Mark::freeDays).sum());
                 })
                 .toList();
     }
@@ -230,7 +258,9 @@ public final class Term {
             status(labId, person(mark.student()))
                     .filter(status -> mark.attempt().isEmpty() || status == PlatformStatus.ABSENT)
                     .ifPresent(status -> found.add(status.forInstructor(), student));
-            if (due.isPresent() && mark.attempt().isPresent() && mark.submittedAt().isEmpty()) {
+            if (due.isPresent()
+                    && mark.attempt().isPresent()
+                    && mark.submittedAt().isEmpty()) {
                 found.add(
                         "a submission without a time is never late; --worksheet, a roster with"
                                 + " submitted_at or `assay class retime` gives it one",
@@ -239,15 +269,21 @@ public final class Term {
             due.map(time -> standing.isLocalClock() ? time.withZoneSameLocal(ZoneOffset.UTC) : time)
                     .flatMap(time -> standing.deadline().filter(time.toInstant()::isBefore))
                     .ifPresent(later -> found.add("a later deadline from Moodle applies", student));
-            if (mark.attempt().filter(attempt -> attempt.score().dependsOnMachine()).isPresent()) {
-                found.add("a test ran out of processor time, which depends on the machine; grade again on an"
-                        + " idle one", student);
+            if (mark.attempt()
+                    .filter(attempt -> attempt.score().dependsOnMachine())
+                    .isPresent()) {
+                found.add(
+                        "a test ran out of processor time, which depends on the machine; grade again on an"
+                                + " idle one",
+                        student);
             }
         }
         List<String> warnings = new ArrayList<>(found.notes());
-        if (due.isPresent() && marks(labId).stream().anyMatch(mark -> standing(labId, mark.student()).isLocalClock())) {
+        if (due.isPresent()
+                && marks(labId).stream()
+                        .anyMatch(mark -> standing(labId, mark.student()).isLocalClock())) {
             warnings.add(("Moodle's times are taken to be in the deadline's time zone (%s); if they are not,"
-                    + " grade again with --time-zone")
+                            + " grade again with --time-zone")
                     .formatted(due.get().getZone()));
         }
         if (due.isEmpty() && policy.lossPerDay() > 0 && !ledger.attempts(labId).isEmpty()) {
@@ -264,7 +300,7 @@ public final class Term {
                 .count();
         if (versions > 1) {
             warnings.add(("submissions were graded with %d different versions or settings of the lab; run"
-                    + " `assay class regrade`")
+                            + " `assay class regrade`")
                     .formatted(versions));
         }
         return warnings;

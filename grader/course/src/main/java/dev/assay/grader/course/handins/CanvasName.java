@@ -54,6 +54,10 @@ public record CanvasName(String name, boolean isLate, String user, long fileNumb
     private static CanvasName of(String name, boolean isLate, Matcher parts) {
         boolean isFile = parts.group(3) != null;
         return new CanvasName(
-                name, isLate, parts.group(2), isFile ? Long.parseLong(parts.group(3)) : 0, isFile ? parts.group(4) : "");
+                name,
+                isLate,
+                parts.group(2),
+                isFile ? Long.parseLong(parts.group(3)) : 0,
+                isFile ? parts.group(4) : "");
     }
 }

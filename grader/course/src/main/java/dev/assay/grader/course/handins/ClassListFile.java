@@ -28,8 +28,21 @@ import org.apache.commons.csv.CSVRecord;
 public final class ClassListFile {
     private static final int MAX_TITLE_ROWS = 20;
     private static final List<String> IDS = List.of(
-            "student", "id", "student id", "sid", "sis user id", "id number", "id-nummer", "matrikelnummer", "user id",
-            "identifier", "login", "username", "anmeldename", "sis login id", "login id");
+            "student",
+            "id",
+            "student id",
+            "sid",
+            "sis user id",
+            "id number",
+            "id-nummer",
+            "matrikelnummer",
+            "user id",
+            "identifier",
+            "login",
+            "username",
+            "anmeldename",
+            "sis login id",
+            "login id");
     private static final String[] EMAIL = {"email", "email address", "mail", "e-mail-adresse"};
     private static final String[] NAME = {"name", "full name", "student name", "display name", "vollständiger name"};
     private static final String[] FIRST_NAME = {"first name", "given name", "vorname"};
@@ -62,7 +75,9 @@ public final class ClassListFile {
         // A worksheet's identifier is valid in one assignment only.
         IDS.stream()
                 .map(table::column)
-                .filter(column -> !isWorksheet && column >= 0 && !List.of(canvas, github, name).contains(column))
+                .filter(column -> !isWorksheet
+                        && column >= 0
+                        && !List.of(canvas, github, name).contains(column))
                 .forEach(ids::add);
     }
 
@@ -84,7 +99,8 @@ public final class ClassListFile {
     public static List<Fact> groups(Path file) throws IOException, UnusableDataException {
         ClassListFile list = open(file);
         if (list.group < 0) {
-            throw new UnusableDataException("%s has no column \"group\"; add one with each student's group".formatted(file));
+            throw new UnusableDataException(
+                    "%s has no column \"group\"; add one with each student's group".formatted(file));
         }
         return list.facts((key, row) -> new Fact(key, Fact.Kind.TEAM, DelimitedTable.cell(row, list.group)));
     }
@@ -130,7 +146,8 @@ public final class ClassListFile {
             facts.add(membership.apply(key, row));
         }
         if (facts.isEmpty()) {
-            throw new UnusableDataException("%s has only a header; add a row for each student".formatted(table.place()));
+            throw new UnusableDataException(
+                    "%s has only a header; add a row for each student".formatted(table.place()));
         }
         return facts;
     }
@@ -156,9 +173,11 @@ public final class ClassListFile {
     private String fullName(CSVRecord row) {
         return Stream.of(
                         nonEmpty(row, name),
-                        Stream.of((DelimitedTable.cell(row, firstName) + " " + DelimitedTable.cell(row, lastName)).strip()),
+                        Stream.of((DelimitedTable.cell(row, firstName) + " " + DelimitedTable.cell(row, lastName))
+                                .strip()),
                         // GitHub Classroom's identifier is often a name.
-                        identifiers(row).stream().filter(text -> Identifier.parse(text).kind() == Identifier.Kind.NAME))
+                        identifiers(row).stream()
+                                .filter(text -> Identifier.parse(text).kind() == Identifier.Kind.NAME))
                 .flatMap(Function.identity())
                 .filter(text -> !text.isEmpty())
                 .findFirst()

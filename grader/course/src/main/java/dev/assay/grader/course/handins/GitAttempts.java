@@ -43,7 +43,10 @@ final class GitAttempts {
                     "has uncommitted changes, which count as an attempt at the time of the last commit; `git stash -u`"
                             + " leaves them out");
             attempts.add(attempt(
-                    clone, handin.path(), CommitTime.of(Path.of(handin.path())), attempts.getLast().sequence() + 1));
+                    clone,
+                    handin.path(),
+                    CommitTime.of(Path.of(handin.path())),
+                    attempts.getLast().sequence() + 1));
         }
         return attempts;
     }
@@ -55,7 +58,9 @@ final class GitAttempts {
             return List.of(row);
         }
         int limit = COMMIT_ID.matcher(handin.path()).matches() ? 1 : options.maxCommits();
-        return history(handin.path(), row).map(history -> attempts(row, history, limit)).orElse(List.of(row));
+        return history(handin.path(), row)
+                .map(history -> attempts(row, history, limit))
+                .orElse(List.of(row));
     }
 
     private Optional<SourceHistory> history(String path, Delivery delivery) {

@@ -32,7 +32,8 @@ public record MoodleName(String name, String number, String folder, boolean isTy
             return Optional.empty();
         }
         String name = parts.group(2);
-        boolean isUnknown = ANONYMOUS.contains(Names.letters(name)) || GARBLED.matcher(name).find();
+        boolean isUnknown =
+                ANONYMOUS.contains(Names.letters(name)) || GARBLED.matcher(name).find();
         return Optional.of(new MoodleName(
                 isUnknown ? "" : name,
                 parts.group(3) == null ? "0" : parts.group(3),

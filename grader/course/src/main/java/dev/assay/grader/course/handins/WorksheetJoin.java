@@ -50,7 +50,8 @@ final class WorksheetJoin {
         List<Upload> uploads = new ArrayList<>();
         List<Upload> unmatched = new ArrayList<>();
         for (Upload upload : download.uploads()) {
-            List<MoodleWorksheet.Participant> rows = MoodleName.parse(upload.path().getFileName().toString())
+            List<MoodleWorksheet.Participant> rows = MoodleName.parse(
+                            upload.path().getFileName().toString())
                     .map(name -> rowsOf(name, byEntry))
                     .orElse(List.of());
             if (rows.isEmpty()) {
@@ -89,7 +90,11 @@ final class WorksheetJoin {
             members = byEntry.getOrDefault(cleaned("Default group"), byEntry.getOrDefault("Standard-Gruppe", members));
         }
         // Two groups can have the same folder name, such as "A/B" and "AB".
-        boolean isOneGroup = members.stream().map(MoodleWorksheet.Participant::group).distinct().count() == 1;
+        boolean isOneGroup = members.stream()
+                        .map(MoodleWorksheet.Participant::group)
+                        .distinct()
+                        .count()
+                == 1;
         return isOneGroup && !members.getFirst().group().isEmpty() ? members : List.of();
     }
 
@@ -104,7 +109,8 @@ final class WorksheetJoin {
             throws UnusableDataException {
         present.addAll(rows);
         if (worksheet.hasGroups()) {
-            rows.forEach(row -> download.note(new Fact(key(row), Fact.Kind.GROUP_ACCOUNT, upload.student().id())));
+            rows.forEach(row -> download.note(
+                    new Fact(key(row), Fact.Kind.GROUP_ACCOUNT, upload.student().id())));
         }
         // Where every member has to press "Submit", one who has done so tells the state of the group's files.
         MoodleWorksheet.Participant row = rows.stream()
@@ -133,18 +139,18 @@ final class WorksheetJoin {
     private void describe(MoodleWorksheet.Participant row) throws UnusableDataException {
         String key = key(row);
         download.note(student(row));
-        Optional<PlatformStatus> status =
-                switch (row.state()) {
-                    case DRAFT -> Optional.of(PlatformStatus.DRAFT);
-                    case REOPENED -> Optional.of(PlatformStatus.REOPENED);
-                    case SUBMITTED -> present.contains(row) ? Optional.empty() : Optional.of(PlatformStatus.ABSENT);
-                    case NONE, UNKNOWN -> Optional.empty();
-                };
+        Optional<PlatformStatus> status = switch (row.state()) {
+            case DRAFT -> Optional.of(PlatformStatus.DRAFT);
+            case REOPENED -> Optional.of(PlatformStatus.REOPENED);
+            case SUBMITTED -> present.contains(row) ? Optional.empty() : Optional.of(PlatformStatus.ABSENT);
+            case NONE, UNKNOWN -> Optional.empty();
+        };
         status.ifPresent(one -> download.remarks().say(row.label(), one.forInstructor()));
         download.note(new Fact(key, Fact.Kind.STATUS, status.map(Enum::name).orElse("")));
         Optional<Instant> deadline = Stream.concat(time(row.due()).stream(), time(row.extension()).stream())
                 .max(Comparator.naturalOrder());
-        download.note(new Fact(key, Fact.Kind.DEADLINE, deadline.map(Instant::toString).orElse("")));
+        download.note(new Fact(
+                key, Fact.Kind.DEADLINE, deadline.map(Instant::toString).orElse("")));
         download.note(new Fact(key, Fact.Kind.LOCAL_CLOCK, options.zone().isEmpty() ? "true" : ""));
         if (worksheet.hasGroups()) {
             download.note(new Fact(key, Fact.Kind.GROUP, row.group()));
@@ -156,7 +162,8 @@ final class WorksheetJoin {
             return Optional.empty();
         }
         try {
-            return Optional.of(TimeText.read(text, Optional.of(options.zone().orElse(ZoneOffset.UTC))).toInstant());
+            return Optional.of(TimeText.read(text, Optional.of(options.zone().orElse(ZoneOffset.UTC)))
+                    .toInstant());
         } catch (TimeText.Unclear e) {
             throw new UnusableDataException("needs the times in %s, and \"%s\" is unclear: %s"
                     .formatted(worksheet.file(), text, e.getMessage()));

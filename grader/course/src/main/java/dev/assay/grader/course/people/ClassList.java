@@ -70,10 +70,12 @@ public final class ClassList {
 
     private void add(Person person) {
         people.put(person.id(), person);
-        byName.computeIfAbsent(Names.key(person.student().name()), unused -> new ArrayList<>()).add(person);
+        byName.computeIfAbsent(Names.key(person.student().name()), unused -> new ArrayList<>())
+                .add(person);
         person.accounts().forEach(account -> owners.put(account.key(), person));
-        person.identifiers().forEach(one -> byValue.computeIfAbsent(one.folded(), unused -> new LinkedHashSet<>())
-                .add(person));
+        person.identifiers()
+                .forEach(one -> byValue.computeIfAbsent(one.folded(), unused -> new LinkedHashSet<>())
+                        .add(person));
     }
 
     private static Comparator<Account> bestIdFirst(Set<String> mergedAway) {
@@ -89,7 +91,8 @@ public final class ClassList {
     private static boolean isNamedAfterWholeFile(Account account) {
         String id = Identifier.parse(account.key()).value();
         return account.identifiers().stream()
-                .anyMatch(one -> one.kind() == Identifier.Kind.FILE && one.value().equals(id));
+                .anyMatch(
+                        one -> one.kind() == Identifier.Kind.FILE && one.value().equals(id));
     }
 
     /** A Moodle number is valid in one assignment only, so the address makes the better id. */
@@ -102,7 +105,8 @@ public final class ClassList {
 
     /** The shortest form first; a longer one is used where two people would get the same id. */
     private static Stream<String> possibleIds(Account account) {
-        return Stream.of(preferred(account).value(), Identifier.parse(account.key()).toString(), account.key());
+        return Stream.of(
+                preferred(account).value(), Identifier.parse(account.key()).toString(), account.key());
     }
 
     private static Optional<String> name(List<Account> group) {
@@ -164,7 +168,8 @@ public final class ClassList {
 
     /** The people who have an identifier of the same kind and scope, ignoring capitals and leading zeros. */
     public List<Person> with(Identifier wanted) {
-        return withValue(wanted, one -> one.kind() == wanted.kind() && one.scope().equals(wanted.scope()));
+        return withValue(
+                wanted, one -> one.kind() == wanted.kind() && one.scope().equals(wanted.scope()));
     }
 
     private List<Person> withValue(Identifier wanted, Predicate<Identifier> fits) {
@@ -188,7 +193,11 @@ public final class ClassList {
         Identifier wanted = Identifier.parse(text);
         List<Person> found = with(wanted);
         if (found.isEmpty() && wanted.kind() == Identifier.Kind.ID) {
-            found = withValue(wanted, one -> labId.isEmpty() || one.scope().isEmpty() || one.scope().equals(labId));
+            found = withValue(
+                    wanted,
+                    one -> labId.isEmpty()
+                            || one.scope().isEmpty()
+                            || one.scope().equals(labId));
         }
         if (found.isEmpty() && wanted.kind() == Identifier.Kind.NAME) {
             found = List.copyOf(byName.getOrDefault(Names.key(text), List.of()));

@@ -102,7 +102,8 @@ final class Matching {
                     // A number can mean different people on two platforms, unless their names confirm the match.
                     boolean isExact = keys.stream()
                             .allMatch(key -> Identifier.parse(key).value().equals(id)
-                                    && !(id.matches("\\d+") && accounts.get(key).name().isEmpty()));
+                                    && !(id.matches("\\d+")
+                                            && accounts.get(key).name().isEmpty()));
                     String evidence = "the id " + id;
                     match(keys, isExact ? "" : evidence, (a, b) -> a.sharesRun(b) || contradict(a, b));
                     if (!distinct(keys).stream().allMatch(Matching::isListed)) {
@@ -118,7 +119,8 @@ final class Matching {
                         : Stream.empty())
                 .forEach((number, keys) -> match(keys, "", (a, b) -> a.allNames(b, (one, two) -> true)));
         // Earlier releases stored a participant under the bare number.
-        candidates(account -> isMoodle(account) || (account.runs().isEmpty() && !account.name().isEmpty())
+        candidates(account -> isMoodle(account)
+                                || (account.runs().isEmpty() && !account.name().isEmpty())
                         ? Stream.of(Identifier.parse(account.key()).value() + " "
                                 + (account.name().isEmpty() ? ANONYMOUS : Names.letters(account.name())))
                         : Stream.empty())
@@ -165,7 +167,8 @@ final class Matching {
         SortedMap<String, List<String>> keys = new TreeMap<>();
         accounts.forEach((key, account) -> features.apply(account)
                 .distinct()
-                .forEach(feature -> keys.computeIfAbsent(feature, unused -> new ArrayList<>()).add(key)));
+                .forEach(feature -> keys.computeIfAbsent(feature, unused -> new ArrayList<>())
+                        .add(key)));
         keys.values().removeIf(shared -> shared.size() < 2 || distinct(shared).size() < 2);
         return keys;
     }
@@ -198,7 +201,11 @@ final class Matching {
             boolean isWidest = set.stream().allMatch(one -> fitting.get(one).size() <= set.size());
             if (set.size() > 1 && isWidest) {
                 found.add(new Finding(
-                        keys.stream().filter(key -> set.contains(clusters.get(key))).toList(), evidence, isClear));
+                        keys.stream()
+                                .filter(key -> set.contains(clusters.get(key)))
+                                .toList(),
+                        evidence,
+                        isClear));
             }
         }
         for (Finding finding : found) {

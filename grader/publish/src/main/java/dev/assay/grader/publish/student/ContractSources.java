@@ -13,8 +13,7 @@ import java.util.regex.Pattern;
 /** Chooses the sources of the kit that a lab's students need to read. */
 final class ContractSources {
     private static final String PORTS = "/port/";
-    private static final Pattern COMMENT_OR_TYPE =
-            Pattern.compile("(?s)/\\*.*?\\*/|//[^\\n]*|\\b[A-Z]\\w*");
+    private static final Pattern COMMENT_OR_TYPE = Pattern.compile("(?s)/\\*.*?\\*/|//[^\\n]*|\\b[A-Z]\\w*");
     private static final Pattern TYPE_IN_COMMENT =
             Pattern.compile("(?:\\{@link(?:plain)?|@throws)\\s+(?:\\*\\s+)?(?:[a-z.]+\\.)?([A-Z]\\w*)");
 

@@ -31,12 +31,16 @@ final class BoundedLoadStress {
 
     /** The contract's rounding, as a comparison: a load is below the capacity if it is below the exact share. */
     private static boolean hasRoom(long load, long keys, int nodes, int percent) {
-        return BigInteger.valueOf(load).multiply(BigInteger.valueOf(100L * nodes))
-                .compareTo(BigInteger.valueOf(keys * (100 + percent))) < 0;
+        return BigInteger.valueOf(load)
+                        .multiply(BigInteger.valueOf(100L * nodes))
+                        .compareTo(BigInteger.valueOf(keys * (100 + percent)))
+                < 0;
     }
 
     @Test
-    @Check(id = "X3", title = "The capacity for random numbers of keys and nodes",
+    @Check(
+            id = "X3",
+            title = "The capacity for random numbers of keys and nodes",
             hint = "Compute in long and round up once. Doubles are not exact enough, and ints overflow.")
     void capacity(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -48,29 +52,38 @@ final class BoundedLoadStress {
                 int nodes = Draw.scaled(random, 1, round % 2 == 0 ? 12 : Integer.MAX_VALUE);
                 long keys = round < 300 ? 10L * random.nextInt(round + 1) : Draw.scaled(random, 0, 1_000_000_000_000L);
                 long capacity = make.apply(percent).capacity(keys, nodes);
-                Require.that("capacity",
+                Require.that(
+                        "capacity",
                         !hasRoom(capacity, keys, nodes, percent) && hasRoom(capacity - 1, keys, nodes, percent),
                         "The capacity was not (1 + epsilon) * keys / nodes, rounded up.",
                         "At " + percent + " %, capacity(" + keys + ", " + nodes + ") is " + capacity + ", which is not "
                                 + (100 + percent) + " * " + keys + " / (100 * " + nodes + ") rounded up.");
             }
             for (int percent : List.of(0, -1, 10_001)) {
-                Require.refused("An epsilon out of range", "An epsilon of " + percent + " %",
-                        IllegalArgumentException.class, () -> make.apply(percent));
+                Require.refused(
+                        "An epsilon out of range",
+                        "An epsilon of " + percent + " %",
+                        IllegalArgumentException.class,
+                        () -> make.apply(percent));
             }
             Require.refused("A null ring", NullPointerException.class, () -> solution.boundedLoad(null, 1));
         });
     }
 
     @Test
-    @Check(id = "X4", title = "Keys and nodes come and go at random under bounded loads", schedules = 8,
+    @Check(
+            id = "X4",
+            title = "Keys and nodes come and go at random under bounded loads",
+            schedules = 8,
             hint = "A key goes to the first node of its preference list that is not full, counting the key itself. A "
                     + "leaving node's keys are placed oldest first, and keep their age.")
     void placement(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> CallLog.run(log -> {
             RandomStream random = schedule.stream("calls");
             List<String> nodes = Inputs.nodes(schedule, Draw.oneOf(random, 2, 4, 7, 9));
-            List<String> keys = IntStream.range(0, Draw.oneOf(random, 3, 20, 60)).mapToObj(i -> "k" + i).toList();
+            List<String> keys = IntStream.range(0, Draw.oneOf(random, 3, 20, 60))
+                    .mapToObj(i -> "k" + i)
+                    .toList();
             Placements placements =
                     new Placements(solution, Inputs.hasher(schedule), Draw.oneOf(random, 1, 1, 10, 25, 100), log);
             for (int step = 0; step < 40 + 3 * keys.size(); step++) {
@@ -121,13 +134,17 @@ final class BoundedLoadStress {
             if (!nodes.contains(node)) {
                 Require.refused("Removing an unknown node", NoSuchElementException.class, () -> loads.removeNode(node));
             } else if (nodes.size() == 1 && !places.isEmpty()) {
-                Require.refused("Removing the last node while it holds keys", IllegalStateException.class,
+                Require.refused(
+                        "Removing the last node while it holds keys",
+                        IllegalStateException.class,
                         () -> loads.removeNode(node));
             } else {
                 Map<String, String> moves =
                         Returned.map("The answer of removeNode", String.class, String.class, loads.removeNode(node));
                 change(circle.without(node));
-                List<String> displaced = places.keySet().stream().filter(key -> places.get(key).equals(node)).toList();
+                List<String> displaced = places.keySet().stream()
+                        .filter(key -> places.get(key).equals(node))
+                        .toList();
                 Require.equal("membership", "The set of keys that moved", Set.copyOf(displaced), moves.keySet());
                 displaced.forEach(key -> requirePlace(key, moves.get(key), places.size()));
             }
@@ -154,8 +171,11 @@ final class BoundedLoadStress {
             List<Integer> held = walk.stream().map(this::load).toList();
             int at = node == null ? -1 : walk.indexOf(node);
             Predicate<Integer> isFree = load -> hasRoom(load, keys, nodes.size(), percent);
-            Require.that("placement",
-                    at >= 0 && isFree.test(held.get(at)) && held.subList(0, at).stream().noneMatch(isFree),
+            Require.that(
+                    "placement",
+                    at >= 0
+                            && isFree.test(held.get(at))
+                            && held.subList(0, at).stream().noneMatch(isFree),
                     "A key was not placed on the first node of its preference list that had room.",
                     "With " + keys + " keys in all, " + key + " goes to \"" + node + "\", which is not the first with "
                             + "room in its preference list " + walk + ", whose loads are " + held + ".");

@@ -26,7 +26,8 @@ record Circle(List<Point> points) {
     }
 
     Circle without(String node) {
-        return new Circle(points.stream().filter(point -> !point.node().equals(node)).toList());
+        return new Circle(
+                points.stream().filter(point -> !point.node().equals(node)).toList());
     }
 
     List<String> nodes() {

@@ -58,33 +58,48 @@ final class PartitionerStress {
         for (String key : keys) {
             BigInteger position = new BigInteger(Long.toUnsignedString(hasher.hash(key)));
             int index = position.mod(BigInteger.valueOf(table.size())).intValue();
-            Require.equal("owner", "The owner of a key",
+            Require.equal(
+                    "owner",
+                    "The owner of a key",
                     "The owner of the key at " + position + ", which is entry " + index + " of " + table.size() + ",",
-                    table.get(index), partitioner.owner(key));
+                    table.get(index),
+                    partitioner.owner(key));
         }
     }
 
     @Test
-    @Check(id = "X5", title = "Modulo on random nodes and keys", schedules = 8,
+    @Check(
+            id = "X5",
+            title = "Modulo on random nodes and keys",
+            schedules = 8,
             hint = "Read the hash as unsigned, copy the list as it is, and compare names with equals.")
     void modulo(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("nodes");
             Hasher hasher = Hashers.draw(schedule);
             List<String> names = Inputs.nodes(schedule, 9);
-            List<String> nodes = Stream.generate(() -> Draw.from(random, names)).limit(1 + random.nextInt(9)).toList();
+            List<String> nodes = Stream.generate(() -> Draw.from(random, names))
+                    .limit(1 + random.nextInt(9))
+                    .toList();
             List<String> keys = Inputs.keys(schedule, random.nextInt(30));
             Partitioner modulo = made(solution::modulo, hasher, nodes);
             requireOwners(modulo, nodes, hasher, keys);
             Set<String> moving = keys.stream().filter(_ -> random.chance(300)).collect(Collectors.toSet());
             Partitioner after = key -> moving.contains(key) ? "newcomer" : Inputs.copy(modulo.owner(key));
-            Require.equal("moved", "The result of moved()", "moved() for " + keys.size() + " keys", moving.size(),
+            Require.equal(
+                    "moved",
+                    "The result of moved()",
+                    "moved() for " + keys.size() + " keys",
+                    moving.size(),
                     solution.moved(modulo, after, keys));
         });
     }
 
     @Test
-    @Check(id = "X6", title = "Rendezvous hashing on random nodes and keys", schedules = 8,
+    @Check(
+            id = "X6",
+            title = "Rendezvous hashing on random nodes and keys",
+            schedules = 8,
             hint = "A bid is hash(node + \"/\" + key), unsigned, and is computed once. The smaller name wins a tie.")
     void rendezvous(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -94,7 +109,9 @@ final class PartitionerStress {
             Rendezvous rendezvous = made(solution::rendezvous, hasher, nodes);
             for (String key : Inputs.keys(schedule, 10)) {
                 int count = Draw.oneOf(random, 1, 2, 3, nodes.size(), Integer.MAX_VALUE);
-                Require.that("hashes", hasher.callsOf(() -> rendezvous.owner(key)) <= nodes.size()
+                Require.that(
+                        "hashes",
+                        hasher.callsOf(() -> rendezvous.owner(key)) <= nodes.size()
                                 && hasher.callsOf(() -> rendezvous.top(key, count)) <= nodes.size(),
                         "A lookup hashed more than one text for each node.");
                 Map<String, BigInteger> bids = new TreeMap<>();
@@ -103,10 +120,17 @@ final class PartitionerStress {
                 List<String> top = Returned.list("top()", String.class, rendezvous.top(key, count));
                 boolean isRight = top.size() == Math.min(count, nodes.size())
                         && IntStream.range(0, top.size()).allMatch(rank -> hasRank(top.get(rank), rank, bids));
-                Require.that("rendezvous", isRight, "The winners were not the highest bidders, best first.",
+                Require.that(
+                        "rendezvous",
+                        isRight,
+                        "The winners were not the highest bidders, best first.",
                         "With the bids " + bids + ", top(key, " + count + ") must not be " + top + ".");
-                Require.equal("rendezvous", "The owner of a key", "With the bids " + bids + ", the owner",
-                        top.getFirst(), rendezvous.owner(key));
+                Require.equal(
+                        "rendezvous",
+                        "The owner of a key",
+                        "With the bids " + bids + ", the owner",
+                        top.getFirst(),
+                        rendezvous.owner(key));
             }
             Require.refused("top(key, 0)", IllegalArgumentException.class, () -> rendezvous.top("key", 0));
             Require.refused("top(key, -1)", IllegalArgumentException.class, () -> rendezvous.top("key", -1));
@@ -116,14 +140,21 @@ final class PartitionerStress {
 
     /** Whether exactly so many nodes beat this one. */
     private static boolean hasRank(String node, int rank, Map<String, BigInteger> bids) {
-        return bids.containsKey(node) && rank == bids.keySet().stream().filter(other -> {
-            int order = bids.get(other).compareTo(bids.get(node));
-            return order > 0 || (order == 0 && other.compareTo(node) < 0);
-        }).count();
+        return bids.containsKey(node)
+                && rank
+                        == bids.keySet().stream()
+                                .filter(other -> {
+                                    int order = bids.get(other).compareTo(bids.get(node));
+                                    return order > 0 || (order == 0 && other.compareTo(node) < 0);
+                                })
+                                .count();
     }
 
     @Test
-    @Check(id = "X7", title = "Maglev tables of random sizes", schedules = 6,
+    @Check(
+            id = "X7",
+            title = "Maglev tables of random sizes",
+            schedules = 6,
             hint = "Backends take turns in ascending order. Offset and skip are unsigned remainders, and an index "
                     + "times a skip does not fit an int.")
     void maglev(HashingSolution solution, Schedules schedules) {
@@ -138,9 +169,14 @@ final class PartitionerStress {
             requireTurns(table, backends.stream().sorted().toList(), hasher);
             requireOwners(maglev, table, hasher, Inputs.keys(schedule, 10));
             int composite = Draw.oneOf(random, -7, 0, 1, size * 2, 9, 25, 49, 91, 121);
-            Require.refused("A size that is not a prime", "A table size of " + composite,
-                    IllegalArgumentException.class, () -> solution.maglev(hasher, List.of("a"), composite));
-            Require.refused("A table with fewer entries than backends", IllegalArgumentException.class,
+            Require.refused(
+                    "A size that is not a prime",
+                    "A table size of " + composite,
+                    IllegalArgumentException.class,
+                    () -> solution.maglev(hasher, List.of("a"), composite));
+            Require.refused(
+                    "A table with fewer entries than backends",
+                    IllegalArgumentException.class,
                     () -> solution.maglev(hasher, List.of("a", "b", "c"), 2));
         });
     }
@@ -170,7 +206,9 @@ final class PartitionerStress {
                 .boxed()
                 .min(Comparator.comparingInt(entry -> firstPassedIn[entry]));
         wrong.ifPresent(entry -> {
-            throw Violation.of("maglev", "A backend did not get the next free entry of its permutation in its turn.",
+            throw Violation.of(
+                    "maglev",
+                    "A backend did not get the next free entry of its permutation in its turn.",
                     "In a table of " + size + " for " + backends + ", entry " + entry + " is \"" + table.get(entry)
                             + "\", but it is the next free entry of \""
                             + backends.get(firstPassedIn[entry] % backends.size())
@@ -179,7 +217,9 @@ final class PartitionerStress {
     }
 
     @Test
-    @Check(id = "X8", title = "Jump hash on random keys and numbers of buckets",
+    @Check(
+            id = "X8",
+            title = "Jump hash on random keys and numbers of buckets",
             hint = "Follow the generator in the contract exactly: an unsigned shift, doubles, and the division first.")
     void jump(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -193,14 +233,20 @@ final class PartitionerStress {
                 int more = Draw.scaled(random, fewer + 1, (int) Math.min(Integer.MAX_VALUE, 2L * fewer));
                 int before = jump.bucket(key, fewer);
                 int after = jump.bucket(key, more);
-                Require.that("jump",
+                Require.that(
+                        "jump",
                         before >= 0 && before < fewer && (after == before || (after >= fewer && after < more)),
                         "A bucket was out of range, or a key moved to a bucket that is not new.",
                         "Key " + key + " is in bucket " + before + " of " + fewer + ", and in bucket " + after + " of "
                                 + more + ". Its bucket must exist, and it may only move to a new one.");
             }
-            Require.equal("jump", "The list of buckets for the keys -3 to 4 among 2^31 - 1", KNOWN_BUCKETS,
-                    LongStream.rangeClosed(-3, 4).mapToObj(key -> jump.bucket(key, Integer.MAX_VALUE)).toList());
+            Require.equal(
+                    "jump",
+                    "The list of buckets for the keys -3 to 4 among 2^31 - 1",
+                    KNOWN_BUCKETS,
+                    LongStream.rangeClosed(-3, 4)
+                            .mapToObj(key -> jump.bucket(key, Integer.MAX_VALUE))
+                            .toList());
             Costs.ofJumps(jump);
         });
     }

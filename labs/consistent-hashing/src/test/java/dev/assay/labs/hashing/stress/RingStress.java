@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Test;
 @Part(id = Part.STRESS, title = "Stress")
 final class RingStress {
     @Test
-    @Check(id = "X1", title = "Nodes join and leave a ring at random", schedules = 15,
+    @Check(
+            id = "X1",
+            title = "Nodes join and leave a ring at random",
+            schedules = 15,
             hint = "Positions are unsigned, the smallest name owns a shared position, and a refused call changes "
                     + "nothing.")
     void changes(HashingSolution solution, Schedules schedules) {
@@ -57,8 +60,8 @@ final class RingStress {
     }
 
     private static void lookups(Ring ring, Circle circle, Hasher hasher, List<String> keys, RandomStream random) {
-        Require.equal("nodes", "The result of nodes()", circle.nodes(),
-                Returned.list("nodes()", String.class, ring.nodes()));
+        Require.equal(
+                "nodes", "The result of nodes()", circle.nodes(), Returned.list("nodes()", String.class, ring.nodes()));
         if (circle.points().isEmpty()) {
             return;
         }
@@ -66,10 +69,13 @@ final class RingStress {
         for (String key : keys) {
             List<String> walk = circle.walkFrom(hasher.hash(key));
             String where = " of the key at " + Long.toUnsignedString(hasher.hash(key));
-            Require.equal("owner", "The owner of a key", points + "the owner" + where, walk.getFirst(),
-                    ring.owner(key));
+            Require.equal(
+                    "owner", "The owner of a key", points + "the owner" + where, walk.getFirst(), ring.owner(key));
             int count = Draw.oneOf(random, 1, 2, 3, 3, 5, Integer.MAX_VALUE);
-            Require.equal("replicas", "The preference list of a key", points + count + " replicas" + where,
+            Require.equal(
+                    "replicas",
+                    "The preference list of a key",
+                    points + count + " replicas" + where,
                     walk.subList(0, Math.min(count, walk.size())),
                     Returned.list("replicas()", String.class, ring.replicas(key, count)));
         }
@@ -77,7 +83,8 @@ final class RingStress {
 
     private static void arcs(List<Arc> arcs, boolean joins, Circle before, Circle after) {
         boolean isOnlyNode = before.points().isEmpty() || after.points().isEmpty();
-        ArcRules.requireCount(arcs, Math.abs(after.points().size() - before.points().size()), isOnlyNode);
+        ArcRules.requireCount(
+                arcs, Math.abs(after.points().size() - before.points().size()), isOnlyNode);
         if (isOnlyNode) {
             return;
         }
@@ -111,14 +118,19 @@ final class RingStress {
     }
 
     @Test
-    @Check(id = "X2", title = "A ring's arguments, and the cost of its lookups",
+    @Check(
+            id = "X2",
+            title = "A ring's arguments, and the cost of its lookups",
             hint = "Keep the points sorted between changes, hash a key once, and walk no further than needed.")
     void costs(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Hasher hasher = Inputs.hasher(schedule);
             for (int vnodes : List.of(0, -1 - schedule.stream("points").nextInt(100))) {
-                Require.refused("A ring with fewer than 1 point per weight", "A ring with vnodesPerWeight " + vnodes,
-                        IllegalArgumentException.class, () -> solution.ring(hasher, vnodes));
+                Require.refused(
+                        "A ring with fewer than 1 point per weight",
+                        "A ring with vnodesPerWeight " + vnodes,
+                        IllegalArgumentException.class,
+                        () -> solution.ring(hasher, vnodes));
             }
             Require.refused("A ring with a null hasher", NullPointerException.class, () -> solution.ring(null, 1));
             Costs.ofLookups(solution, hasher);

@@ -28,7 +28,9 @@ final class SlotStress {
     private static final Pattern TAG = Pattern.compile("[^{]*\\{([^}]+)}.*");
 
     @Test
-    @Check(id = "X9", title = "The slots of random keys with and without tags",
+    @Check(
+            id = "X9",
+            title = "The slots of random keys with and without tags",
             hint = "Find the first opening brace, then the first closing brace after it. An empty tag is no tag, and "
                     + "the checksum is taken over UTF-8 bytes.")
     void keys(HashingSolution solution, Schedules schedules) {
@@ -42,8 +44,11 @@ final class SlotStress {
                 String key = Draw.text(random, ALPHABET, round / 40);
                 Matcher tag = TAG.matcher(key);
                 String hashed = tag.matches() ? tag.group(1) : key;
-                Require.equal("slot", "The slot of a key",
-                        "The slot of \"" + key + "\", of which \"" + hashed + "\" is hashed,", checksum(slots, hashed),
+                Require.equal(
+                        "slot",
+                        "The slot of a key",
+                        "The slot of \"" + key + "\", of which \"" + hashed + "\" is hashed,",
+                        checksum(slots, hashed),
                         slots.slot(key));
             }
         });
@@ -60,7 +65,9 @@ final class SlotStress {
     }
 
     @Test
-    @Check(id = "X10", title = "Nodes of hash slots join and leave at random",
+    @Check(
+            id = "X10",
+            title = "Nodes of hash slots join and leave at random",
             hint = "Take slots from the nodes that have the most, give them to those that have the fewest, and report "
                     + "every move.")
     void changes(HashingSolution solution, Schedules schedules) {

@@ -18,9 +18,14 @@ public final class ArcRules {
      * @param isOnlyNode whether the ring was empty before the change, or is empty after it
      */
     public static void requireCount(List<Arc> arcs, int points, boolean isOnlyNode) {
-        Require.that(RULE, !isOnlyNode || arcs.isEmpty(),
+        Require.that(
+                RULE,
+                !isOnlyNode || arcs.isEmpty(),
                 "Adding the first node or removing the last one returned arcs; the list must be empty.");
-        Require.that(RULE, arcs.size() <= points, "A change returned more arcs than the node has points.",
+        Require.that(
+                RULE,
+                arcs.size() <= points,
+                "A change returned more arcs than the node has points.",
                 "A node of " + points + " points joins or leaves, and there are " + arcs.size()
                         + " arcs; at most one for each point.");
     }
@@ -31,10 +36,15 @@ public final class ArcRules {
         String problem = problem(here, source, target);
         if (!problem.isEmpty()) {
             String statement = FixedText.of(joins ? "When a node joined, " : "When a node left, ", problem);
-            throw Violation.of(RULE, statement, statement + " Position " + Long.toUnsignedString(position)
-                    + " belonged to \"" + source + "\", belongs to \"" + target + "\" now, and lies in "
-                    + here.stream().map(arc -> shown(arc) + " from " + arc.source() + " to " + arc.target()).toList()
-                    + ".");
+            throw Violation.of(
+                    RULE,
+                    statement,
+                    statement + " Position " + Long.toUnsignedString(position)
+                            + " belonged to \"" + source + "\", belongs to \"" + target + "\" now, and lies in "
+                            + here.stream()
+                                    .map(arc -> shown(arc) + " from " + arc.source() + " to " + arc.target())
+                                    .toList()
+                            + ".");
         }
     }
 

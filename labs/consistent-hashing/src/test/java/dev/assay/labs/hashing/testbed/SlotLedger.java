@@ -44,7 +44,9 @@ public final class SlotLedger {
             Arrays.fill(owners, node);
         }
         book(moves, move -> node.equals(move.target()));
-        require(moves.size() <= Slots.COUNT / nodes.size(), "it got more slots than its share, rounded down.",
+        require(
+                moves.size() <= Slots.COUNT / nodes.size(),
+                "it got more slots than its share, rounded down.",
                 moves.size() + " moves");
     }
 
@@ -76,10 +78,14 @@ public final class SlotLedger {
             require(owners[slot].equals(slots.node(slot)), "the node of a slot contradicted the reported moves.", slot);
             counts.merge(owners[slot], 1, Integer::sum);
         }
-        require(counts.keySet().equals(Set.copyOf(nodes)),
-                "the reported moves left slots with a node that had left, or a node without slots.", counts);
-        require(Collections.max(counts.values()) - Collections.min(counts.values()) <= 1,
-                "one node ended up with at least two slots more than another.", counts);
+        require(
+                counts.keySet().equals(Set.copyOf(nodes)),
+                "the reported moves left slots with a node that had left, or a node without slots.",
+                counts);
+        require(
+                Collections.max(counts.values()) - Collections.min(counts.values()) <= 1,
+                "one node ended up with at least two slots more than another.",
+                counts);
         Require.equal("slots", FixedText.of(change, "the result of sizes()"), counts, sizes());
     }
 
@@ -89,7 +95,9 @@ public final class SlotLedger {
 
     private void require(boolean holds, String problem, Object evidence) {
         if (!holds) {
-            throw Violation.of("slots", FixedText.of(change, problem),
+            throw Violation.of(
+                    "slots",
+                    FixedText.of(change, problem),
                     change + problem + " Found: " + evidence + ". The nodes are now " + nodes + ".");
         }
     }

@@ -39,7 +39,10 @@ final class Calculations {
     private static final int DAYS = 8;
 
     @Test
-    @Check(id = "X1", title = "Capacity, nights and prices of random stays", schedules = 4,
+    @Check(
+            id = "X1",
+            title = "Capacity, nights and prices of random stays",
+            schedules = 4,
             hint = "Compute in whole numbers, and check every argument against its range.")
     void stays(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -73,7 +76,9 @@ final class Calculations {
         Require.equal("nights", "The number of nights of a stay", "The size of " + call, count, nights.size());
         for (int i = 0; i < count; i++) {
             if (!nights.get(i).equals(checkIn.plusDays(i))) {
-                throw Violation.of("nights", "The nights of a stay were not consecutive dates from check-in.",
+                throw Violation.of(
+                        "nights",
+                        "The nights of a stay were not consecutive dates from check-in.",
                         "Element " + i + " of " + call + " is " + nights.get(i) + ".");
             }
         }
@@ -112,15 +117,15 @@ final class Calculations {
         if (price.bitLength() < Long.SIZE) {
             Require.equal("price", "The price of a stay", call, price.longValue(), stays.price(nights, rooms));
         } else {
-            Require.refused("A price that overflows a long", call, ArithmeticException.class, () ->
-                    stays.price(nights, rooms));
+            Require.refused(
+                    "A price that overflows a long", call, ArithmeticException.class, () -> stays.price(nights, rooms));
         }
     }
 
     /** Whether every night can take so many more rooms. */
     private static boolean fits(List<NightRow> nights, int overbookBp, long rooms) {
-        return nights.stream().allMatch(night ->
-                (night.reserved() + rooms) * 10_000 <= (long) night.total() * (10_000 + overbookBp));
+        return nights.stream()
+                .allMatch(night -> (night.reserved() + rooms) * 10_000 <= (long) night.total() * (10_000 + overbookBp));
     }
 
     private static void refusals(Stays stays, RandomStream random) {
@@ -160,7 +165,10 @@ final class Calculations {
     }
 
     @Test
-    @Check(id = "X2", title = "A search view fed with changes in any order", schedules = 4,
+    @Check(
+            id = "X2",
+            title = "A search view fed with changes in any order",
+            schedules = 4,
             hint = "Keep the highest version of each night, by hotel, room type and date.")
     void search(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -192,7 +200,11 @@ final class Calculations {
 
     /** Distinct ids of any size, ascending. */
     private static List<Long> ids(RandomStream random, int count) {
-        return Stream.generate(() -> Draw.scaled(random, 0, Long.MAX_VALUE)).distinct().limit(count).sorted().toList();
+        return Stream.generate(() -> Draw.scaled(random, 0, Long.MAX_VALUE))
+                .distinct()
+                .limit(count)
+                .sorted()
+                .toList();
     }
 
     /** A few versions of most nights, some of them twice, shuffled. */
@@ -205,8 +217,14 @@ final class Calculations {
                     for (int newer = Draw.oneOf(random, -1, 0, 1, 1, 2, 2, 3); newer >= 0; newer--) {
                         int total = random.nextInt(14);
                         long rate = Draw.scaled(random, 1, 1_000_000_000_000L);
-                        NightChanged change = new NightChanged(hotel, type, Hotel.TODAY.plusDays(day), total,
-                                Draw.scaled(random, 0, total + 3), rate, first + newer);
+                        NightChanged change = new NightChanged(
+                                hotel,
+                                type,
+                                Hotel.TODAY.plusDays(day),
+                                total,
+                                Draw.scaled(random, 0, total + 3),
+                                rate,
+                                first + newer);
                         changes.addAll(Collections.nCopies(random.chance(200) ? 2 : 1, change));
                     }
                 }
@@ -222,7 +240,8 @@ final class Calculations {
             for (long hotel : hotels) {
                 for (long type : types) {
                     List<NightChanged> newest = checkIn.datesUntil(checkOut)
-                            .flatMap(date -> newest(hotel, type, date).stream()).toList();
+                            .flatMap(date -> newest(hotel, type, date).stream())
+                            .toList();
                     Optional<Offer> expected = offer(newest);
                     Optional<Offer> actual = view.offer(hotel, type, checkIn, checkOut);
                     if (!expected.equals(actual)) {
@@ -233,14 +252,18 @@ final class Calculations {
                     expected.filter(offer -> offer.roomsLeft() >= rooms).ifPresent(offer -> withRooms.add(hotel));
                 }
             }
-            Require.equal("search", "The list that hotelsWith returned",
-                    "hotelsWith(" + checkIn + ", " + checkOut + ", " + rooms + ")", List.copyOf(withRooms),
+            Require.equal(
+                    "search",
+                    "The list that hotelsWith returned",
+                    "hotelsWith(" + checkIn + ", " + checkOut + ", " + rooms + ")",
+                    List.copyOf(withRooms),
                     Returned.list("The list of hotels", Long.class, view.hotelsWith(checkIn, checkOut, rooms)));
         }
 
         private Optional<NightChanged> newest(long hotel, long type, LocalDate night) {
             return applied.stream()
-                    .filter(change -> change.hotelId() == hotel && change.roomTypeId() == type
+                    .filter(change -> change.hotelId() == hotel
+                            && change.roomTypeId() == type
                             && change.night().equals(night))
                     .max(Comparator.comparingLong(NightChanged::version));
         }
@@ -250,7 +273,8 @@ final class Calculations {
                 return Optional.empty();
             }
             List<NightRow> rows = newest.stream()
-                    .map(night -> new NightRow(night.total(), night.reserved(), night.rateCents())).toList();
+                    .map(night -> new NightRow(night.total(), night.reserved(), night.rateCents()))
+                    .toList();
             int left = 0;
             while (fits(rows, overbookBp, left + 1)) {
                 left++;
@@ -261,7 +285,9 @@ final class Calculations {
     }
 
     @Test
-    @Check(id = "X3", title = "The cost of a change and an offer in a growing view",
+    @Check(
+            id = "X3",
+            title = "The cost of a change and an offer in a growing view",
             schedules = 2,
             hint = "Find a night by its key, without looking at other nights.")
     void costs(HotelSolution solution, Schedules schedules) {
@@ -271,7 +297,8 @@ final class Calculations {
             boolean ofOffers = random.chance(500);
             Work small = cost(solution, ofOffers, 1, 40);
             for (int hotels : new int[] {1, factor}) {
-                double ratio = cost(solution, ofOffers, hotels, 40 * factor / hotels).stepsPerStepOf(small);
+                double ratio =
+                        cost(solution, ofOffers, hotels, 40 * factor / hotels).stepsPerStepOf(small);
                 Require.that(
                         "cost",
                         !small.isCounted() || ratio <= 3,

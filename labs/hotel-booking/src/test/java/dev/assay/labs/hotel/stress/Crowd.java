@@ -78,7 +78,8 @@ final class Crowd {
     /** Begins a request that is likely to touch the same rows as the latest one, or a tick. */
     Request<?> interfere() {
         int server = interference.nextInt(2);
-        return interference.chance(200) ? chain.tick(server)
+        return interference.chance(200)
+                ? chain.tick(server)
                 : request(latest, interference.nextInt(9), server, interference);
     }
 
@@ -90,8 +91,10 @@ final class Crowd {
             case 3, 4, 5, 6 -> desk.cancel(server, stay.reservationId());
             case 7 -> desk.status(server, stay.reservationId());
             case 8 -> chain.adjust(random, server, 2 * MAX_ROOMS);
-            default -> random.chance(500) ? desk.roll(server, Hotel.TODAY.plusDays(random.nextInt(2)))
-                    : desk.hold(server, RandomChain.namesake(random, stay));
+            default ->
+                random.chance(500)
+                        ? desk.roll(server, Hotel.TODAY.plusDays(random.nextInt(2)))
+                        : desk.hold(server, RandomChain.namesake(random, stay));
         };
     }
 }

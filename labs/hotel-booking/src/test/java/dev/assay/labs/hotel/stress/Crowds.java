@@ -26,14 +26,18 @@ final class Crowds {
     private static final Latency LATENCY = Latency.millis(1, 5);
 
     @Test
-    @Check(id = "X6", title = "Many guests at the same time", schedules = 5,
+    @Check(
+            id = "X6",
+            title = "Many guests at the same time",
+            schedules = 5,
             hint = "Another request may run between any two of your calls. Retry when you lose a race.")
     void rush(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("rush");
             boolean[] isProviderDown = {random.chance(250)};
             Faults faults = call -> isProviderDown[0] && call.port().equals("psp") ? new Fault.Refused() : Faults.NONE;
-            World.Setup setup = RandomChain.setup(solution, schedule).withLatency(LATENCY).withFaults(faults);
+            World.Setup setup =
+                    RandomChain.setup(solution, schedule).withLatency(LATENCY).withFaults(faults);
             RandomChain chain = new RandomChain(solution, setup, new CardBank(), 5, 2 + random.nextInt(10));
             long millis = new Crowd(chain, schedule, 1).arrive(8 + random.nextInt(12), 40);
             for (long waited = 0; waited <= millis; waited += 2_000) {
@@ -49,9 +53,12 @@ final class Crowds {
     }
 
     @Test
-    @Check(id = "X7", title = "Guests while the store and the provider fail and processes pause or crash",
-            schedules = 14, hint = "A call without an answer may still take effect. Store what is left to do before you"
-            + " call, so that tick() can finish it.")
+    @Check(
+            id = "X7",
+            title = "Guests while the store and the provider fail and processes pause or crash",
+            schedules = 14,
+            hint = "A call without an answer may still take effect. Store what is left to do before you"
+                    + " call, so that tick() can finish it.")
     void faults(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("faults");
@@ -59,7 +66,8 @@ final class Crowds {
             long[] maxThinkMillis = {Draw.oneOf(random, 0L, 0L, 200L, 8_000L)};
             RandomStream pace = schedule.stream("provider");
             Bank bank = new CardBank((operation, reference) -> pace.nextLong(0, maxThinkMillis[0] + 1));
-            World.Setup setup = RandomChain.setup(solution, schedule).withLatency(LATENCY).withFaults(swarm);
+            World.Setup setup =
+                    RandomChain.setup(solution, schedule).withLatency(LATENCY).withFaults(swarm);
             RandomChain chain = new RandomChain(solution, setup, bank, 5, 6 + random.nextInt(10));
             Crowd crowd = new Crowd(chain, schedule, Draw.oneOf(random, 1, 4));
             List<Fault> anywhere = List.of(
@@ -96,7 +104,10 @@ final class Crowds {
         hotel.runFor(120_000);
         int asked = hotel.psp().asked().size();
         hotel.requireCheapTicks();
-        Require.equal("pay", "The number of provider calls after every payment had finished", 0,
+        Require.equal(
+                "pay",
+                "The number of provider calls after every payment had finished",
+                0,
                 hotel.psp().asked().size() - asked);
     }
 }

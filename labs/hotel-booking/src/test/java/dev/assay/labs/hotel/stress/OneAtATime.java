@@ -37,12 +37,15 @@ final class OneAtATime {
     private static final int ROOMS = 40;
 
     @Test
-    @Check(id = "X4", title = "Random requests, one at a time", schedules = 4,
+    @Check(
+            id = "X4",
+            title = "Random requests, one at a time",
+            schedules = 4,
             hint = "Nothing runs concurrently and nothing fails here. Compare the answer with BookingService.")
     void requests(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RandomChain chain = new RandomChain(solution, RandomChain.setup(solution, schedule), new CardBank(), 43,
-                    ROOMS);
+            RandomChain chain =
+                    new RandomChain(solution, RandomChain.setup(solution, schedule), new CardBank(), 43, ROOMS);
             chain.hotel.tick(false).runFor(2_001);
             invalid(chain, schedule.stream("invalid"));
             for (int step = 0; step < STEPS; step++) {
@@ -84,8 +87,10 @@ final class OneAtATime {
 
     /** Goes to within a millisecond of the end of a hold, or of the end of free cancellation. */
     private static void approachDeadline(Hotel hotel, RandomStream random, ReservationRow row) {
-        long checkIn = row.request().checkIn().atStartOfDay(ZoneOffset.UTC).toInstant().toEpochMilli();
-        long deadline = row.status() == Status.PENDING_HOLD ? row.expiresAt()
+        long checkIn =
+                row.request().checkIn().atStartOfDay(ZoneOffset.UTC).toInstant().toEpochMilli();
+        long deadline = row.status() == Status.PENDING_HOLD
+                ? row.expiresAt()
                 : checkIn - hotel.config().freeCancelMillis();
         hotel.runFor(Math.max(0, deadline + random.nextInt(3) - 1 - hotel.now()));
     }
@@ -103,7 +108,9 @@ final class OneAtATime {
         boolean begins = row != null && row.status() == Status.PENDING_HOLD && hotel.now() < row.expiresAt();
         int before = hotel.world().calls().size();
         PayReply reply = hotel.answer(chain.desk.pay(server, id, card));
-        Require.that("pay", reply != PayReply.IN_PROGRESS,
+        Require.that(
+                "pay",
+                reply != PayReply.IN_PROGRESS,
                 "A payment was answered IN_PROGRESS although every call was answered at once.");
         if (begins) {
             PayReply expected = switch (card) {
@@ -111,20 +118,33 @@ final class OneAtATime {
                 case CardBank.REFUSED -> PayReply.CANCELED;
                 default -> PayReply.CONFIRMED;
             };
-            Require.equal("pay", "The answer to a payment",
-                    "The answer to paying for " + id + " in time with the card '" + card + "'", expected, reply);
+            Require.equal(
+                    "pay",
+                    "The answer to a payment",
+                    "The answer to paying for " + id + " in time with the card '" + card + "'",
+                    expected,
+                    reply);
         }
         if (begins && reply == PayReply.CONFIRMED) {
             requireCost(hotel, before, "store", 24, "A payment");
             requireCost(hotel, before, "psp", 2, "A payment");
-            Require.equal("pay", "The status of the payment at the provider when pay returns",
-                    List.of(PspStatus.CAPTURED), hotel.psp().payments(id).stream().map(PspPayment::status).toList());
+            Require.equal(
+                    "pay",
+                    "The status of the payment at the provider when pay returns",
+                    List.of(PspStatus.CAPTURED),
+                    hotel.psp().payments(id).stream().map(PspPayment::status).toList());
         }
     }
 
     private static void requireCost(Hotel hotel, int before, String port, long limit, String what) {
-        long calls = hotel.world().calls().stream().skip(before).filter(call -> call.port().equals(port)).count();
-        Require.that("cost", calls <= limit, "A request made more calls than the contract allows.",
+        long calls = hotel.world().calls().stream()
+                .skip(before)
+                .filter(call -> call.port().equals(port))
+                .count();
+        Require.that(
+                "cost",
+                calls <= limit,
+                "A request made more calls than the contract allows.",
                 what + " made " + calls + " calls of the " + port + "; " + limit + " are allowed.");
     }
 
@@ -135,13 +155,26 @@ final class OneAtATime {
         LocalDate out = stay.checkOut();
         List<HoldRequest> requests = new ArrayList<>();
         requests.add(null);
-        for (String id : Arrays.asList(null, "", "x".repeat(HoldRequest.MOST_ID + 1), "x".repeat(300),
-                "r" + Draw.text(random, " /.:|", 1), "r_1")) {
+        for (String id : Arrays.asList(
+                null,
+                "",
+                "x".repeat(HoldRequest.MOST_ID + 1),
+                "x".repeat(300),
+                "r" + Draw.text(random, " /.:|", 1),
+                "r_1")) {
             requests.add(new HoldRequest(id, "g", 1, 1, in, out, 1));
-            Require.equal("refusal", "The answer to a payment for a malformed id", "pay(" + id + ")",
-                    PayReply.NOT_FOUND, hotel.answer(hotel.pay(0, id, "visa")));
-            Require.equal("refusal", "The answer to a cancellation for a malformed id", "cancel(" + id + ")",
-                    new CancelReply.NotFound(), hotel.answer(hotel.cancel(0, id)));
+            Require.equal(
+                    "refusal",
+                    "The answer to a payment for a malformed id",
+                    "pay(" + id + ")",
+                    PayReply.NOT_FOUND,
+                    hotel.answer(hotel.pay(0, id, "visa")));
+            Require.equal(
+                    "refusal",
+                    "The answer to a cancellation for a malformed id",
+                    "cancel(" + id + ")",
+                    new CancelReply.NotFound(),
+                    hotel.answer(hotel.cancel(0, id)));
             if (id != null) {
                 hotel.answer(chain.desk.status(0, id));
             }
@@ -149,7 +182,10 @@ final class OneAtATime {
         hotel.answer(chain.desk.hold(0, stay));
         for (String blank : Arrays.asList(null, "", " \t")) {
             requests.add(new HoldRequest("bad", blank, 1, 1, in, out, 1));
-            Require.equal("refusal", "The answer to a payment with a null or blank card", PayReply.INVALID,
+            Require.equal(
+                    "refusal",
+                    "The answer to a payment with a null or blank card",
+                    PayReply.INVALID,
                     hotel.answer(hotel.pay(0, stay.reservationId(), blank)));
         }
         long negative = -Draw.scaled(random, 1, Long.MAX_VALUE);
@@ -159,8 +195,8 @@ final class OneAtATime {
             requests.add(new HoldRequest("bad", "g", 1, 1, in, out, rooms));
         }
         for (int excess : new int[] {1, 1 + random.nextInt(60)}) {
-            requests.add(new HoldRequest("bad", "g", 1, 1, in, in.plusDays(hotel.config().maxNights() + (long) excess),
-                    1));
+            requests.add(new HoldRequest(
+                    "bad", "g", 1, 1, in, in.plusDays(hotel.config().maxNights() + (long) excess), 1));
         }
         Calculations.invalidDates(random, (from, to) -> requests.add(new HoldRequest("bad", "g", 1, 1, from, to, 1)));
         for (HoldRequest request : requests) {
@@ -174,8 +210,9 @@ final class OneAtATime {
         int total = Calculations.outside(random, 1_000_000_000);
         hotel.answer(hotel.server(0).request("invalid arguments", service -> {
             for (LocalDate night : List.of(in, in.minusYears(1))) {
-                Calculations.refused("adjust of " + night + " to " + total, () ->
-                        service.adjust(stay.hotelId(), stay.roomTypeId(), night, total));
+                Calculations.refused(
+                        "adjust of " + night + " to " + total,
+                        () -> service.adjust(stay.hotelId(), stay.roomTypeId(), night, total));
             }
             Calculations.refused("adjust of the hotel " + negative, () -> service.adjust(negative, 1, in, 1));
             Calculations.refused("adjust of the room type " + negative, () -> service.adjust(1, negative, in, 1));
@@ -186,7 +223,9 @@ final class OneAtATime {
     }
 
     @Test
-    @Check(id = "X5", title = "Many room types and many reservations",
+    @Check(
+            id = "X5",
+            title = "Many room types and many reservations",
             hint = "A scan returns one page. Read every page of what is due, and nothing that is not.")
     void many(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -195,13 +234,17 @@ final class OneAtATime {
             HotelConfig config = new HotelConfig(0, 60_000, 0, 30, 2);
             World world = new World(RandomChain.setup(solution, schedule));
             Hotel hotel = new Hotel(solution, solution.stays(), world, schedule, config, new CardBank())
-                    .sell(1, 1, Hotel.TODAY.plusDays(9), 1, holds, 100).open();
+                    .sell(1, 1, Hotel.TODAY.plusDays(9), 1, holds, 100)
+                    .open();
             FrontDesk desk = new FrontDesk(hotel);
             int types = 0;
             for (int more : new int[] {0, Draw.oneOf(random, 100, 101 + random.nextInt(160)), 1}) {
                 for (int end = types + more; types < end; types++) {
-                    hotel.store().seed(Schema.ROOM_TYPES, Schema.roomTypeId(types / 4, types % 4),
-                            new RoomTypeRow(types % 3, 100));
+                    hotel.store()
+                            .seed(
+                                    Schema.ROOM_TYPES,
+                                    Schema.roomTypeId(types / 4, types % 4),
+                                    new RoomTypeRow(types % 3, 100));
                 }
                 hotel.answer(desk.roll(0, Hotel.TODAY));
             }

@@ -53,13 +53,21 @@ final class RandomChain {
         hotelIds[1] = hotelIds[0] + (isSameHotel ? 0 : 1);
         typeIds[1] = typeIds[0] + (isSameHotel ? 1 : 0);
         for (int type = 0; type < 2; type++) {
-            hotel.store().seed(Schema.ROOM_TYPES, Schema.roomTypeId(hotelIds[type], typeIds[type]),
-                    new RoomTypeRow(random.nextInt(maxRooms), 1 + random.nextInt(90_000)));
+            hotel.store()
+                    .seed(
+                            Schema.ROOM_TYPES,
+                            Schema.roomTypeId(hotelIds[type], typeIds[type]),
+                            new RoomTypeRow(random.nextInt(maxRooms), 1 + random.nextInt(90_000)));
             int gap = type == 0 ? 0 : 1 + random.nextInt(Math.min(days, 6));
             for (int day = 1; day <= days; day++) {
                 if (day != gap) {
-                    hotel.sell(hotelIds[type], typeIds[type], Hotel.TODAY.plusDays(day), 1,
-                            maxRooms - random.nextInt(maxRooms / 2 + 1), Draw.scaled(random, 1, 10_000_000_000L));
+                    hotel.sell(
+                            hotelIds[type],
+                            typeIds[type],
+                            Hotel.TODAY.plusDays(day),
+                            1,
+                            maxRooms - random.nextInt(maxRooms / 2 + 1),
+                            Draw.scaled(random, 1, 10_000_000_000L));
                 }
             }
         }
@@ -80,7 +88,13 @@ final class RandomChain {
         int type = random.chance(800) ? 0 : 1;
         LocalDate checkIn = Hotel.TODAY.plusDays(1 + random.nextInt(3));
         int nights = Draw.scaled(random, 1, Math.min(days - 2, hotel.config().maxNights()));
-        return new HoldRequest(id, "Guest " + number, hotelIds[type], typeIds[type], checkIn, checkIn.plusDays(nights),
+        return new HoldRequest(
+                id,
+                "Guest " + number,
+                hotelIds[type],
+                typeIds[type],
+                checkIn,
+                checkIn.plusDays(nights),
                 Draw.scaled(random, 1, maxRooms));
     }
 
@@ -113,7 +127,10 @@ final class RandomChain {
     void rollAlone(int server, LocalDate today) {
         int before = hotel.store().rows(Schema.INVENTORY).size();
         int reported = hotel.answer(desk.roll(server, today));
-        Require.equal("roll", "The count that roll returned", hotel.store().rows(Schema.INVENTORY).size() - before,
+        Require.equal(
+                "roll",
+                "The count that roll returned",
+                hotel.store().rows(Schema.INVENTORY).size() - before,
                 reported);
     }
 
@@ -127,8 +144,11 @@ final class RandomChain {
     /** Waits until the hotel is at rest and every hold has ended, and checks rooms and money. */
     void finish() {
         desk.settle();
-        long lastEnd = hotel.reservations().stream().filter(row -> row.status() == Status.PENDING_HOLD)
-                .mapToLong(ReservationRow::expiresAt).max().orElse(0);
+        long lastEnd = hotel.reservations().stream()
+                .filter(row -> row.status() == Status.PENDING_HOLD)
+                .mapToLong(ReservationRow::expiresAt)
+                .max()
+                .orElse(0);
         hotel.runFor(Math.max(0, lastEnd + 10_001 - hotel.now()));
         hotel.requireRest();
     }

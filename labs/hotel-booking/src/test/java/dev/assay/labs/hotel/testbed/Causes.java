@@ -90,7 +90,10 @@ final class Causes {
 
     private void held(String id, ReservationRow row) {
         Long askedAt = holdAskedAt.get(row.request());
-        Require.that("hold", askedAt != null, "A reservation was made that no valid request asked for.",
+        Require.that(
+                "hold",
+                askedAt != null,
+                "A reservation was made that no valid request asked for.",
                 "No valid request asked for " + row + ".");
         long madeAt = row.expiresAt() - hotel.config().holdMillis();
         Require.that(
@@ -100,9 +103,14 @@ final class Causes {
                 "The hold " + id + " must last " + hotel.config().holdMillis() + " ms, but ends "
                         + (row.expiresAt() - hotel.now()) + " ms after its commit.");
         long perRoom = FrontDesk.dates(row.request()).stream()
-                .mapToLong(date -> nights.latest(FrontDesk.nightId(row.request(), date)).rateCents())
+                .mapToLong(date ->
+                        nights.latest(FrontDesk.nightId(row.request(), date)).rateCents())
                 .sum();
-        Require.equal("hold", "The price of a hold", "The price of " + row.request(), perRoom * row.request().rooms(),
+        Require.equal(
+                "hold",
+                "The price of a hold",
+                "The price of " + row.request(),
+                perRoom * row.request().rooms(),
                 row.totalCents());
     }
 
@@ -156,9 +164,16 @@ final class Causes {
         if (before == null) {
             nightsCreated++;
             RoomTypeRow type = nightsAsked.get(id);
-            Require.that("roll", type != null, "A night was created outside the window of every call of roll.",
+            Require.that(
+                    "roll",
+                    type != null,
+                    "A night was created outside the window of every call of roll.",
                     "The night " + id + " was created, but is not in the window of any call of roll.");
-            Require.equal("roll", "A new night", "The new night " + id, new NightRow(type.rooms(), 0, type.rateCents()),
+            Require.equal(
+                    "roll",
+                    "A new night",
+                    "The new night " + id,
+                    new NightRow(type.rooms(), 0, type.rateCents()),
                     after);
         } else if (before.total() != after.total()) {
             Require.that(

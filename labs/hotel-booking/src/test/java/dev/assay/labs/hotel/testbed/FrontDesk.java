@@ -64,7 +64,10 @@ public final class FrontDesk {
         request.whenEnded(() -> check(() -> {
             Hotel.requireNotAborted(request);
             if (request.isAnswered()) {
-                Require.that("answer", request.result() != null, "A request returned null instead of an answer.",
+                Require.that(
+                        "answer",
+                        request.result() != null,
+                        "A request returned null instead of an answer.",
                         "The request '" + request.what() + "' answers null.");
                 rule.accept(request.result(), from);
             }
@@ -97,8 +100,10 @@ public final class FrontDesk {
         return checked(hotel.hold(server, request), (reply, from) -> {
             if (!isTrue(request, reply, from)) {
                 List<String> rooms = dates(request).stream()
-                        .map(date -> date + " " + nights.since(nightId(request, date), from).stream().map(this::left)
-                                .toList())
+                        .map(date -> date + " "
+                                + nights.since(nightId(request, date), from).stream()
+                                        .map(this::left)
+                                        .toList())
                         .toList();
                 throw Violation.of(
                         reply instanceof HoldReply.SoldOut ? "sold out" : "hold",
@@ -114,16 +119,20 @@ public final class FrontDesk {
         Stream<ReservationRow> own = reservations.since(request.reservationId(), from).stream()
                 .filter(row -> row.request().equals(request));
         return switch (reply) {
-            case HoldReply.Held held -> own.anyMatch(row ->
-                    row.status() == Status.PENDING_HOLD
-                    && held.equals(new HoldReply.Held(row.totalCents(), row.expiresAt())));
-            case HoldReply.Already already -> already.status() != Status.PENDING_HOLD
-                    && own.anyMatch(row -> mayBeReportedAs(row, already.status()));
+            case HoldReply.Held held ->
+                own.anyMatch(row -> row.status() == Status.PENDING_HOLD
+                        && held.equals(new HoldReply.Held(row.totalCents(), row.expiresAt())));
+            case HoldReply.Already already ->
+                already.status() != Status.PENDING_HOLD && own.anyMatch(row -> mayBeReportedAs(row, already.status()));
             case HoldReply.SoldOut soldOut -> first == null && wasSoldOut(request, soldOut.night(), from);
-            case HoldReply.Rejected rejected when rejected.code() == HoldReply.Code.ID_REUSED ->
-                causes.hasNamesake(request) && (first == null || !first.request().equals(request));
-            case HoldReply.Rejected rejected -> rejected.code() == HoldReply.Code.NOT_ON_SALE && first == null
-                    && dates(request).stream().anyMatch(date -> nights.at(nightId(request, date), from) == null);
+            case HoldReply.Rejected rejected
+            when rejected.code() == HoldReply.Code.ID_REUSED ->
+                causes.hasNamesake(request)
+                        && (first == null || !first.request().equals(request));
+            case HoldReply.Rejected rejected ->
+                rejected.code() == HoldReply.Code.NOT_ON_SALE
+                        && first == null
+                        && dates(request).stream().anyMatch(date -> nights.at(nightId(request, date), from) == null);
         };
     }
 
@@ -132,14 +141,19 @@ public final class FrontDesk {
         if (night == null || !dates(request).contains(night)) {
             return false;
         }
-        boolean isFirst = request.checkIn().datesUntil(night).map(date -> nightId(request, date))
+        boolean isFirst = request.checkIn()
+                .datesUntil(night)
+                .map(date -> nightId(request, date))
                 .allMatch(id -> nights.at(id, from) == null
                         || nights.since(id, from).stream().anyMatch(row -> left(row) >= request.rooms()));
-        return isFirst && IntStream.rangeClosed(from, nights.commit()).anyMatch(commit -> {
-            NightRow row = nights.at(nightId(request, night), commit);
-            ReservationRow own = reservations.at(request.reservationId(), commit);
-            return row != null && left(row) < request.rooms() && (own == null || !own.request().equals(request));
-        });
+        return isFirst
+                && IntStream.rangeClosed(from, nights.commit()).anyMatch(commit -> {
+                    NightRow row = nights.at(nightId(request, night), commit);
+                    ReservationRow own = reservations.at(request.reservationId(), commit);
+                    return row != null
+                            && left(row) < request.rooms()
+                            && (own == null || !own.request().equals(request));
+                });
     }
 
     /** Asks an instance to pay with a card that is not blank. */
@@ -174,8 +188,8 @@ public final class FrontDesk {
                 case CancelReply.Declined declined -> was(id, from, Status.CANCELED) && isDeclined;
                 case CancelReply.Canceled canceled -> was(id, from, Status.CANCELED) && !isDeclined;
                 case CancelReply.Refused refused ->
-                        (refused.status() == Status.PENDING_PAYMENT || refused.status() == Status.EXPIRED)
-                        && was(id, from, refused.status());
+                    (refused.status() == Status.PENDING_PAYMENT || refused.status() == Status.EXPIRED)
+                            && was(id, from, refused.status());
             };
             Require.that(
                     "cancel",
@@ -194,10 +208,14 @@ public final class FrontDesk {
         if (promised == 0 && hotel.wasGiven(id, CardBank.REFUSED)) {
             return; // the bank's refusal may have come before the guest's request
         }
-        String situation = isFree ? "was confirmed and canceled in time"
-                : "was not both confirmed and canceled in time";
-        Require.equal("cancel", "The refund promised to a guest who canceled",
-                "The refund for " + id + ", which " + situation + ",", isFree ? row.totalCents() : 0, promised);
+        String situation =
+                isFree ? "was confirmed and canceled in time" : "was not both confirmed and canceled in time";
+        Require.equal(
+                "cancel",
+                "The refund promised to a guest who canceled",
+                "The refund for " + id + ", which " + situation + ",",
+                isFree ? row.totalCents() : 0,
+                promised);
     }
 
     /** Asks an instance for the status of a reservation. */
@@ -219,20 +237,22 @@ public final class FrontDesk {
         String id = Schema.nightId(hotelId, roomTypeId, night);
         causes.totalAsked(id, total);
         Request<OptionalInt> request = hotel.server(server)
-                .request("adjust " + night + " to " + total, service ->
-                        service.adjust(hotelId, roomTypeId, night, total));
+                .request(
+                        "adjust " + night + " to " + total,
+                        service -> service.adjust(hotelId, roomTypeId, night, total));
         return checked(request, (reply, from) -> {
             List<NightRow> rows = nights.since(id, from);
             boolean isTrue = reply.isEmpty()
                     ? nights.at(id, from) == null
-                    : rows.stream().anyMatch(row -> row.total() == total
-                            && reply.getAsInt() == Math.max(0, -left(row)));
+                    : rows.stream()
+                            .anyMatch(row -> row.total() == total && reply.getAsInt() == Math.max(0, -left(row)));
             Require.that(
                     "adjust",
                     isTrue,
                     "The result of adjust does not match the night as it was committed.",
-                    "'" + request.what() + "' was answered " + reply + ", with " + hotel.config().overbookBp()
-                            + " basis points of overbooking. While it ran, the night was " + rows + ".");
+                    "'" + request.what() + "' was answered " + reply + ", with "
+                            + hotel.config().overbookBp() + " basis points of overbooking. While it ran, the night was "
+                            + rows + ".");
         });
     }
 
@@ -248,7 +268,9 @@ public final class FrontDesk {
         return checked(hotel.server(server).request("roll " + today, service -> service.roll(today)), (made, from) -> {
             for (String id : window) {
                 if (nights.latest(id) == null) {
-                    throw Violation.of("roll", "After roll, a night of the sales window was missing.",
+                    throw Violation.of(
+                            "roll",
+                            "After roll, a night of the sales window was missing.",
                             "roll(" + today + ") left out the night " + id + ".");
                 }
             }
@@ -264,11 +286,14 @@ public final class FrontDesk {
 
     /** Waits for all requests and then until the hotel is at rest, and checks rooms and money. */
     public void settle() {
-        boolean haveEnded = hotel.world().runUntil(() ->
-                requests.stream().noneMatch(request -> request.state() == Request.State.RUNNING), 600_000);
+        boolean haveEnded = hotel.world()
+                .runUntil(
+                        () -> requests.stream().noneMatch(request -> request.state() == Request.State.RUNNING),
+                        600_000);
         Require.that("answer", haveEnded, "A request was still running ten minutes after the last fault.");
         hotel.settle();
-        hotel.reservations().forEach(row -> causes.requireAuthorizationAsked(row.request().reservationId()));
+        hotel.reservations()
+                .forEach(row -> causes.requireAuthorizationAsked(row.request().reservationId()));
     }
 
     private boolean was(String id, int from, Status status) {
@@ -286,8 +311,11 @@ public final class FrontDesk {
     }
 
     private String history(String id, int from) {
-        List<Status> statuses = reservations.since(id, from).stream().map(ReservationRow::status).toList();
-        String start = reservations.at(id, from) == null ? "did not exist when the request began"
+        List<Status> statuses = reservations.since(id, from).stream()
+                .map(ReservationRow::status)
+                .toList();
+        String start = reservations.at(id, from) == null
+                ? "did not exist when the request began"
                 : "existed before the request";
         return "The reservation " + start + (statuses.isEmpty() ? "." : ", and was " + statuses + " while it ran.");
     }

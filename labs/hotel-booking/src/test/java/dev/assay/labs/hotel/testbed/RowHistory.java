@@ -20,7 +20,8 @@ final class RowHistory<V extends Record> {
             commit++;
             changes.stream()
                     .filter(change -> change.table().equals(table.name()) && change.after() != null)
-                    .forEach(change -> put(change.id(), table.type().cast(change.after().value())));
+                    .forEach(change ->
+                            put(change.id(), table.type().cast(change.after().value())));
         });
     }
 

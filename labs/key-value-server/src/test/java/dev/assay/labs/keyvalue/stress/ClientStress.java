@@ -56,7 +56,10 @@ final class ClientStress {
     }
 
     @Test
-    @Check(id = "X4", title = "Clerks read and write through losses, pauses and outages", schedules = 30,
+    @Check(
+            id = "X4",
+            title = "Clerks read and write through losses, pauses and outages",
+            schedules = 30,
             hint = "Retry the same call until it is answered, and report only what the answers prove.")
     void clerks(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> play(solution, schedule, (world, names, moves) -> {
@@ -68,7 +71,10 @@ final class ClientStress {
     }
 
     @Test
-    @Check(id = "X5", title = "Clients compete for locks through losses, pauses and outages", schedules = 30,
+    @Check(
+            id = "X5",
+            title = "Clients compete for locks through losses, pauses and outages",
+            schedules = 30,
             hint = "After MAYBE only the store knows who holds the lock. Release the version that you acquired.")
     void locks(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> play(solution, schedule, (world, names, moves) -> {
@@ -79,7 +85,10 @@ final class ClientStress {
     }
 
     @Test
-    @Check(id = "X6", title = "A lock is held for a long time, or is never released", schedules = 12,
+    @Check(
+            id = "X6",
+            title = "A lock is held for a long time, or is never released",
+            schedules = 12,
             hint = "A waiting client polls at most 60 times a second and at least once a second. Release never waits.")
     void waiting(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -96,7 +105,10 @@ final class ClientStress {
     }
 
     @Test
-    @Check(id = "X7", title = "Sessions send commands through losses, duplicates, pauses and outages", schedules = 20,
+    @Check(
+            id = "X7",
+            title = "Sessions send commands through losses, duplicates, pauses and outages",
+            schedules = 20,
             hint = "A session has one unique name, and each command keeps its number through all retries.")
     void sessions(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> play(solution, schedule, (world, names, moves) -> {

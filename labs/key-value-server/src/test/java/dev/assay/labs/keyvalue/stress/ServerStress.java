@@ -30,7 +30,9 @@ final class ServerStress {
     private record Answered(Command command, String answer) {}
 
     private static List<String> someTexts(RandomStream random) {
-        return Stream.generate(() -> Draw.from(random, Inputs.TEXTS)).limit(1 + random.nextInt(4)).toList();
+        return Stream.generate(() -> Draw.from(random, Inputs.TEXTS))
+                .limit(1 + random.nextInt(4))
+                .toList();
     }
 
     private static String quoted(String text) {
@@ -38,7 +40,10 @@ final class ServerStress {
     }
 
     @Test
-    @Check(id = "X1", title = "The store answers random reads and writes", schedules = 30,
+    @Check(
+            id = "X1",
+            title = "The store answers random reads and writes",
+            schedules = 30,
             hint = "A write succeeds only over the key's current version, and then adds 1 to that key's version.")
     void store(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -50,13 +55,21 @@ final class ServerStress {
             for (int step = 0; step < 40; step++) {
                 String key = Draw.from(random, keys);
                 List<String> values = written.computeIfAbsent(key, _ -> new ArrayList<>());
-                Require.equal("get", "The result of get", "get(" + quoted(key) + ") " + previous,
-                        new Versioned<>(values.size(), values.isEmpty() ? "" : values.getLast()), server.get(key));
+                Require.equal(
+                        "get",
+                        "The result of get",
+                        "get(" + quoted(key) + ") " + previous,
+                        new Versioned<>(values.size(), values.isEmpty() ? "" : values.getLast()),
+                        server.get(key));
                 String value = Draw.from(random, Inputs.TEXTS);
                 long version = values.size() + Draw.from(random, VERSION_OFFSETS);
                 String call = "put(" + quoted(key) + ", " + quoted(value) + ", " + version + ")";
-                Require.equal("put", "The result of put", call + " on a key with version " + values.size(),
-                        version == values.size(), server.put(key, value, version));
+                Require.equal(
+                        "put",
+                        "The result of put",
+                        call + " on a key with version " + values.size(),
+                        version == values.size(),
+                        server.put(key, value, version));
                 if (version == values.size()) {
                     values.add(value);
                 }
@@ -66,7 +79,10 @@ final class ServerStress {
     }
 
     @Test
-    @Check(id = "X2", title = "The command server gets new, repeated and old commands", schedules = 30,
+    @Check(
+            id = "X2",
+            title = "The command server gets new, repeated and old commands",
+            schedules = 30,
             hint = "Each client has its own numbers. They grow, can have gaps, and can begin with any long.")
     void commands(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -88,14 +104,22 @@ final class ServerStress {
                         + earlier.stream().map(one -> one.command().number()).toList() + ",";
                 int before = executed.size();
                 String answer = server.execute(command);
-                Require.equal("once", "What the server executed", "What the server executes for " + what,
-                        isNew ? List.of(command.text()) : List.of(), executed.subList(before, executed.size()));
+                Require.equal(
+                        "once",
+                        "What the server executed",
+                        "What the server executes for " + what,
+                        isNew ? List.of(command.text()) : List.of(),
+                        executed.subList(before, executed.size()));
                 if (isNew) {
                     earlier.add(new Answered(command, answerTo.apply(command.text())));
                 }
                 if (command.equals(earlier.getLast().command())) {
-                    Require.equal("answer", "The answer to a client's latest command", "The answer to " + what,
-                            earlier.getLast().answer(), answer);
+                    Require.equal(
+                            "answer",
+                            "The answer to a client's latest command",
+                            "The answer to " + what,
+                            earlier.getLast().answer(),
+                            answer);
                 }
             }
         });
@@ -113,7 +137,9 @@ final class ServerStress {
     }
 
     @Test
-    @Check(id = "X3", title = "The servers' memory does not grow with the number of calls",
+    @Check(
+            id = "X3",
+            title = "The servers' memory does not grow with the number of calls",
             hint = "Keep one value and version per key, and one number and answer per client.")
     void memory(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

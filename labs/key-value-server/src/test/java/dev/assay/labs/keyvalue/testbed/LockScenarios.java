@@ -32,11 +32,16 @@ public final class LockScenarios {
         Lock secondLock = second.lock(solution, "door");
         second.begin("waits for the lock", client -> holder.take(secondLock, client));
         boolean isTaken = world.runUntil(second.machine()::isIdle, heldMillis - HEAD_START_MILLIS + MAX_TAKE_MILLIS);
-        Require.that("patience", isTaken, "A waiting client did not have the lock a second after it was released.",
+        Require.that(
+                "patience",
+                isTaken,
+                "A waiting client did not have the lock a second after it was released.",
                 "a releases the lock after " + heldMillis + " ms, and a second later b still waits for it.");
         long waitedMillis = world.nowMillis() - HEAD_START_MILLIS;
         int calls = second.machine().calls();
-        Require.that("patience", calls <= MAX_CALLS_PER_SECOND * (waitedMillis / 1_000 + 1),
+        Require.that(
+                "patience",
+                calls <= MAX_CALLS_PER_SECOND * (waitedMillis / 1_000 + 1),
                 "A client that waited for a lock called the store more than 60 times a second.",
                 "In " + waitedMillis + " ms of waiting b calls the store " + calls
                         + " times; the limit is 60 times a second.");

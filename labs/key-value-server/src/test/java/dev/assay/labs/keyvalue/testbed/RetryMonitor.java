@@ -43,7 +43,9 @@ final class RetryMonitor implements Time {
         sleptSinceCallMillis += millis;
         sleptSinceUnavailableMillis.replaceAll((_, slept) -> slept + millis);
         if (isEnforced && hasLatestCallFailed && sleptSinceCallMillis > MAX_PAUSE_MILLIS) {
-            throw Violation.of("tries", "A client slept for more than 1,000 ms before it retried a failed call.",
+            throw Violation.of(
+                    "tries",
+                    "A client slept for more than 1,000 ms before it retried a failed call.",
                     client + " sleeps for " + sleptSinceCallMillis + " ms after a failed call; the limit is 1,000 ms.");
         }
     }
@@ -52,7 +54,9 @@ final class RetryMonitor implements Time {
     <R> R call(String method, Supplier<R> call) {
         Long slept = sleptSinceUnavailableMillis.remove(method);
         if (isEnforced && slept != null && slept < MIN_PAUSE_MILLIS) {
-            throw Violation.of("tries", "The server was unavailable, and a client retried in less than 10 ms.",
+            throw Violation.of(
+                    "tries",
+                    "The server was unavailable, and a client retried in less than 10 ms.",
                     client + " finds the server unavailable and retries " + method + " after " + slept
                             + " ms; it must sleep for at least 10 ms.");
         }
@@ -76,7 +80,9 @@ final class RetryMonitor implements Time {
         int callsBefore = calls;
         R result = operation.get();
         if (isEnforced && !hasAnyCallFailed && calls != callsBefore + 1) {
-            throw Violation.of("calls", "No call was lost, but a clerk's operation did not make exactly one call.",
+            throw Violation.of(
+                    "calls",
+                    "No call was lost, but a clerk's operation did not make exactly one call.",
                     client + " calls the server " + (calls - callsBefore) + " times for one " + method
                             + ", although no call was lost; it must call it once.");
         }

@@ -28,13 +28,16 @@ final class Games {
     /** An arena without instances, whose clocks start so many milliseconds before the end of a random month. */
     Games(LeaderboardSolution solution, World.Setup setup, LeaderboardConfig config, long untilMonthEnd) {
         RandomStream random = setup.schedule().stream("games");
-        monthEnd = LocalDate.of(2020 + random.nextInt(30), 1 + random.nextInt(12), 1).toEpochDay() * 86_400_000;
+        monthEnd = LocalDate.of(2020 + random.nextInt(30), 1 + random.nextInt(12), 1)
+                        .toEpochDay()
+                * 86_400_000;
         users = Libraries.names(random, Draw.oneOf(random, 3, 8, 16));
         arena = new Arena(solution, solution, new World(setup), setup.schedule(), config, monthEnd - untilMonthEnd);
     }
 
     static World.Setup setup(LeaderboardSolution solution, Schedule schedule, Faults faults) {
-        return World.Setup.quiet(schedule, solution.getClass().getPackageName()).withLatency(Latency.millis(1, 6))
+        return World.Setup.quiet(schedule, solution.getClass().getPackageName())
+                .withLatency(Latency.millis(1, 6))
                 .withFaults(faults);
     }
 
@@ -46,8 +49,11 @@ final class Games {
             case 1 -> monthEnd - random.nextInt(2);
             default -> (arena.now() - random.nextInt(3_000)) / 1_000 * 1_000;
         };
-        sent.add(new ScoreEvent(id, Draw.from(random, users),
-                random.chance(50) ? 1 + random.nextInt(5_000) : 1 + random.nextInt(2), createdAt));
+        sent.add(new ScoreEvent(
+                id,
+                Draw.from(random, users),
+                random.chance(50) ? 1 + random.nextInt(5_000) : 1 + random.nextInt(2),
+                createdAt));
         arena.append(sent.getLast());
     }
 
@@ -56,12 +62,14 @@ final class Games {
         int kind = sent.isEmpty() ? 9 : random.nextInt(10);
         if (kind < 2) {
             ScoreEvent old = random.chance(500) ? sent.getLast() : Draw.from(random, sent);
-            arena.append(new ScoreEvent(old.eventId(), old.userId(), old.points() + random.nextInt(3),
-                    old.createdAt()));
+            arena.append(
+                    new ScoreEvent(old.eventId(), old.userId(), old.points() + random.nextInt(3), old.createdAt()));
         } else if (kind < 3) {
             String user = Draw.from(random, users);
             String id = "invalid" + random.nextInt(1_000) + user;
-            ScoreEvent invalid = Draw.oneOf(random, new ScoreEvent(null, user, 1, arena.now()),
+            ScoreEvent invalid = Draw.oneOf(
+                    random,
+                    new ScoreEvent(null, user, 1, arena.now()),
                     new ScoreEvent(id, null, 1, arena.now()),
                     new ScoreEvent(id, user, -random.nextInt(2), arena.now()));
             for (int copies = random.chance(50) ? 110 : 1; copies > 0; copies--) {

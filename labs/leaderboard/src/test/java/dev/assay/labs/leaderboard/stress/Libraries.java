@@ -27,7 +27,9 @@ final class Libraries {
 
     /** Distinct valid names, short and long. */
     static List<String> names(RandomStream random, int count) {
-        return Stream.generate(() -> Draw.text(random, "abzAZ09_-", Draw.scaled(random, 1, 64))).distinct().limit(count)
+        return Stream.generate(() -> Draw.text(random, "abzAZ09_-", Draw.scaled(random, 1, 64)))
+                .distinct()
+                .limit(count)
                 .toList();
     }
 
@@ -36,15 +38,18 @@ final class Libraries {
     }
 
     @Test
-    @Check(id = "X1", title = "Random operations on a ranked set", schedules = 4,
+    @Check(
+            id = "X1",
+            title = "Random operations on a ranked set",
+            schedules = 4,
             hint = "The set is compared with SortedList. The message names the last change.")
     void rankedSet(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("operations");
             List<String> names = names(random, Draw.oneOf(random, 4, 30, 120));
             long spread = Draw.oneOf(random, 2L, 40L, 1L << 40, Long.MAX_VALUE);
-            LongSupplier scores = () -> random.chance(500) ? Draw.scaled(random, 0, spread)
-                    : -1 - Draw.scaled(random, 0, spread);
+            LongSupplier scores =
+                    () -> random.chance(500) ? Draw.scaled(random, 0, spread) : -1 - Draw.scaled(random, 0, spread);
             RankedSet set = solution.rankedSet();
             SortedList list = new SortedList();
             for (int step = 1; step <= 250; step++) {
@@ -64,8 +69,8 @@ final class Libraries {
             return "set(" + name + ", " + score + ")";
         }
         if (kind < 6) {
-            Require.equal("remove", "The result of remove()", "remove(" + name + ")", list.remove(name),
-                    set.remove(name));
+            Require.equal(
+                    "remove", "The result of remove()", "remove(" + name + ")", list.remove(name), set.remove(name));
             return "remove(" + name + ")";
         }
         if (kind < 7) {
@@ -77,15 +82,15 @@ final class Libraries {
         if (old.add(BigInteger.valueOf(score)).bitLength() < Long.SIZE) {
             Require.equal("add", "The result of add()", call, list.add(name, score), set.add(name, score));
         } else {
-            Require.refused("A sum that overflows", call + " to " + old, ArithmeticException.class, () ->
-                    set.add(name, score));
+            Require.refused(
+                    "A sum that overflows", call + " to " + old, ArithmeticException.class, () -> set.add(name, score));
         }
         return call;
     }
 
     private static void misuse(RankedSet set, RandomStream random, String valid) {
-        String name = Draw.oneOf(random, null, "", "x".repeat(65),
-                "a" + Draw.text(random, " .:/@[`{\u00e4\u0661\0", 1));
+        String name =
+                Draw.oneOf(random, null, "", "x".repeat(65), "a" + Draw.text(random, " .:/@[`{\u00e4\u0661\0", 1));
         refused("set('" + name + "', 1)", () -> set.set(name, 1));
         refused("add('" + name + "', 1)", () -> set.add(name, 1));
         refused("remove('" + name + "')", () -> set.remove(name));
@@ -104,24 +109,38 @@ final class Libraries {
         return random.chance(60) ? Integer.MAX_VALUE : random.nextInt(6);
     }
 
-    private static void compare(RankedSet set, SortedList list, RandomStream random, String after, String name,
-            long score) {
+    private static void compare(
+            RankedSet set, SortedList list, RandomStream random, String after, String name, long score) {
         Require.equal("size", "The size", after + "size()", list.size(), set.size());
         Require.equal("score", "A score", after + "score(" + name + ")", list.score(name), set.score(name));
         Require.equal("rank", "A rank", after + "rank(" + name + ")", list.rank(name), set.rank(name));
-        Require.equal("above", "The result of countAbove()", after + "countAbove(" + score + ")",
-                list.countAbove(score), set.countAbove(score));
+        Require.equal(
+                "above",
+                "The result of countAbove()",
+                after + "countAbove(" + score + ")",
+                list.countAbove(score),
+                set.countAbove(score));
         long from = random.chance(50) ? Draw.scaled(random, 0, Long.MAX_VALUE) : random.nextInt(list.size() + 2);
         int count = count(random);
-        Require.equal("range", "The result of range()", after + "range(" + from + ", " + count + ")",
-                list.range(Math.min(from, list.size()), count), set.range(from, count));
+        Require.equal(
+                "range",
+                "The result of range()",
+                after + "range(" + from + ", " + count + ")",
+                list.range(Math.min(from, list.size()), count),
+                set.range(from, count));
         int above = count(random);
-        Require.equal("around", "The result of around()", after + "around(" + name + ", " + above + ", " + count + ")",
-                list.around(name, above, Math.min(count, list.size())), set.around(name, above, count));
+        Require.equal(
+                "around",
+                "The result of around()",
+                after + "around(" + name + ", " + above + ", " + count + ")",
+                list.around(name, above, Math.min(count, list.size())),
+                set.around(name, above, count));
     }
 
     @Test
-    @Check(id = "X2", title = "Time and memory of a growing ranked set",
+    @Check(
+            id = "X2",
+            title = "Time and memory of a growing ranked set",
             hint = "Every link must know how many members it skips, and what is removed or replaced must be dropped.")
     void costs(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -158,7 +177,10 @@ final class Libraries {
     }
 
     @Test
-    @Check(id = "X3", title = "Random periods, scores and times in a codec", schedules = 2,
+    @Check(
+            id = "X3",
+            title = "Random periods, scores and times in a codec",
+            schedules = 2,
             hint = "Count the ticks without overflow, rounding up, and give the score the remaining bits of 53.")
     void codec(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -177,9 +199,12 @@ final class Libraries {
                 }
             }
             long time = Draw.scaled(random, 1, Long.MAX_VALUE);
-            for (Period invalid : List.of(new Period(time, time, 1), new Period(time, -time, Long.MAX_VALUE),
+            for (Period invalid : List.of(
+                    new Period(time, time, 1),
+                    new Period(time, -time, Long.MAX_VALUE),
                     new Period(Long.MAX_VALUE, Long.MIN_VALUE + random.nextInt(9), 1),
-                    new Period(Long.MIN_VALUE, time, 1), new Period(0, 9, 1 - time))) {
+                    new Period(Long.MIN_VALUE, time, 1),
+                    new Period(0, 9, 1 - time))) {
                 invalid.requireRefused(solution);
             }
         });
@@ -231,9 +256,13 @@ final class Libraries {
                     packed >= 0 && packed < EXACT_END && packed == Math.rint(packed),
                     "pack() returned something other than a whole number from 0 to 2^53 - 1.",
                     call + " is " + packed + ", which is not a whole number from 0 to 2^53 - 1.");
-            Require.equal("round trip", "The score in a packed number", "The score in " + call, score,
-                    codec.score(packed));
-            Require.equal("round trip", "The time in a packed number", "The time in " + call, tickStart(time),
+            Require.equal(
+                    "round trip", "The score in a packed number", "The score in " + call, score, codec.score(packed));
+            Require.equal(
+                    "round trip",
+                    "The time in a packed number",
+                    "The time in " + call,
+                    tickStart(time),
                     codec.reachedAt(packed));
             return packed;
         }

@@ -38,7 +38,10 @@ final class LiveBoards {
     /** The faults that every port can have. */
     private static List<Fault> faults(RandomStream random, List<Fault> more) {
         List<Fault> faults = new ArrayList<>(more);
-        faults.addAll(List.of(new Fault.Refused(), new Fault.CrashBefore(), new Fault.CrashAfter(),
+        faults.addAll(List.of(
+                new Fault.Refused(),
+                new Fault.CrashBefore(),
+                new Fault.CrashAfter(),
                 new Fault.Pause(random.nextLong(50, 2_000))));
         return faults;
     }
@@ -51,18 +54,25 @@ final class LiveBoards {
     }
 
     @Test
-    @Check(id = "X4", title = "Random events on several instances, with and without faults", schedules = 10,
+    @Check(
+            id = "X4",
+            title = "Random events on several instances, with and without faults",
+            schedules = 10,
             hint = "Store the rows and the position in one transaction, count each id once in memory, and repeat a"
-            + " batch whose outcome is unknown.")
+                    + " batch whose outcome is unknown.")
     void counting(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("counting");
             boolean hasFaults = random.chance(700);
             // A lost read blocks for as long as its caller chose to wait, so those runs get more time to recover.
             boolean losesReads = hasFaults && random.chance(200);
-            FaultSwarm swarm = new FaultSwarm(schedule).on("store", 150, faults(random, LOST))
+            FaultSwarm swarm = new FaultSwarm(schedule)
+                    .on("store", 150, faults(random, LOST))
                     .on("log", 150, faults(random, losesReads ? LOST : List.of()));
-            Games games = new Games(solution, Games.setup(solution, schedule, swarm), LeaderboardConfig.standard(),
+            Games games = new Games(
+                    solution,
+                    Games.setup(solution, schedule, swarm),
+                    LeaderboardConfig.standard(),
                     Draw.oneOf(random, 3_000L, MID_MONTH_MILLIS));
             Arena arena = games.arena;
             for (String name : List.of("a", "b").subList(0, 1 + random.nextInt(2))) {
@@ -96,53 +106,79 @@ final class LiveBoards {
 
     private static void queries(Games games, Truth truth, Server<LeaderboardService> server, RandomStream random) {
         Arena arena = games.arena;
-        for (String month : Stream.concat(truth.monthsWithWins().stream(), Stream.of("1999-12")).toList()) {
+        for (String month : Stream.concat(truth.monthsWithWins().stream(), Stream.of("1999-12"))
+                .toList()) {
             List<Ranked> board = truth.board(month);
             int k = Libraries.count(random);
-            Require.equal("top", "The result of top()", "top(" + month + ", " + k + ")",
-                    board.stream().limit(k).toList(), Truth.ask(arena, server, "top", service ->
-                    service.top(month, k)));
-            Set<String> friends = new TreeSet<>(games.users.stream().filter(user -> random.chance(500)).toList());
+            Require.equal(
+                    "top",
+                    "The result of top()",
+                    "top(" + month + ", " + k + ")",
+                    board.stream().limit(k).toList(),
+                    Truth.ask(arena, server, "top", service -> service.top(month, k)));
+            Set<String> friends = new TreeSet<>(
+                    games.users.stream().filter(user -> random.chance(500)).toList());
             friends.add("no-wins");
-            Require.equal("friends", "The result of friends()", "friends(" + month + ", " + friends + ", " + k + ")",
+            Require.equal(
+                    "friends",
+                    "The result of friends()",
+                    "friends(" + month + ", " + friends + ", " + k + ")",
                     truth.board(month, friends::contains).stream().limit(k).toList(),
                     Truth.ask(arena, server, "friends", service -> service.friends(month, friends, k)));
             String user = Draw.from(random, games.users);
             int own = board.stream().map(Ranked::userId).toList().indexOf(user);
             int above = Libraries.count(random);
-            Require.equal("rank", "The result of rank()", "rank(" + month + ", " + user + ")",
+            Require.equal(
+                    "rank",
+                    "The result of rank()",
+                    "rank(" + month + ", " + user + ")",
                     own < 0 ? -1 : board.get(own).rank(),
                     Truth.ask(arena, server, "rank", service -> service.rank(month, user)));
             Require.equal(
                     "around",
                     "The result of around()",
                     "around(" + month + ", " + user + ", " + above + ", " + k + ")",
-                    own < 0 ? List.of() : board.stream().limit(own + 1L + k).skip(Math.max(0, own - above)).toList(),
+                    own < 0
+                            ? List.of()
+                            : board.stream()
+                                    .limit(own + 1L + k)
+                                    .skip(Math.max(0, own - above))
+                                    .toList(),
                     Truth.ask(arena, server, "around", service -> service.around(month, user, above, k)));
         }
         Truth.ask(arena, server, "invalid queries", Misuse::ofService);
-        Require.equal("current", "current() on an instance that has never pushed",
+        Require.equal(
+                "current",
+                "current() on an instance that has never pushed",
                 new Snapshot(0, Truth.month(arena.now()), List.of()),
                 Truth.ask(arena, server, "current", LeaderboardService::current));
     }
 
     @Test
-    @Check(id = "X5", title = "A large backlog, and restarts while events keep coming",
+    @Check(
+            id = "X5",
+            title = "A large backlog, and restarts while events keep coming",
             hint = "Work in batches and pages. A start reads the positions before the rows, and begins again from"
-            + " nothing if it fails.")
+                    + " nothing if it fails.")
     void backlog(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("backlog");
             boolean[] isStarting = {false};
             Faults refusals = Faults.sometimes(schedule, 400, List.of(new Fault.Refused()));
-            Faults faults = call -> isStarting[0] && call.operation().contains("scan") ? refusals.at(call)
-                    : Faults.NONE;
-            Games games = new Games(solution, Games.setup(solution, schedule, faults), LeaderboardConfig.standard(),
-                    MID_MONTH_MILLIS);
+            Faults faults =
+                    call -> isStarting[0] && call.operation().contains("scan") ? refusals.at(call) : Faults.NONE;
+            Games games = new Games(
+                    solution, Games.setup(solution, schedule, faults), LeaderboardConfig.standard(), MID_MONTH_MILLIS);
             Arena arena = games.arena;
             // No instance is running, so a constructor that calls a port fails here.
-            solution.service(new LeaderboardPorts(arena.store(), arena.log(), (to, frame) -> {},
-                    arena.world().instance("idle").time(), arena.config()), solution);
+            solution.service(
+                    new LeaderboardPorts(
+                            arena.store(),
+                            arena.log(),
+                            (to, frame) -> {},
+                            arena.world().instance("idle").time(),
+                            arena.config()),
+                    solution);
             int events = 1_201 + random.nextInt(200);
             for (int i = 0; i < events; i++) {
                 games.win(random);
@@ -175,18 +211,25 @@ final class LiveBoards {
     }
 
     @Test
-    @Check(id = "X6", title = "Pushes under random settings, wins, nicknames and faults", schedules = 5,
+    @Check(
+            id = "X6",
+            title = "Pushes under random settings, wins, nicknames and faults",
+            schedules = 5,
             hint = "Compare what you would push now with what you last pushed successfully, and look again after every"
-            + " throttle.")
+                    + " throttle.")
     void publishing(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("publishing");
-            LeaderboardConfig config = new LeaderboardConfig(1 + random.nextInt(12), random.nextLong(300, 2_000),
-                    random.nextLong(1_000, 8_000));
-            FaultSwarm swarm = new FaultSwarm(schedule).on("store", 400, faults(random, LOST))
+            LeaderboardConfig config = new LeaderboardConfig(
+                    1 + random.nextInt(12), random.nextLong(300, 2_000), random.nextLong(1_000, 8_000));
+            FaultSwarm swarm = new FaultSwarm(schedule)
+                    .on("store", 400, faults(random, LOST))
                     .on("push", 1_000, faults(random, List.of(new Fault.Refused())));
             boolean monthEnds = random.chance(500);
-            Games games = new Games(solution, Games.setup(solution, schedule, swarm), config,
+            Games games = new Games(
+                    solution,
+                    Games.setup(solution, schedule, swarm),
+                    config,
                     monthEnds ? random.nextLong(3_000, 25_000) : MID_MONTH_MILLIS);
             Arena arena = games.arena;
             Server<LeaderboardService> server = arena.publishing("a").restartAfter(() -> 700);
@@ -233,10 +276,15 @@ final class LiveBoards {
                     }
                 }
                 if (round == 0) {
-                    arena.world().runUntil(() -> arena.frames().size() > before, arena.config().nicknameTtlMillis());
+                    arena.world()
+                            .runUntil(
+                                    () -> arena.frames().size() > before,
+                                    arena.config().nicknameTtlMillis());
                 }
             }
-            requirePushed(arena, Math.max(3_000, arena.config().nicknameTtlMillis()) + Pushes.shownAfter(arena),
+            requirePushed(
+                    arena,
+                    Math.max(3_000, arena.config().nicknameTtlMillis()) + Pushes.shownAfter(arena),
                     "After nicknames changed");
             return;
         }
@@ -244,12 +292,15 @@ final class LiveBoards {
         String month = Truth.month(arena.now());
         List<Ranked> expected = Truth.of(arena).board(month);
         Server<LeaderboardService> server = arena.servers().getFirst();
-        for (int waited = 0; waited < 3_000 && !expected.equals(
-                Truth.ask(arena, server, "top", service -> service.top(month, 100))); waited += 50) {
+        for (int waited = 0;
+                waited < 3_000 && !expected.equals(Truth.ask(arena, server, "top", service -> service.top(month, 100)));
+                waited += 50) {
             arena.world().runFor(50);
         }
         boolean isNewMonth = !month.equals(Truth.month(arena.now() + Pushes.shownAfter(arena)));
-        requirePushed(arena, isNewMonth ? Pushes.pushedAfter(arena) : Pushes.shownAfter(arena),
+        requirePushed(
+                arena,
+                isNewMonth ? Pushes.pushedAfter(arena) : Pushes.shownAfter(arena),
                 "After a win had reached the board");
     }
 

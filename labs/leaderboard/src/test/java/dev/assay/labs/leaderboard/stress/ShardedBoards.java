@@ -32,19 +32,35 @@ final class ShardedBoards {
     private static final String LOWEST_HASH = "polygenelubricants";
 
     @Test
-    @Check(id = "X7", title = "Random moves on bands and on hashed shards", schedules = 8,
+    @Check(
+            id = "X7",
+            title = "Random moves on bands and on hashed shards",
+            schedules = 8,
             hint = "A move may be repeated or interrupted between its calls, and a reader may run between them.")
     void moves(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("shards");
             long maxTotal = Draw.oneOf(random, 12L, 1_000L, MAX_TOTAL);
-            List<Long> bounds = LongStream.concat(LongStream.of(0),
-                    LongStream.generate(() -> random.nextLong(1, maxTotal)).limit(random.nextInt(6))).distinct()
-                    .sorted().boxed().toList();
+            List<Long> bounds = LongStream.concat(
+                            LongStream.of(0),
+                            LongStream.generate(() -> random.nextLong(1, maxTotal))
+                                    .limit(random.nextInt(6)))
+                    .distinct()
+                    .sorted()
+                    .boxed()
+                    .toList();
             FaultSwarm swarm = new FaultSwarm(schedule);
             for (int shard = 0; shard < bounds.size(); shard++) {
-                swarm.on("shard " + shard, 400, List.of(new Fault.Refused(), new Fault.LostRequest(),
-                        new Fault.LostReply(), new Fault.CrashBefore(), new Fault.CrashAfter(), new Fault.Pause(30)));
+                swarm.on(
+                        "shard " + shard,
+                        400,
+                        List.of(
+                                new Fault.Refused(),
+                                new Fault.LostRequest(),
+                                new Fault.LostReply(),
+                                new Fault.CrashBefore(),
+                                new Fault.CrashAfter(),
+                                new Fault.Pause(30)));
             }
             boolean isHashed = random.chance(500);
             ShardBench bench = new ShardBench(solution, schedule, isHashed, bounds, Latency.millis(1, 4), swarm);
@@ -58,7 +74,8 @@ final class ShardedBoards {
                 }
                 RandomStream own = schedule.stream("move", step);
                 String user = Draw.from(own, users);
-                long total = own.chance(400) ? Math.max(0, Draw.from(own, bounds) - own.nextInt(2))
+                long total = own.chance(400)
+                        ? Math.max(0, Draw.from(own, bounds) - own.nextInt(2))
                         : Draw.oneOf(own, 0L, maxTotal, own.nextLong(0, maxTotal), own.nextLong(0, maxTotal));
                 if (own.chance(500)) {
                     bench.move(user, total);
@@ -77,8 +94,8 @@ final class ShardedBoards {
         });
     }
 
-    private static void requireBoundsChecked(LeaderboardSolution solution, ShardBench bench, List<Long> bounds,
-            RandomStream random) {
+    private static void requireBoundsChecked(
+            LeaderboardSolution solution, ShardBench bench, List<Long> bounds, RandomStream random) {
         List<SortedSets> shards = List.copyOf(bench.shards());
         List<Long> invalid = new ArrayList<>(bounds);
         int index = random.nextInt(bounds.size());
@@ -87,10 +104,13 @@ final class ShardedBoards {
             case 1 -> invalid.add(MAX_TOTAL);
             default -> invalid.set(index, index == 0 ? -1 : bounds.get(index - 1) - random.nextInt(2));
         }
-        Require.refused("bands() with invalid bounds", shards.size() + " shards with the bounds " + invalid,
-                IllegalArgumentException.class, () -> solution.bands(shards, invalid));
-        Require.refused("bands() without shards", IllegalArgumentException.class, () ->
-                solution.bands(List.of(), List.of()));
+        Require.refused(
+                "bands() with invalid bounds",
+                shards.size() + " shards with the bounds " + invalid,
+                IllegalArgumentException.class,
+                () -> solution.bands(shards, invalid));
+        Require.refused(
+                "bands() without shards", IllegalArgumentException.class, () -> solution.bands(List.of(), List.of()));
         Require.refused("hashed() without shards", IllegalArgumentException.class, () -> solution.hashed(List.of()));
     }
 
@@ -106,19 +126,27 @@ final class ShardedBoards {
         List<Request<List<Ranked>>> reads = new ArrayList<>();
         for (int millis = 0; millis < 60_000 && move.answer().isEmpty(); millis++) {
             if (millis < 12 && millis % 4 == 0) {
-                reads.add(bench.reader().begin("top(" + k + ")", () -> bench.newBoard().top(k)));
+                reads.add(bench.reader()
+                        .begin("top(" + k + ")", () -> bench.newBoard().top(k)));
             }
             bench.world().runFor(1);
             if (old >= 0 && bench.copies(user) == 0) {
-                throw Violation.of("gone", "A user was on no shard at some moment of a move.",
+                throw Violation.of(
+                        "gone",
+                        "A user was on no shard at some moment of a move.",
                         user + " was on no shard during " + call + ".");
             }
         }
-        Require.that("answer", move.answer().isPresent(), "A move that was repeated after failures never succeeded.",
+        Require.that(
+                "answer",
+                move.answer().isPresent(),
+                "A move that was repeated after failures never succeeded.",
                 call + " never succeeds.");
         bench.totals().put(user, total);
-        Request<List<Ranked>> top = bench.reader().begin("top(" + k + ")", () -> bench.newBoard().top(k));
-        Request<Long> rank = bench.reader().begin("rank(" + user + ")", () -> bench.newBoard().rank(user, total));
+        Request<List<Ranked>> top =
+                bench.reader().begin("top(" + k + ")", () -> bench.newBoard().top(k));
+        Request<Long> rank = bench.reader()
+                .begin("rank(" + user + ")", () -> bench.newBoard().rank(user, total));
         bench.world().runUntil(bench.reader()::isIdle, 60_000);
         for (Request<List<Ranked>> read : reads) {
             List<Ranked> listed = read.isAnswered() ? Returned.list("top()", Ranked.class, read.result()) : List.of();
@@ -129,12 +157,20 @@ final class ShardedBoards {
                     "During " + call + ", " + read.what() + " was " + listed + ".");
         }
         if (top.isAnswered()) {
-            Require.equal("top", "The result of top()", "After " + call + ", " + top.what(), bench.sorted().range(0, k),
+            Require.equal(
+                    "top",
+                    "The result of top()",
+                    "After " + call + ", " + top.what(),
+                    bench.sorted().range(0, k),
                     top.result());
         }
         if (rank.isAnswered()) {
-            Require.equal("rank", "The result of rank()", "After " + call + ", " + rank.what(),
-                    bench.sorted().rank(user), rank.result());
+            Require.equal(
+                    "rank",
+                    "The result of rank()",
+                    "After " + call + ", " + rank.what(),
+                    bench.sorted().rank(user),
+                    rank.result());
         }
     }
 }

@@ -21,18 +21,18 @@ public final class Misuse {
                 "around() with a null period", IllegalArgumentException.class, () -> service.around(null, "u1", 1, 1));
         Require.refused(
                 "around() with a null user", IllegalArgumentException.class, () -> service.around(JANUARY, null, 1, 1));
-        Require.refused("around() with -1 above", IllegalArgumentException.class,
-                () -> service.around(JANUARY, "u1", -1, 1));
-        Require.refused("around() with -1 below", IllegalArgumentException.class,
-                () -> service.around(JANUARY, "u1", 1, -1));
+        Require.refused(
+                "around() with -1 above", IllegalArgumentException.class, () -> service.around(JANUARY, "u1", -1, 1));
+        Require.refused(
+                "around() with -1 below", IllegalArgumentException.class, () -> service.around(JANUARY, "u1", 1, -1));
         Require.refused(
                 "friends() with a null period",
                 IllegalArgumentException.class,
                 () -> service.friends(null, Set.of(), 1));
         Require.refused(
                 "friends() with a null set", IllegalArgumentException.class, () -> service.friends(JANUARY, null, 1));
-        Require.refused("friends() with -1", IllegalArgumentException.class,
-                () -> service.friends(JANUARY, Set.of("u1"), -1));
+        Require.refused(
+                "friends() with -1", IllegalArgumentException.class, () -> service.friends(JANUARY, Set.of("u1"), -1));
         return true;
     }
 

@@ -44,12 +44,13 @@ public final class Pushes {
                 Require.that(
                         "version",
                         frame.snapshot().version() > before.snapshot().version(),
-                        frame.life() == before.life() ? "A push did not have a higher version than the push before it."
+                        frame.life() == before.life()
+                                ? "A push did not have a higher version than the push before it."
                                 : "After a restart, a push did not have a higher version than the last push before the"
-                                + " restart.",
+                                        + " restart.",
                         when + ", version went from " + before.snapshot().version() + " to "
-                                + frame.snapshot().version() + (frame.life() == before.life() ? "."
-                                : " after a restart."));
+                                + frame.snapshot().version()
+                                + (frame.life() == before.life() ? "." : " after a restart."));
             }
             if (before != null && frame.life() == before.life()) {
                 long gap = frame.calledAt() - before.calledAt();
@@ -58,7 +59,9 @@ public final class Pushes {
                         gap >= arena.config().throttleMillis(),
                         "Two pushes were less than the throttle apart.",
                         when + ", two pushes were within " + gap + " ms.");
-                boolean isSame = frame.snapshot().period().equals(before.snapshot().period())
+                boolean isSame = frame.snapshot()
+                                .period()
+                                .equals(before.snapshot().period())
                         && frame.snapshot().rows().equals(before.snapshot().rows());
                 Require.that(
                         "repeated",
@@ -72,11 +75,16 @@ public final class Pushes {
 
     private static List<SnapshotRow> expectedRows(Arena arena, String period) {
         List<Ranked> board = Truth.of(arena).board(period);
-        return board.subList(0, Math.min(arena.config().topK(), board.size())).stream().map(one -> {
-            Row<UserRow> user = arena.store().committed(Schema.USERS, one.userId());
-            return new SnapshotRow(one.rank(), one.userId(), user == null ? one.userId() : user.value().nickname(),
-                    one.score());
-        }).toList();
+        return board.subList(0, Math.min(arena.config().topK(), board.size())).stream()
+                .map(one -> {
+                    Row<UserRow> user = arena.store().committed(Schema.USERS, one.userId());
+                    return new SnapshotRow(
+                            one.rank(),
+                            one.userId(),
+                            user == null ? one.userId() : user.value().nickname(),
+                            one.score());
+                })
+                .toList();
     }
 
     /** It is quiet: the last push has to be the truth, and what the service itself says is no older. */
@@ -99,8 +107,9 @@ public final class Pushes {
             Require.equal(
                     "stale",
                     "When every change had to be published, the list of rows in the last push",
-                    when + ", the last push (" + (arena.world().nowMillis() - arena.frames().getLast().calledAt())
-                            + " ms old) and nothing after it: its rows",
+                    when + ", the last push ("
+                            + (arena.world().nowMillis()
+                                    - arena.frames().getLast().calledAt()) + " ms old) and nothing after it: its rows",
                     expected,
                     last.rows());
         }
@@ -112,7 +121,8 @@ public final class Pushes {
                     "When every change had to be published, the list of rows in current()",
                     when + ", the rows of current()",
                     expected,
-                    Truth.ask(arena, publisher, "current", LeaderboardService::current).rows());
+                    Truth.ask(arena, publisher, "current", LeaderboardService::current)
+                            .rows());
         }
         for (Server<LeaderboardService> server : arena.servers()) {
             Require.that(
@@ -130,8 +140,10 @@ public final class Pushes {
             Snapshot current = Truth.ask(arena, server, "current", LeaderboardService::current);
             Require.that("current", current != null, "current() returned null.", when + ", current() is null.");
             int life = arena.lives() - 1;
-            arena.frames().stream().filter(frame -> frame.life() == life).reduce((one,
-                    other) -> other).ifPresent(last -> Require.that(
+            arena.frames().stream()
+                    .filter(frame -> frame.life() == life)
+                    .reduce((one, other) -> other)
+                    .ifPresent(last -> Require.that(
                             "current",
                             current.version() >= last.snapshot().version(),
                             "current() returned an older version than the last push.",

@@ -43,8 +43,9 @@ public final class ShardBench {
             List<Long> bounds,
             Latency latency,
             Faults faults) {
-        World.Setup setup = World.Setup.quiet(schedule,
-                solution.getClass().getPackageName()).withLatency(latency).withFaults(faults);
+        World.Setup setup = World.Setup.quiet(schedule, solution.getClass().getPackageName())
+                .withLatency(latency)
+                .withFaults(faults);
         this.bounds = bounds;
         this.solution = solution;
         this.isHashed = isHashed;
@@ -89,7 +90,8 @@ public final class ShardBench {
         Require.that(
                 "budget",
                 calls <= mostCalls,
-                FixedText.of(isHashed ? "A hash board" : "A board of bands",
+                FixedText.of(
+                        isHashed ? "A hash board" : "A board of bands",
                         " made more calls for one operation than the contract allows."),
                 what + " used " + calls + " calls, limit " + mostCalls + ".");
         return answer;
@@ -108,8 +110,8 @@ public final class ShardBench {
     /** On how many shards a user is. */
     public long copies(String user) {
         return shards.stream()
-                .filter(shard -> shard.members(KEY).stream()
-                        .anyMatch(one -> one.member().equals(user)))
+                .filter(shard ->
+                        shard.members(KEY).stream().anyMatch(one -> one.member().equals(user)))
                 .count();
     }
 
@@ -131,8 +133,8 @@ public final class ShardBench {
                         isHashed || band(total) == i,
                         "After all moves had succeeded, a user was in a band that does not contain the user's"
                                 + " total.",
-                        one.member() + " with " + total + " is in band " + i + ", and belongs in band "
-                                + band(total) + ".");
+                        one.member() + " with " + total + " is in band " + i + ", and belongs in band " + band(total)
+                                + ".");
             }
         }
         for (String user : totals.keySet()) {
@@ -169,7 +171,9 @@ public final class ShardBench {
         int bands = 0;
         for (long seen = 0; bands < shards.size() && seen < k; bands++) {
             int band = shards.size() - 1 - bands;
-            seen += totals.values().stream().filter(total -> band(total) == band).count();
+            seen += totals.values().stream()
+                    .filter(total -> band(total) == band)
+                    .count();
         }
         int before = world.calls().size();
         List<Ranked> actual = ask("top(" + k + ")", isHashed ? shards.size() : bands, one -> one.top(k));
@@ -180,15 +184,19 @@ public final class ShardBench {
 
     /** No shard is asked for more than k members. */
     private void requireFewMembers(int k, int from) {
-        world.calls().stream().skip(k == 0 ? Long.MAX_VALUE : from).map(PortCall::operation).forEach(operation -> {
-            String[] words = operation.split(" ");
-            Require.that(
-                    "budget",
-                    !words[0].equals("zrevrange") || Long.parseLong(words[3]) >= 0
-                            && Long.parseLong(words[3]) - Long.parseLong(words[2]) < k,
-                    "top(k) asked a shard for more than k members.",
-                    "top(" + k + ") asks a shard for more than " + k + " members: " + operation + ".");
-        });
+        world.calls().stream()
+                .skip(k == 0 ? Long.MAX_VALUE : from)
+                .map(PortCall::operation)
+                .forEach(operation -> {
+                    String[] words = operation.split(" ");
+                    Require.that(
+                            "budget",
+                            !words[0].equals("zrevrange")
+                                    || Long.parseLong(words[3]) >= 0
+                                            && Long.parseLong(words[3]) - Long.parseLong(words[2]) < k,
+                            "top(k) asked a shard for more than k members.",
+                            "top(" + k + ") asks a shard for more than " + k + " members: " + operation + ".");
+                });
     }
 
     /** The best user is still in the lowest band, too, because whoever has moved her is about to take her out. */
@@ -216,8 +224,10 @@ public final class ShardBench {
             Require.that(
                     "top",
                     there.contains(one.userId()),
-                    isHashed ? "One of the best k users was missing from top(k). All of them may be on the same"
-                            + " shard." : "One of the best k users was missing from top(k).",
+                    isHashed
+                            ? "One of the best k users was missing from top(k). All of them may be on the same"
+                                    + " shard."
+                            : "One of the best k users was missing from top(k).",
                     "In top(" + k + ") " + one.userId() + " is missing"
                             + (isHashed ? ": the best " + k + " of every shard must be merged." : "."));
         }

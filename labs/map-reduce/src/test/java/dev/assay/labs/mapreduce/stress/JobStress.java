@@ -37,14 +37,17 @@ final class JobStress {
     }
 
     @Test
-    @Check(id = "X1", title = "The coordinator gets requests, reports and silence in random order", schedules = 20,
+    @Check(
+            id = "X1",
+            title = "The coordinator gets requests, reports and silence in random order",
+            schedules = 20,
             hint = "Any attempt can be reported at any time, any number of times. Timeouts count per task.")
     void coordinator(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("script");
             int maxTasks = random.chance(800) ? 3 : 13;
-            CoordinatorScript.play(solution, schedule, random.nextInt(maxTasks + 1), 1 + random.nextInt(maxTasks),
-                    script -> {
+            CoordinatorScript.play(
+                    solution, schedule, random.nextInt(maxTasks + 1), 1 + random.nextInt(maxTasks), script -> {
                         script.pass(random.chance(700) ? 0 : EPOCH_MILLIS);
                         if (random.chance(200)) {
                             script.ask().ifPresent(script::reportEmpty);
@@ -55,7 +58,10 @@ final class JobStress {
     }
 
     @Test
-    @Check(id = "X2", title = "Random jobs without faults", schedules = 15,
+    @Check(
+            id = "X2",
+            title = "Random jobs without faults",
+            schedules = 15,
             hint = "Keys and values are any texts, files can be empty or long, and equal pairs all count.")
     void healthy(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -68,7 +74,9 @@ final class JobStress {
     }
 
     @Test
-    @Check(id = "X3", title = "Numbered keys are spread over the partitions",
+    @Check(
+            id = "X3",
+            title = "Numbered keys are spread over the partitions",
             hint = "Hash the whole key, and make sure that every partition can come up.")
     void spread(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -82,25 +90,35 @@ final class JobStress {
     }
 
     @Test
-    @Check(id = "X4", title = "One worker loses calls, or cannot reach the coordinator for a long time", schedules = 10,
+    @Check(
+            id = "X4",
+            title = "One worker loses calls, or cannot reach the coordinator for a long time",
+            schedules = 10,
             hint = "Retry both next and finished without a limit. Repeat the call, not the work.")
     void losses(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("outage");
             Faults faults = random.chance(600)
                     ? Trouble.randomLosses(schedule)
-                    : Trouble.outage(Draw.oneOf(random, "next", "finished"),
+                    : Trouble.outage(
+                            Draw.oneOf(random, "next", "finished"),
                             Draw.oneOf(random, new Fault.Refused(), new Fault.LostRequest()),
                             Draw.oneOf(random, 3, 30, 150));
-            started(solution, MapReduceSystem.setup(solution, schedule).withFaults(faults),
-                            RandomJobs.draw(schedule, 2), 1)
+            started(
+                            solution,
+                            MapReduceSystem.setup(solution, schedule).withFaults(faults),
+                            RandomJobs.draw(schedule, 2),
+                            1)
                     .awaitResult()
                     .requireNothingComputedTwice();
         });
     }
 
     @Test
-    @Check(id = "X5", title = "Workers die, stand still or are slow, and calls get lost", schedules = 40,
+    @Check(
+            id = "X5",
+            title = "Workers die, stand still or are slow, and calls get lost",
+            schedules = 40,
             hint = "What a dead worker wrote stays, and two attempts of one task can both run to their end.")
     void faults(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

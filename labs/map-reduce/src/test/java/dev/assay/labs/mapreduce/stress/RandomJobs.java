@@ -41,9 +41,10 @@ final class RandomJobs {
     private static List<Pair> input(RandomStream random) {
         List<Pair> pairs = new ArrayList<>();
         for (int count = Draw.oneOf(random, 0, 1, 1, 1, 2, 3); count > 0; count--) {
-            pairs.add(!pairs.isEmpty() && random.chance(300)
-                    ? pairs.getLast()
-                    : new Pair(Draw.from(random, VOCABULARY), Draw.from(random, VALUES)));
+            pairs.add(
+                    !pairs.isEmpty() && random.chance(300)
+                            ? pairs.getLast()
+                            : new Pair(Draw.from(random, VOCABULARY), Draw.from(random, VALUES)));
         }
         return pairs;
     }

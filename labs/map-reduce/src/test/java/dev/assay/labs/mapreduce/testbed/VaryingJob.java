@@ -33,10 +33,15 @@ public final class VaryingJob {
     /** Lets the job end; its outputs must then come from a single call of map. */
     public void awaitResult(MapReduceSystem system) {
         Collection<String> values = system.awaitOutputs().values();
-        Require.that("result", values.size() == keys, "The outputs do not hold exactly the keys that map produced.",
+        Require.that(
+                "result",
+                values.size() == keys,
+                "The outputs do not hold exactly the keys that map produced.",
                 "The outputs hold " + values.size() + " keys; map gives " + keys + ".");
         Set<String> different = new TreeSet<>(values);
-        Require.that("mixed", different.size() == 1 && answers.containsAll(different),
+        Require.that(
+                "mixed",
+                different.size() == 1 && answers.containsAll(different),
                 "The outputs do not come from a single attempt of a map whose results vary from call to call.",
                 "The outputs must hold what one call of map has given for a line, but hold " + different + ".");
     }

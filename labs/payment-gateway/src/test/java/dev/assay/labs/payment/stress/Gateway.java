@@ -45,7 +45,10 @@ final class Gateway {
     private static final long RESTART_MILLIS = 8_000;
 
     @Test
-    @Check(id = "X4", title = "Random requests, one at a time", schedules = 2,
+    @Check(
+            id = "X4",
+            title = "Random requests, one at a time",
+            schedules = 2,
             hint = "No fault is injected here. Compare the answer with PaymentService.")
     void quiet(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -61,12 +64,16 @@ final class Gateway {
     }
 
     @Test
-    @Check(id = "X5", title = "Forged, stale and irrelevant events",
+    @Check(
+            id = "X5",
+            title = "Forged, stale and irrelevant events",
             hint = "Check the whole signature, and the time in both directions, before you read the body.")
     void events(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("events");
-            Shop shop = Inputs.plan(solution, schedule, Inputs.config(random)).skew(random.nextInt(2_001)).open();
+            Shop shop = Inputs.plan(solution, schedule, Inputs.config(random))
+                    .skew(random.nextInt(2_001))
+                    .open();
             shop.pay(new PaymentRequest("c", "buyer", Cards.STUCK, List.of(new OrderSpec("o", "s0", "5", "JPY"))));
             shop.runFor(5_000);
             for (int step = 0; step < 60; step++) {
@@ -83,7 +90,8 @@ final class Gateway {
     private static void sendEvent(Shop shop, RandomStream random, String id) {
         long tolerance = shop.config().webhookToleranceMillis();
         int flaw = random.nextInt(4);
-        long distance = flaw == 0 ? tolerance + Draw.scaled(random, 1, OUTAGE_MILLIS)
+        long distance = flaw == 0
+                ? tolerance + Draw.scaled(random, 1, OUTAGE_MILLIS)
                 : tolerance - Draw.scaled(random, 0, tolerance);
         long age = random.chance(500) ? distance : -distance;
         long time = shop.clockMillis(0) - age;
@@ -98,15 +106,24 @@ final class Gateway {
         String right = shop.signature(time, body);
         String signature = flaw != 1
                 ? right
-                : Draw.oneOf(random, null, right.substring(0, random.nextInt(64)), right + "0",
-                        shop.signature(time + 1, body), shop.signature(time, body + "0"),
+                : Draw.oneOf(
+                        random,
+                        null,
+                        right.substring(0, random.nextInt(64)),
+                        right + "0",
+                        shop.signature(time + 1, body),
+                        shop.signature(time, body + "0"),
                         Signatures.hmacHex("another key", time + "." + body));
         Request<WebhookReply> request = shop.webhook(0, time, signature, body);
         shop.world().runUntil(() -> request.state() != Request.State.RUNNING, 60_000);
         String what = "With a tolerance of " + tolerance + " ms, the answer to the event '" + body + "', " + age
                 + " ms old and with " + (flaw == 1 ? "a wrong" : "the right") + " signature,";
-        Require.equal("webhook", "The answer to an event", what,
-                flaw <= 1 ? WebhookReply.BAD_SIGNATURE : WebhookReply.OK, Shop.answer(request));
+        Require.equal(
+                "webhook",
+                "The answer to an event",
+                what,
+                flaw <= 1 ? WebhookReply.BAD_SIGNATURE : WebhookReply.OK,
+                Shop.answer(request));
     }
 
     private static String event(String id, String type, String reference) {
@@ -114,45 +131,66 @@ final class Gateway {
     }
 
     @Test
-    @Check(id = "X6", title = "A provider that never answers", schedules = 6,
+    @Check(
+            id = "X6",
+            title = "A provider that never answers",
+            schedules = 6,
             hint = "Store the number of tries and the time of the next one before you call, and take both from"
-            + " PaymentConfig.")
+                    + " PaymentConfig.")
     void retries(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("retries");
             boolean isLong = random.chance(120);
             PaymentConfig config = isLong ? Inputs.config(random, 3_000, 3_000, 66) : Inputs.config(random);
             int kind = isLong ? 0 : random.nextInt(4);
-            long lasts = List.of(0L, SimulatedPsp.TIMEOUT_MILLIS, SimulatedPsp.TIMEOUT_MILLIS,
-                    config.leaseMillis() + RESTART_MILLIS).get(kind);
-            long limit = RESTART_MILLIS + IntStream.rangeClosed(1, config.maxAttempts())
-                    .mapToLong(n -> Backoff.maxWaitMillis(config, n) + lasts).sum();
-            Fault fault = List.of(new Fault.Refused(), new Fault.LostRequest(), new Fault.LateEffect(limit + 10_000),
-                    new Fault.CrashBefore()).get(kind);
-            String outcome = List.of("was refused", "got no answer for 10 s", "got no answer for 10 s",
-                    "ended with the process").get(kind);
+            long lasts = List.of(
+                            0L,
+                            SimulatedPsp.TIMEOUT_MILLIS,
+                            SimulatedPsp.TIMEOUT_MILLIS,
+                            config.leaseMillis() + RESTART_MILLIS)
+                    .get(kind);
+            long limit = RESTART_MILLIS
+                    + IntStream.rangeClosed(1, config.maxAttempts())
+                            .mapToLong(n -> Backoff.maxWaitMillis(config, n) + lasts)
+                            .sum();
+            Fault fault = List.of(
+                            new Fault.Refused(),
+                            new Fault.LostRequest(),
+                            new Fault.LateEffect(limit + 10_000),
+                            new Fault.CrashBefore())
+                    .get(kind);
+            String outcome = List.of(
+                            "was refused", "got no answer for 10 s", "got no answer for 10 s", "ended with the process")
+                    .get(kind);
             Shop.Plan plan = Inputs.plan(solution, schedule, config).instances(1 + random.nextInt(2));
-            plan.trouble().whenever(call -> call.port().equals("psp") && !call.operation().startsWith("find"), fault);
+            plan.trouble()
+                    .whenever(
+                            call -> call.port().equals("psp")
+                                    && !call.operation().startsWith("find"),
+                            fault);
             plan.trouble().often("log", 700, Trouble.STORE, limit);
             Shop shop = plan.open();
             boolean isOrder = random.chance(600);
             PaymentRequest checkout = Inputs.checkout(random, 0, 1, Draw.oneOf(random, Cards.GOOD, Cards.DECLINED));
             shop.fund("s0", new Money(9, "JPY"));
-            Runnable send = isOrder ? () -> shop.pay(checkout) : () ->
-                    shop.payout("p", "s0", "bank", new Money(4, "JPY"));
+            Runnable send =
+                    isOrder ? () -> shop.pay(checkout) : () -> shop.payout("p", "s0", "bank", new Money(4, "JPY"));
             send.run();
             boolean isImpatient = random.chance(500);
             while (plan.now() < limit && shop.psp().asked().size() < config.maxAttempts()) {
                 boolean wasAsked = !shop.psp().asked().isEmpty();
                 shop.runFor(random.nextLong(300, 4_000));
                 if (isOrder && wasAsked && !(fault instanceof Fault.CrashBefore)) {
-                    requireExecuting(shop.audit().view(checkout.orders().getFirst().orderId()));
+                    requireExecuting(
+                            shop.audit().view(checkout.orders().getFirst().orderId()));
                 }
                 if (isImpatient && plan.now() < 40_000) {
                     send.run();
                 }
             }
-            List<Long> times = shop.psp().asked().stream().map(SimulatedPsp.Asked::atMillis).toList();
+            List<Long> times = shop.psp().asked().stream()
+                    .map(SimulatedPsp.Asked::atMillis)
+                    .toList();
             Backoff.require(times, config, lasts, outcome);
             Require.that(
                     "tries",
@@ -198,16 +236,20 @@ final class Gateway {
     }
 
     @Test
-    @Check(id = "X7", title = "Concurrent checkouts and payouts while ports fail and processes pause or crash",
-            schedules = 10, hint = "A call without an answer may still take effect. Store what is left to do before"
-            + " you call, and check the stored state again before you write.")
+    @Check(
+            id = "X7",
+            title = "Concurrent checkouts and payouts while ports fail and processes pause or crash",
+            schedules = 10,
+            hint = "A call without an answer may still take effect. Store what is left to do before"
+                    + " you call, and check the stored state again before you write.")
     void faults(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("faults");
             // An outage of a day would outlast every redelivery, so in those runs events are sent after it.
             boolean hasOutage = random.chance(250);
             long afterOutage = OUTAGE_MILLIS + 60_000;
-            Webhooks.Manner events = hasOutage ? new Webhooks.Manner(afterOutage, afterOutage, 1)
+            Webhooks.Manner events = hasOutage
+                    ? new Webhooks.Manner(afterOutage, afterOutage, 1)
                     : new Webhooks.Manner(0, Draw.oneOf(random, 50, 3_000, 30_000), 1 + random.nextInt(2));
             FaultSwarm swarm = swarm(schedule, random);
             Shop.Plan plan = Inputs.plan(solution, schedule, Inputs.config(random))
@@ -223,7 +265,11 @@ final class Gateway {
             List<PaymentRequest> contested = new ArrayList<>();
             for (int step = 0; step < 8; step++) {
                 if (schedule.choose(5, "step", step) > 0) {
-                    burst(shop, schedule.stream("step", step), step, hasOutage ? Inputs.IMMEDIATE_CARDS : Inputs.CARDS,
+                    burst(
+                            shop,
+                            schedule.stream("step", step),
+                            step,
+                            hasOutage ? Inputs.IMMEDIATE_CARDS : Inputs.CARDS,
                             contested);
                 }
             }
@@ -247,17 +293,23 @@ final class Gateway {
 
     private static FaultSwarm swarm(Schedule schedule, RandomStream random) {
         List<Fault> anywhere = new ArrayList<>(Trouble.STORE);
-        anywhere.addAll(List.of(new Fault.CrashBefore(), new Fault.CrashAfter(),
-                new Fault.Pause(random.nextLong(500, 5_000)), new Fault.Pause(random.nextLong(11_000, 40_000))));
+        anywhere.addAll(List.of(
+                new Fault.CrashBefore(),
+                new Fault.CrashAfter(),
+                new Fault.Pause(random.nextLong(500, 5_000)),
+                new Fault.Pause(random.nextLong(11_000, 40_000))));
         List<Fault> atProvider = new ArrayList<>(anywhere);
         atProvider.add(new Fault.LateEffect(random.nextLong(10_001, 40_000)));
-        return new FaultSwarm(schedule).on("payments", 100, anywhere).on("ledger", 200, anywhere)
-                .on("log", 800, anywhere).on("psp", 1_000, atProvider);
+        return new FaultSwarm(schedule)
+                .on("payments", 100, anywhere)
+                .on("ledger", 200, anywhere)
+                .on("log", 800, anywhere)
+                .on("psp", 1_000, atProvider);
     }
 
     /** A request, and within milliseconds often the same one again or one that conflicts with it. */
-    private static void burst(Shop shop, RandomStream random, int step, List<String> cards,
-            List<PaymentRequest> contested) {
+    private static void burst(
+            Shop shop, RandomStream random, int step, List<String> cards, List<PaymentRequest> contested) {
         if (random.chance(350)) {
             String bankAccount = Draw.from(random, Inputs.BANK_ACCOUNTS);
             Money amount = new Money(Draw.oneOf(random, 100, 400, 700), "USD");
@@ -269,7 +321,13 @@ final class Gateway {
             PaymentRequest request = Inputs.checkout(random, step, 1 + random.nextInt(3), Draw.from(random, cards));
             shop.pay(request);
             shop.world().runFor(Draw.scaled(random, 0, 300));
-            PaymentRequest second = Draw.oneOf(random, null, null, request, request, Inputs.namesake(random, request),
+            PaymentRequest second = Draw.oneOf(
+                    random,
+                    null,
+                    null,
+                    request,
+                    request,
+                    Inputs.namesake(random, request),
                     Inputs.rival(random, 100 + step, request));
             if (second != null) {
                 shop.pay(second);

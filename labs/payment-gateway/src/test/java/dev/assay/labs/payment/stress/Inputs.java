@@ -18,8 +18,8 @@ import java.util.List;
 
 /** Random settings and requests from the whole range that the contract allows. */
 final class Inputs {
-    static final List<String> IMMEDIATE_CARDS = List.of(Cards.GOOD, Cards.GOOD, Cards.GOOD, Cards.DECLINED,
-            Cards.CANCELED);
+    static final List<String> IMMEDIATE_CARDS =
+            List.of(Cards.GOOD, Cards.GOOD, Cards.GOOD, Cards.DECLINED, Cards.CANCELED);
     static final List<String> CARDS = List.of(
             Cards.GOOD,
             Cards.GOOD,
@@ -33,10 +33,11 @@ final class Inputs {
             Cards.TOO_MUCH,
             Cards.TOO_LITTLE,
             Cards.WRONG_CURRENCY);
-    static final List<String> BANK_ACCOUNTS = List.of("bank", Cards.NO_ACCOUNT, Cards.SLOW_ACCOUNT,
-            Cards.SLOW_NO_ACCOUNT);
+    static final List<String> BANK_ACCOUNTS =
+            List.of("bank", Cards.NO_ACCOUNT, Cards.SLOW_ACCOUNT, Cards.SLOW_NO_ACCOUNT);
 
-    private static final List<String> CURRENCIES = Currencies.DECIMALS.keySet().stream().sorted().toList();
+    private static final List<String> CURRENCIES =
+            Currencies.DECIMALS.keySet().stream().sorted().toList();
     private static final String DIGITS = "0123456789";
 
     private Inputs() {}
@@ -90,8 +91,8 @@ final class Inputs {
             String amount = (2 + random.nextInt(8)) + amount(random, currency).substring(1);
             specs.add(new OrderSpec(name(random, "o" + number + "_" + i), "s" + random.nextInt(2), amount, currency));
         }
-        return new PaymentRequest(name(random, "c" + number), name(random, "buyer"), card,
-                Draw.shuffled(random, specs));
+        return new PaymentRequest(
+                name(random, "c" + number), name(random, "buyer"), card, Draw.shuffled(random, specs));
     }
 
     /** A valid request with the same checkout id that differs in one field. */
@@ -107,8 +108,11 @@ final class Inputs {
             case 5 -> Collections.rotate(orders, 1);
             default -> {}
         }
-        return new PaymentRequest(request.checkoutId(), field == 0 ? "other" : request.buyer(),
-                field == 1 ? "tok_other" : request.cardToken(), orders);
+        return new PaymentRequest(
+                request.checkoutId(),
+                field == 0 ? "other" : request.buyer(),
+                field == 1 ? "tok_other" : request.cardToken(),
+                orders);
     }
 
     /** A checkout with an order of its own, and with one that the given request also has. */
@@ -132,11 +136,11 @@ final class Inputs {
             bad.add(new OrderSpec("bad", "s0", "1", name));
         }
         bad.add(new OrderSpec("bad", "s0", Draw.oneOf(random, "0", "0.00"), "USD"));
-        List<List<OrderSpec>> lists = new ArrayList<>(
-                Arrays.asList(null, List.of(), checkout(random, 99, 21, Cards.GOOD).orders()));
+        List<List<OrderSpec>> lists = new ArrayList<>(Arrays.asList(
+                null, List.of(), checkout(random, 99, 21, Cards.GOOD).orders()));
         bad.forEach(order -> lists.add(Draw.shuffled(random, Arrays.asList(good, order))));
-        lists.forEach(orders -> requests.add(new PaymentRequest(valid.checkoutId(), valid.buyer(), Cards.GOOD,
-                orders)));
+        lists.forEach(
+                orders -> requests.add(new PaymentRequest(valid.checkoutId(), valid.buyer(), Cards.GOOD, orders)));
         requests.add(new PaymentRequest(valid.checkoutId(), valid.buyer(), null, valid.orders()));
         requests.add(null);
         return requests;

@@ -39,7 +39,10 @@ final class Libraries {
     private static final List<String> ACCOUNTS = List.of("buyer:b", "seller:s", "seller:t", "platform:fees");
 
     @Test
-    @Check(id = "X1", title = "Random amounts, fees and splits", schedules = 2,
+    @Check(
+            id = "X1",
+            title = "Random amounts, fees and splits",
+            schedules = 2,
             hint = "Check every character and every range, and watch for products that overflow a long.")
     void money(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -66,7 +69,8 @@ final class Libraries {
         String text = Inputs.amount(random, currency);
         MoneyChecks.parses(money, text, currency);
         int at = random.nextInt(text.length() + 1);
-        String edited = text.substring(0, at) + Draw.text(random, "00.. +-,_eEdf\u0661\uff11\n", 1)
+        String edited = text.substring(0, at)
+                + Draw.text(random, "00.. +-,_eEdf\u0661\uff11\n", 1)
                 + text.substring(Math.min(text.length(), at + random.nextInt(2)));
         if (edited.matches("[0-9]{1,12}" + (decimals == 0 ? "" : "(\\.[0-9]{1," + decimals + "})?"))) {
             MoneyChecks.parses(money, edited, currency);
@@ -75,7 +79,8 @@ final class Libraries {
         }
         long size = Draw.scaled(random, 0, Long.MAX_VALUE);
         long minor = random.chance(500) ? size : -size - 1;
-        MoneyChecks.writes(money, minor, currency, BigDecimal.valueOf(minor, decimals).toPlainString());
+        MoneyChecks.writes(
+                money, minor, currency, BigDecimal.valueOf(minor, decimals).toPlainString());
     }
 
     private static void refusals(MoneyCodec money, RandomStream random) {
@@ -109,7 +114,10 @@ final class Libraries {
     }
 
     @Test
-    @Check(id = "X2", title = "Random entries in a ledger", schedules = 4,
+    @Check(
+            id = "X2",
+            title = "Random entries in a ledger",
+            schedules = 4,
             hint = "Check the whole entry before anything changes, and keep and return copies.")
     void ledger(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -123,29 +131,40 @@ final class Libraries {
                 invalid(ledger, entry, random);
                 List<JournalEntry> earlier = ledger.entries();
                 List<Leg> callers = new ArrayList<>(entry.legs());
-                Require.equal("ledger", "The answer to a new entry", Posted.POSTED,
+                Require.equal(
+                        "ledger",
+                        "The answer to a new entry",
+                        Posted.POSTED,
                         ledger.post(new JournalEntry(id, callers, entry.postedAt())));
                 callers.clear();
-                Require.equal("ledger", "The size of a list that entries() returned before a post", posted.size(),
+                Require.equal(
+                        "ledger",
+                        "The size of a list that entries() returned before a post",
+                        posted.size(),
                         earlier.size());
                 posted.add(entry);
                 JournalEntry old = Draw.from(random, posted);
                 Require.equal("ledger", "The answer to the same entry again", Posted.ALREADY_POSTED, ledger.post(old));
-                JournalEntry other = random.chance(500) ? balanced(old.id(), random)
+                JournalEntry other = random.chance(500)
+                        ? balanced(old.id(), random)
                         : new JournalEntry(old.id(), old.legs(), old.postedAt() + 1);
                 LedgerChecks.refused(ledger, "another entry with a known id", IllegalStateException.class, other);
                 requireBooks(ledger, posted);
             }
             LedgerChecks.cannotChange("entries()", () -> ledger.entries().clear());
-            LedgerChecks.cannotChange("the legs of entries()", () -> ledger.entries().getFirst().legs().clear());
-            LedgerChecks.cannotChange("trialBalance()", () -> ledger.trialBalance("USD").put("x", 1L));
+            LedgerChecks.cannotChange(
+                    "the legs of entries()",
+                    () -> ledger.entries().getFirst().legs().clear());
+            LedgerChecks.cannotChange(
+                    "trialBalance()", () -> ledger.trialBalance("USD").put("x", 1L));
             refused("balance(null, USD)", () -> ledger.balance(null, "USD"));
             refused("balance(x, null)", () -> ledger.balance("x", null));
             refused("trialBalance(null)", () -> ledger.trialBalance(null));
             refused("reversal() of an unknown entry", () -> ledger.reversal("unknown", "new", 0));
             for (String blank : Arrays.asList(null, " ")) {
-                refused("reversal() with the new id '" + blank + "'", () ->
-                        ledger.reversal(posted.getFirst().id(), blank, 0));
+                refused(
+                        "reversal() with the new id '" + blank + "'",
+                        () -> ledger.reversal(posted.getFirst().id(), blank, 0));
             }
         });
     }
@@ -163,7 +182,8 @@ final class Libraries {
 
     private static JournalEntry reversal(Ledger ledger, List<JournalEntry> posted, String id, RandomStream random) {
         JournalEntry old = Draw.from(random, posted);
-        List<Leg> opposite = old.legs().stream().map(leg -> new Leg(leg.account(), -leg.minor(), leg.currency()))
+        List<Leg> opposite = old.legs().stream()
+                .map(leg -> new Leg(leg.account(), -leg.minor(), leg.currency()))
                 .toList();
         JournalEntry expected = new JournalEntry(id, opposite, random.nextInt(1_000));
         Require.equal("ledger", "The reversal", expected, ledger.reversal(old.id(), id, expected.postedAt()));
@@ -198,7 +218,9 @@ final class Libraries {
             }
             case 5 -> {
                 long last = Draw.oneOf(random, 2L, -Long.MAX_VALUE);
-                legs.addAll(List.of(new Leg("x", Long.MAX_VALUE, "JPY"), new Leg("y", Long.MAX_VALUE, "JPY"),
+                legs.addAll(List.of(
+                        new Leg("x", Long.MAX_VALUE, "JPY"),
+                        new Leg("y", Long.MAX_VALUE, "JPY"),
                         new Leg("z", last, "JPY")));
                 yield "an entry whose sum overflows and is not zero";
             }
@@ -208,7 +230,10 @@ final class Libraries {
             }
         };
         LedgerChecks.refused(ledger, what, IllegalArgumentException.class, new JournalEntry(id, legs, 0));
-        LedgerChecks.refused(ledger, "a null entry or null legs", IllegalArgumentException.class,
+        LedgerChecks.refused(
+                ledger,
+                "a null entry or null legs",
+                IllegalArgumentException.class,
                 Draw.oneOf(random, null, new JournalEntry(valid.id(), null, 0)));
     }
 
@@ -219,10 +244,15 @@ final class Libraries {
             for (String account : ACCOUNTS) {
                 long sum = posted.stream()
                         .flatMap(entry -> entry.legs().stream())
-                        .filter(leg -> leg.account().equals(account) && leg.currency().equals(currency))
+                        .filter(leg ->
+                                leg.account().equals(account) && leg.currency().equals(currency))
                         .mapToLong(Leg::minor)
                         .sum();
-                Require.equal("ledger", "The balance of an account", "balance(" + account + ", " + currency + ")", sum,
+                Require.equal(
+                        "ledger",
+                        "The balance of an account",
+                        "balance(" + account + ", " + currency + ")",
+                        sum,
                         ledger.balance(account, currency));
                 if (sum != 0) {
                     nonZero.put(account, sum);
@@ -233,7 +263,10 @@ final class Libraries {
     }
 
     @Test
-    @Check(id = "X3", title = "Random settlement files", schedules = 2,
+    @Check(
+            id = "X3",
+            title = "Random settlement files",
+            schedules = 2,
             hint = "Find the good lines first, then the charged payments, then compare them with the orders.")
     void reconciliation(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

@@ -78,12 +78,20 @@ final class QuietDay {
     void invalidRequests(RandomStream random) {
         PaymentRequest valid = Inputs.checkout(random, 98, 1, Cards.GOOD);
         for (PaymentRequest request : Inputs.invalid(random, valid)) {
-            Require.equal("invalid", "The answer to an invalid request", "The answer to " + request,
-                    new PayReply.Rejected(PayReply.Code.INVALID), ask("pay", service -> service.pay(request)));
+            Require.equal(
+                    "invalid",
+                    "The answer to an invalid request",
+                    "The answer to " + request,
+                    new PayReply.Rejected(PayReply.Code.INVALID),
+                    ask("pay", service -> service.pay(request)));
         }
         Money one = new Money(1, "USD");
         for (String name : Inputs.invalidNames(random)) {
-            Require.equal("invalid", "The result of status() for a malformed name", "status(" + name + ")", null,
+            Require.equal(
+                    "invalid",
+                    "The result of status() for a malformed name",
+                    "status(" + name + ")",
+                    null,
                     answer(shop.status(name)));
             requireRejected(name, new Payout("s0", "bank", one));
             requireRejected("p", new Payout(name, "bank", one));
@@ -95,59 +103,86 @@ final class QuietDay {
                 return true;
             });
         }
-        for (Money amount : Arrays.asList(null, new Money(0, "USD"),
-                new Money(-1 - Draw.scaled(random, 0, Long.MAX_VALUE), "USD"))) {
+        for (Money amount : Arrays.asList(
+                null, new Money(0, "USD"), new Money(-1 - Draw.scaled(random, 0, Long.MAX_VALUE), "USD"))) {
             requireRejected("p", new Payout("s0", "bank", amount));
         }
         pay(valid);
     }
 
     private void requireRejected(String id, Payout payout) {
-        PayoutStatus status = ask("payout", service ->
-                service.payout(id, payout.seller(), payout.bankAccount(), payout.amount()));
-        Require.equal("payouts", "The answer to an invalid payout, or to a known one with other arguments",
-                "The answer to " + payout + " with the id " + id, PayoutStatus.REJECTED, status);
+        PayoutStatus status =
+                ask("payout", service -> service.payout(id, payout.seller(), payout.bankAccount(), payout.amount()));
+        Require.equal(
+                "payouts",
+                "The answer to an invalid payout, or to a known one with other arguments",
+                "The answer to " + payout + " with the id " + id,
+                PayoutStatus.REJECTED,
+                status);
     }
 
     /** A new checkout, a repeated one, one that reuses a name, or a payout. */
     void step(RandomStream random, int number) {
         PaymentRequest known = Draw.from(random, checkouts);
         switch (random.nextInt(10)) {
-            case 0, 1, 2 -> pay(Inputs.checkout(random, number, Draw.oneOf(random, 1, 1, 1, 1, 2, 3, 20),
-                    Draw.from(random, Inputs.CARDS)));
+            case 0, 1, 2 ->
+                pay(Inputs.checkout(
+                        random, number, Draw.oneOf(random, 1, 1, 1, 1, 2, 3, 20), Draw.from(random, Inputs.CARDS)));
             case 3 -> repeat(known);
-            case 4 -> Require.equal("name", "The answer to another request with a known checkout id",
-                    new PayReply.Rejected(PayReply.Code.KEY_REUSED),
-                    answer(shop.payAt(0, Inputs.namesake(random, known))));
+            case 4 ->
+                Require.equal(
+                        "name",
+                        "The answer to another request with a known checkout id",
+                        new PayReply.Rejected(PayReply.Code.KEY_REUSED),
+                        answer(shop.payAt(0, Inputs.namesake(random, known))));
             case 5 -> {
                 PaymentRequest rival = Inputs.rival(random, number, known);
-                Require.equal("order", "The answer to a checkout with another checkout's order",
-                        new PayReply.Rejected(PayReply.Code.ORDER_EXISTS), answer(shop.payAt(0, rival)));
-                List<OrderSpec> own = rival.orders().stream().filter(order -> !known.orders().contains(order)).toList();
+                Require.equal(
+                        "order",
+                        "The answer to a checkout with another checkout's order",
+                        new PayReply.Rejected(PayReply.Code.ORDER_EXISTS),
+                        answer(shop.payAt(0, rival)));
+                List<OrderSpec> own = rival.orders().stream()
+                        .filter(order -> !known.orders().contains(order))
+                        .toList();
                 pay(new PaymentRequest(rival.checkoutId(), rival.buyer(), rival.cardToken(), own));
             }
-            default -> payout(random, Draw.oneOf(random, "p" + number, "p" + random.nextInt(3),
-                    known.orders().getFirst().orderId()));
+            default ->
+                payout(
+                        random,
+                        Draw.oneOf(
+                                random,
+                                "p" + number,
+                                "p" + random.nextInt(3),
+                                known.orders().getFirst().orderId()));
         }
     }
 
     private void pay(PaymentRequest request) {
         boolean isSingle = request.orders().size() == 1;
-        payWithin(request, isSingle ? 24 : Integer.MAX_VALUE, 3 * request.orders().size());
+        payWithin(
+                request, isSingle ? 24 : Integer.MAX_VALUE, 3 * request.orders().size());
         checkouts.add(request);
         OrderStatus outcome = outcome(request);
-        waitUntil(() -> request.orders().stream().map(order -> view(request, order))
-                .allMatch(view -> view.status() == outcome), MAX_WAIT_SECONDS);
+        waitUntil(
+                () -> request.orders().stream()
+                        .map(order -> view(request, order))
+                        .allMatch(view -> view.status() == outcome),
+                MAX_WAIT_SECONDS);
         requireOutcome(request);
         BooleanSupplier isBooked = () -> request.orders().stream()
                 .allMatch(order -> shop.ledger().committed(Schema.JOURNAL, "pay:" + order.orderId()) != null);
-        Require.that("deadline", outcome != OrderStatus.SUCCESS || waitUntil(isBooked, 10),
+        Require.that(
+                "deadline",
+                outcome != OrderStatus.SUCCESS || waitUntil(isBooked, 10),
                 "Without faults, a SUCCESS order had no journal entry after ten seconds.");
     }
 
     private void repeat(PaymentRequest request) {
         boolean isFinished = outcome(request) == OrderStatus.SUCCESS || outcome(request) == OrderStatus.FAILED;
-        payWithin(request, isFinished ? 5 + 3 * request.orders().size() : Integer.MAX_VALUE,
+        payWithin(
+                request,
+                isFinished ? 5 + 3 * request.orders().size() : Integer.MAX_VALUE,
                 isFinished ? 0 : Integer.MAX_VALUE);
         requireOutcome(request);
     }
@@ -155,16 +190,26 @@ final class QuietDay {
     private void payWithin(PaymentRequest request, int maxStatements, int maxProviderCalls) {
         int before = shop.world().calls().size();
         PayReply reply = answer(shop.payAt(0, request));
-        Require.that("B", reply instanceof PayReply.Accepted, "A valid request was not accepted.",
+        Require.that(
+                "B",
+                reply instanceof PayReply.Accepted,
+                "A valid request was not accepted.",
                 request + " was answered " + reply + ".");
-        List<PortCall> calls = shop.world().calls().stream().skip(before).filter(call -> call.instance().equals("a"))
+        List<PortCall> calls = shop.world().calls().stream()
+                .skip(before)
+                .filter(call -> call.instance().equals("a"))
                 .toList();
         long provider = calls.stream().filter(call -> call.port().equals("psp")).count();
-        String what = (checkouts.contains(request) ? "A repeated pay" : "pay") + " for " + request.orders().size()
-                + " orders made ";
-        Require.that("cost", provider <= maxProviderCalls, "pay made more provider calls than the contract allows.",
+        String what = (checkouts.contains(request) ? "A repeated pay" : "pay") + " for "
+                + request.orders().size() + " orders made ";
+        Require.that(
+                "cost",
+                provider <= maxProviderCalls,
+                "pay made more provider calls than the contract allows.",
                 what + provider + " provider calls; " + maxProviderCalls + " are allowed.");
-        Require.that("cost", calls.size() - provider <= maxStatements,
+        Require.that(
+                "cost",
+                calls.size() - provider <= maxStatements,
                 "pay made more database calls than the contract allows.",
                 what + (calls.size() - provider) + " database calls; " + maxStatements + " are allowed.");
     }
@@ -181,7 +226,8 @@ final class QuietDay {
     /** The order as it was last seen, with its redirect URL checked. */
     private OrderView view(PaymentRequest request, OrderSpec order) {
         OrderView view = shop.audit().view(order.orderId());
-        boolean waitsForBuyer = view.status() == OrderStatus.PENDING && request.cardToken().equals(Cards.PAGE);
+        boolean waitsForBuyer =
+                view.status() == OrderStatus.PENDING && request.cardToken().equals(Cards.PAGE);
         Require.that(
                 "redirect",
                 view.redirectUrl().isEmpty() != waitsForBuyer,
@@ -200,7 +246,10 @@ final class QuietDay {
                 Require.equal("reason", "The reason of a declined order", Cards.CODE, view.reason());
             }
             if (request.cardToken().equals(Cards.STUCK)) {
-                Require.equal("tries", "The number of create calls for a PENDING order", 1,
+                Require.equal(
+                        "tries",
+                        "The number of create calls for a PENDING order",
+                        1,
                         shop.audit().creates(order.orderId()));
             }
         }
@@ -210,12 +259,17 @@ final class QuietDay {
         Payout known = payouts.get(id);
         if (known != null) {
             long minor = known.amount().minor();
-            requireRejected(id, Draw.oneOf(
-                    random,
-                    new Payout("other", known.bankAccount(), known.amount()),
-                    new Payout(known.seller(), "other", known.amount()),
-                    new Payout(known.seller(), known.bankAccount(), new Money(minor + 1, known.amount().currency())),
-                    new Payout(known.seller(), known.bankAccount(), new Money(minor, "CHF"))));
+            requireRejected(
+                    id,
+                    Draw.oneOf(
+                            random,
+                            new Payout("other", known.bankAccount(), known.amount()),
+                            new Payout(known.seller(), "other", known.amount()),
+                            new Payout(
+                                    known.seller(),
+                                    known.bankAccount(),
+                                    new Money(minor + 1, known.amount().currency())),
+                            new Payout(known.seller(), known.bankAccount(), new Money(minor, "CHF"))));
             return;
         }
         String seller = Draw.oneOf(random, "s0", "s0", "s1");
@@ -226,8 +280,12 @@ final class QuietDay {
         PayoutStatus first = send(id, payout);
         String what = "With " + balance + " in the wallet, the answer to " + payout;
         if (minor > balance) {
-            Require.equal("payouts", "The answer to a payout of more than the wallet holds", what,
-                    PayoutStatus.INSUFFICIENT_FUNDS, first);
+            Require.equal(
+                    "payouts",
+                    "The answer to a payout of more than the wallet holds",
+                    what,
+                    PayoutStatus.INSUFFICIENT_FUNDS,
+                    first);
             return;
         }
         if (first != PayoutStatus.IN_PROGRESS) {
@@ -235,14 +293,25 @@ final class QuietDay {
         }
         payouts.put(id, payout);
         waitUntil(() -> shop.ledger().committed(Schema.JOURNAL, "settle:" + id) != null, MAX_WAIT_SECONDS);
-        Require.equal("payouts", "The answer to a repeated payout after the bank has decided", payout.outcome(),
+        Require.equal(
+                "payouts",
+                "The answer to a repeated payout after the bank has decided",
+                payout.outcome(),
                 send(id, payout));
-        List<Money> transferred = shop.psp().transfers().stream().filter(transfer -> transfer.reference().equals(id))
-                .map(PspTransfer::amount).toList();
-        Require.equal("payouts", "The list of amounts that were transferred for a payout", List.of(payout.amount()),
+        List<Money> transferred = shop.psp().transfers().stream()
+                .filter(transfer -> transfer.reference().equals(id))
+                .map(PspTransfer::amount)
+                .toList();
+        Require.equal(
+                "payouts",
+                "The list of amounts that were transferred for a payout",
+                List.of(payout.amount()),
                 transferred);
-        Require.equal("payouts", "The balance after a payout",
-                payout.outcome() == PayoutStatus.PAID ? balance - minor : balance, balance(seller, currency));
+        Require.equal(
+                "payouts",
+                "The balance after a payout",
+                payout.outcome() == PayoutStatus.PAID ? balance - minor : balance,
+                balance(seller, currency));
     }
 
     private PayoutStatus send(String id, Payout payout) {
@@ -252,7 +321,10 @@ final class QuietDay {
     private long balance(String seller, String currency) {
         Row<WalletRow> wallet = shop.ledger().committed(Schema.WALLET, Schema.wallet(seller, currency));
         Money expected = new Money(wallet == null ? 0 : wallet.value().minor(), currency);
-        Require.equal("balance", "The result of balance()", expected,
+        Require.equal(
+                "balance",
+                "The result of balance()",
+                expected,
                 ask("balance", service -> service.balance(seller, currency)));
         return expected.minor();
     }

@@ -33,8 +33,8 @@ public final class Backoff {
             long wait = times.get(n) - times.get(n - 1);
             long least = agreedMillis(config, n) / 2;
             long most = maxWaitMillis(config, n) + lastsMillis;
-            String details = "Try " + (n + 1) + " came " + wait + " ms after the start of try " + n + ", which "
-                    + outcome;
+            String details =
+                    "Try " + (n + 1) + " came " + wait + " ms after the start of try " + n + ", which " + outcome;
             Require.that(
                     "backoff",
                     wait >= least - CALLS_MILLIS,

@@ -21,13 +21,12 @@ public final class LedgerChecks {
 
     /** A sorted copy of a trial balance. */
     public static Map<String, Long> trial(Ledger ledger, String currency) {
-        return new TreeMap<>(Returned.map("trialBalance(" + currency + ")", String.class, Long.class,
-                ledger.trialBalance(currency)));
+        return new TreeMap<>(Returned.map(
+                "trialBalance(" + currency + ")", String.class, Long.class, ledger.trialBalance(currency)));
     }
 
     /** Requires that an entry, described by the fixed text {@code what}, is refused and changes nothing. */
-    public static void refused(Ledger ledger, String what, Class<? extends RuntimeException> type,
-            JournalEntry entry) {
+    public static void refused(Ledger ledger, String what, Class<? extends RuntimeException> type, JournalEntry entry) {
         List<JournalEntry> before = entries(ledger);
         Map<String, Long> balances = trial(ledger, "USD");
         try {
@@ -44,8 +43,14 @@ public final class LedgerChecks {
             }
             throw Violation.of(
                     "ledger",
-                    FixedText.of("post() must refuse ", what, " with ", FixedText.nameOf(type), ", but threw ",
-                            Blame.kind(thrown), "."),
+                    FixedText.of(
+                            "post() must refuse ",
+                            what,
+                            " with ",
+                            FixedText.nameOf(type),
+                            ", but threw ",
+                            Blame.kind(thrown),
+                            "."),
                     what + " must be refused with " + type.getSimpleName() + ", but threw "
                             + thrown.getClass().getSimpleName() + ".");
         }

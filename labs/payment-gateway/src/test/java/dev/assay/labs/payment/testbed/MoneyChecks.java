@@ -17,7 +17,9 @@ public final class MoneyChecks {
 
     /** Requires that a valid amount is read exactly. */
     public static void parses(MoneyCodec money, String text, String currency) {
-        long minor = new BigDecimal(text).movePointRight(Currencies.DECIMALS.get(currency)).longValueExact();
+        long minor = new BigDecimal(text)
+                .movePointRight(Currencies.DECIMALS.get(currency))
+                .longValueExact();
         Money read;
         try {
             read = money.parse(text, currency);
@@ -38,8 +40,8 @@ public final class MoneyChecks {
 
     /** Requires that an invalid amount or currency is refused. */
     public static void refuses(MoneyCodec money, String text, String currency) {
-        String call = "parse(" + (text == null ? "null" : "\"" + text + "\"") + ", " + (currency == null ? "null"
-                : "\"" + currency + "\"") + ")";
+        String call = "parse(" + (text == null ? "null" : "\"" + text + "\"") + ", "
+                + (currency == null ? "null" : "\"" + currency + "\"") + ")";
         Money read;
         try {
             read = money.parse(text, currency);
@@ -64,8 +66,8 @@ public final class MoneyChecks {
 
     /** Requires that the fee of a valid amount is exact. */
     public static void fee(MoneyCodec money, long minor, int bps) {
-        BigInteger expected = BigInteger.valueOf(minor).multiply(BigInteger.valueOf(bps))
-                .divide(BigInteger.valueOf(10_000));
+        BigInteger expected =
+                BigInteger.valueOf(minor).multiply(BigInteger.valueOf(bps)).divide(BigInteger.valueOf(10_000));
         Require.equal(
                 "fee",
                 "The result of fee()",
@@ -76,15 +78,15 @@ public final class MoneyChecks {
 
     /** Requires that a valid split loses nothing and rounds as the contract says. */
     public static void split(MoneyCodec money, long total, List<Integer> weights) {
-        List<Money> parts = Returned.list("A split", Money.class, money.split(new Money(total, "USD"),
-                Collections.unmodifiableList(weights)));
+        List<Money> parts = Returned.list(
+                "A split", Money.class, money.split(new Money(total, "USD"), Collections.unmodifiableList(weights)));
         BigInteger sum = BigInteger.ZERO;
         for (Money part : parts) {
             sum = sum.add(BigInteger.valueOf(part.minor()));
             Require.equal("split", "The currency of a part", "USD", part.currency());
         }
-        String what = "split of " + total + " minor units over " + (weights.size() > 8 ? weights.size() + " weights"
-                : weights);
+        String what = "split of " + total + " minor units over "
+                + (weights.size() > 8 ? weights.size() + " weights" : weights);
         Require.equal(
                 "split",
                 "The number of parts of a split",
@@ -111,18 +113,23 @@ public final class MoneyChecks {
                     .divideAndRemainder(BigInteger.valueOf(sum));
             long extra = parts.get(i).minor() - share[0].longValue();
             if (extra != 0 && extra != 1) {
-                throw Violation.of("split", "A part of a split was not its exact share, rounded down or up.",
+                throw Violation.of(
+                        "split",
+                        "A part of a split was not its exact share, rounded down or up.",
                         "Part " + i + " of the " + what + " is " + parts.get(i).minor() + "; its share, rounded down,"
-                        + " is " + share[0] + ".");
+                                + " is " + share[0] + ".");
             }
             long claim = share[1].longValue() * parts.size() - i;
             weakestUp = extra == 1 ? Math.min(weakestUp, claim) : weakestUp;
             strongestDown = extra == 0 ? Math.max(strongestDown, claim) : strongestDown;
         }
         if (weakestUp < strongestDown) {
-            throw Violation.of("split", "The leftover units of a split did not go to the largest fractions, with ties"
-                    + " going to the first.", "The " + what + " is " + parts.stream().map(Money::minor).toList()
-                    + ": a leftover unit went to a smaller fraction, or to a later one of equal fractions.");
+            throw Violation.of(
+                    "split",
+                    "The leftover units of a split did not go to the largest fractions, with ties"
+                            + " going to the first.",
+                    "The " + what + " is " + parts.stream().map(Money::minor).toList()
+                            + ": a leftover unit went to a smaller fraction, or to a later one of equal fractions.");
         }
     }
 }

@@ -37,11 +37,20 @@ public final class Settlement {
 
     private SettlementLine line(String payment, String reference, SettlementLine.Type type, Money gross, long at) {
         long fee = gross.minor() / 40;
-        SettlementLine line = new SettlementLine("line" + lines.size() + "_" + payment, payment, reference, type,
+        SettlementLine line = new SettlementLine(
+                "line" + lines.size() + "_" + payment,
+                payment,
+                reference,
+                type,
                 gross,
-                new Money(fee, gross.currency()), new Money(gross.minor() - fee, gross.currency()), at);
+                new Money(fee, gross.currency()),
+                new Money(gross.minor() - fee, gross.currency()),
+                at);
         lines.add(line);
-        net.merge(gross.currency(), (type == SettlementLine.Type.CHARGE ? 1 : -1) * line.net().minor(), Long::sum);
+        net.merge(
+                gross.currency(),
+                (type == SettlementLine.Type.CHARGE ? 1 : -1) * line.net().minor(),
+                Long::sum);
         return line;
     }
 
@@ -90,8 +99,15 @@ public final class Settlement {
                 line(payment, name, SettlementLine.Type.CHARGE, amount, at);
                 found(name, payment, withCharge(status), 0);
                 if (random.chance(300)) { // a bad line gives nothing back
-                    lines.add(new SettlementLine("back" + name, payment, name, SettlementLine.Type.REFUND, amount,
-                            new Money(1, currency), amount, at + 5));
+                    lines.add(new SettlementLine(
+                            "back" + name,
+                            payment,
+                            name,
+                            SettlementLine.Type.REFUND,
+                            amount,
+                            new Money(1, currency),
+                            amount,
+                            at + 5));
                     found(name, payment, Finding.BAD_LINE, 0);
                 }
             }
@@ -104,16 +120,17 @@ public final class Settlement {
             case 2 -> { // another amount
                 long difference = (random.chance(500) ? 1 : -1) * (1 + random.nextInt(50));
                 order(name, status, amount, lastChange);
-                line(payment, name, SettlementLine.Type.CHARGE, new Money(amount.minor() + difference, currency),
-                        at);
-                found(name, payment, status == OrderStatus.SUCCESS ? Finding.AMOUNT_MISMATCH
-                        : withCharge(status), difference);
+                line(payment, name, SettlementLine.Type.CHARGE, new Money(amount.minor() + difference, currency), at);
+                found(
+                        name,
+                        payment,
+                        status == OrderStatus.SUCCESS ? Finding.AMOUNT_MISMATCH : withCharge(status),
+                        difference);
             }
             case 3 -> { // another currency
                 order(name, status, amount, lastChange);
                 line(payment, name, SettlementLine.Type.CHARGE, new Money(amount.minor() + 7, "EUR"), at);
-                found(name, payment, status == OrderStatus.SUCCESS ? Finding.AMOUNT_MISMATCH
-                        : withCharge(status), 0);
+                found(name, payment, status == OrderStatus.SUCCESS ? Finding.AMOUNT_MISMATCH : withCharge(status), 0);
             }
             case 4 -> { // charged three times; at the same time, the payment's name decides
                 order(name, status, amount, lastChange);
@@ -163,11 +180,17 @@ public final class Settlement {
                 order(name, status, amount, lastChange);
                 Money fee = new Money(3, random.chance(200) ? "EUR" : currency);
                 long wrong = !fee.currency().equals(currency) ? 0 : random.chance(500) ? 1 : -1;
-                SettlementLine bad = new SettlementLine("bad" + name, payment, name, SettlementLine.Type.CHARGE, amount,
+                SettlementLine bad = new SettlementLine(
+                        "bad" + name,
+                        payment,
+                        name,
+                        SettlementLine.Type.CHARGE,
+                        amount,
                         fee,
                         random.nextInt(3) == 0
                                 ? new Money(amount.minor() - 3, "EUR")
-                                : new Money(amount.minor() - 3 + wrong, currency), at);
+                                : new Money(amount.minor() - 3 + wrong, currency),
+                        at);
                 lines.addAll(Collections.nCopies(1 + random.nextInt(2), bad));
                 found(name, payment, Finding.BAD_LINE, 0);
                 if (withoutCharge(status, isOld) != null) {
@@ -177,9 +200,15 @@ public final class Settlement {
             case 10 -> { // two lines of one name that differ
                 order(name, status, amount, lastChange);
                 for (int i = 0; i < 2; i++) {
-                    lines.add(new SettlementLine("twin" + name, payment + i, name, SettlementLine.Type.CHARGE,
-                            amount, new Money(0, currency),
-                            amount, at));
+                    lines.add(new SettlementLine(
+                            "twin" + name,
+                            payment + i,
+                            name,
+                            SettlementLine.Type.CHARGE,
+                            amount,
+                            new Money(0, currency),
+                            amount,
+                            at));
                     found(name, payment + i, Finding.BAD_LINE, 0);
                 }
                 if (withoutCharge(status, isOld) != null) {
@@ -190,8 +219,8 @@ public final class Settlement {
                 order(name, status, amount, lastChange);
                 SettlementLine line = line(payment, name, SettlementLine.Type.CHARGE, amount, at);
                 lines.add(line);
-                lines.add(new SettlementLine(line.lineId(), payment, name, line.type(), line.gross(), line.fee(),
-                        line.net(), at));
+                lines.add(new SettlementLine(
+                        line.lineId(), payment, name, line.type(), line.gross(), line.fee(), line.net(), at));
                 found(name, payment, withCharge(status), 0);
             }
         }
@@ -205,8 +234,8 @@ public final class Settlement {
 
     /** Requires that a solution reports exactly the findings of the stories. */
     public void check(PaymentSolution solution) {
-        Reconciliation found = solution.reconciler().reconcile(Collections.unmodifiableList(ours),
-                Collections.unmodifiableList(lines), CUTOFF);
+        Reconciliation found = solution.reconciler()
+                .reconcile(Collections.unmodifiableList(ours), Collections.unmodifiableList(lines), CUTOFF);
         List<Item> expected = sorted();
         Require.that("API", found != null, "reconcile returned null.");
         List<Item> items = Returned.list("The list of items", Item.class, found.items());
@@ -216,11 +245,14 @@ public final class Settlement {
             if (!wanted.equals(got)) {
                 throw Violation.of(
                         "findings",
-                        i >= expected.size() ? "reconcile reported an item that the rules do not produce, or its items"
-                                + " were not in the required order."
-                                : FixedText.of("The items of a reconciliation differed from those that the rules"
-                                + " produce. The first difference was where a ", expected.get(i).finding().name(),
-                                " item belongs."),
+                        i >= expected.size()
+                                ? "reconcile reported an item that the rules do not produce, or its items"
+                                        + " were not in the required order."
+                                : FixedText.of(
+                                        "The items of a reconciliation differed from those that the rules"
+                                                + " produce. The first difference was where a ",
+                                        expected.get(i).finding().name(),
+                                        " item belongs."),
                         "Item " + i + ": expected " + wanted + ", got " + got + "."
                                 + inputs(i < expected.size() ? expected.get(i) : items.get(i)));
             }
@@ -240,7 +272,11 @@ public final class Settlement {
 
     private String inputs(Item item) {
         return " With the cutoff " + CUTOFF + ", that reference has the orders "
-                + ours.stream().filter(order -> order.orderId().equals(item.reference())).toList() + " and the lines "
-                + lines.stream().filter(line -> line.reference().equals(item.reference())).toList() + ".";
+                + ours.stream()
+                        .filter(order -> order.orderId().equals(item.reference()))
+                        .toList() + " and the lines "
+                + lines.stream()
+                        .filter(line -> line.reference().equals(item.reference()))
+                        .toList() + ".";
     }
 }

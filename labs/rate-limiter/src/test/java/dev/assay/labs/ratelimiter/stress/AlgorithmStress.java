@@ -38,9 +38,15 @@ final class AlgorithmStress {
             if (random.chance(40)) {
                 long amount = Draw.from(random, BAD_AMOUNTS);
                 long time = Draw.from(random, BAD_TIMES);
-                Require.refused("A request for an invalid number of permits", "A request for " + amount + " permits",
-                        IllegalArgumentException.class, () -> limiter.tryAcquire(Definition.MAX_TIME_MS, amount));
-                Require.refused("A request at an invalid time", "A request at " + time, IllegalArgumentException.class,
+                Require.refused(
+                        "A request for an invalid number of permits",
+                        "A request for " + amount + " permits",
+                        IllegalArgumentException.class,
+                        () -> limiter.tryAcquire(Definition.MAX_TIME_MS, amount));
+                Require.refused(
+                        "A request at an invalid time",
+                        "A request at " + time,
+                        IllegalArgumentException.class,
                         () -> limiter.tryAcquire(time, 1));
             }
             return limiter.tryAcquire(now, permits);
@@ -52,7 +58,10 @@ final class AlgorithmStress {
     }
 
     @Test
-    @Check(id = "X1", title = "Five limiters on random parameters and traffic", schedules = 20,
+    @Check(
+            id = "X1",
+            title = "Five limiters on random parameters and traffic",
+            schedules = 20,
             hint = "Count in whole numbers, use the largest time seen so far, and let a rejection change nothing else.")
     void limiters(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -74,7 +83,10 @@ final class AlgorithmStress {
     }
 
     @Test
-    @Check(id = "X2", title = "The leaking bucket on random parameters and traffic", schedules = 15,
+    @Check(
+            id = "X2",
+            title = "The leaking bucket on random parameters and traffic",
+            schedules = 15,
             hint = "A request leaves at max(now, last departure + interval). A dropped request changes only the time.")
     void leakingBucket(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -89,8 +101,11 @@ final class AlgorithmStress {
                 departures.compare(bucket, begin + traffic.nextTime());
                 if (random.chance(40)) {
                     long time = Draw.from(random, BAD_TIMES);
-                    Require.refused("A request at an invalid time", "A request at " + time,
-                            IllegalArgumentException.class, () -> bucket.offer(time));
+                    Require.refused(
+                            "A request at an invalid time",
+                            "A request at " + time,
+                            IllegalArgumentException.class,
+                            () -> bucket.offer(time));
                 }
             }
         });
@@ -100,7 +115,10 @@ final class AlgorithmStress {
     private record Admitted(Limiter limiter, long atMs) {}
 
     @Test
-    @Check(id = "X3", title = "The keyed limiter on random keys and traffic", schedules = 20,
+    @Check(
+            id = "X3",
+            title = "The keyed limiter on random keys and traffic",
+            schedules = 20,
             hint = "Only an admission keeps a key alive. Every call moves the time, and a key's limiter gets the "
                     + "largest time seen so far.")
     void keyed(RateLimiterSolution solution, Schedules schedules) {
@@ -125,7 +143,9 @@ final class AlgorithmStress {
                 Decision expected = model.tryAcquire(seen, permits);
                 Decision actual = withInvalidCalls((now, count) -> keyed.tryAcquire(key, now, count), random)
                         .tryAcquire(time, permits);
-                Require.that("keys", expected instanceof Allowed ? expected.equals(actual) : actual instanceof Rejected,
+                Require.that(
+                        "keys",
+                        expected instanceof Allowed ? expected.equals(actual) : actual instanceof Rejected,
                         "A key got the answer of another limiter than its own.",
                         "With fixed windows of " + limit + " in " + window + " ms and an idle time of " + idle
                                 + " ms, tryAcquire(\"" + key + "\", " + time + ", " + permits + ") must "
@@ -140,7 +160,9 @@ final class AlgorithmStress {
     }
 
     @Test
-    @Check(id = "X4", title = "Invalid parameters, and the cost of calls in time and memory",
+    @Check(
+            id = "X4",
+            title = "Invalid parameters, and the cost of calls in time and memory",
             hint = "Check every parameter against its range. Compute across a gap instead of stepping through it, and "
                     + "drop what is out of date.")
     void costs(RateLimiterSolution solution, Schedules schedules) {

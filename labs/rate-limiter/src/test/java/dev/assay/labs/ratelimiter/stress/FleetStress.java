@@ -38,7 +38,10 @@ final class FleetStress {
     private static final long MICROS_PER_MILLI = 1_000;
 
     @Test
-    @Check(id = "X10", title = "Shared limits answer one request after another as the algorithm does", schedules = 10,
+    @Check(
+            id = "X10",
+            title = "Shared limits answer one request after another as the algorithm does",
+            schedules = 10,
             hint = "Use the store's clock, count the cost, and let a rejection consume nothing.")
     void oneByOne(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> SharedRules.compareOneByOne(
@@ -46,7 +49,10 @@ final class FleetStress {
     }
 
     @Test
-    @Check(id = "X11", title = "Machines with skewed clocks race, lose calls and die", schedules = 25,
+    @Check(
+            id = "X11",
+            title = "Machines with skewed clocks race, lose calls and die",
+            schedules = 25,
             hint = "Read, decide, write and set the expiry in one script, by the store's clock. Members of a log need "
                     + "names that are unique across machines and restarts.")
     void races(RateLimiterSolution solution, Schedules schedules) {
@@ -56,23 +62,33 @@ final class FleetStress {
             long skew = Draw.oneOf(random, 0L, window / 2);
             int machines = 1 + random.nextInt(3);
             FaultSwarm faults = new FaultSwarm(schedule).on("counters", 200, FAULTS);
-            World world = new World(World.Setup.quiet(schedule, solution.getClass().getPackageName())
-                    .withLatency(Latency.millis(1, Draw.oneOf(random, 1, 8)))
-                    .withFaults(faults));
+            World world =
+                    new World(World.Setup.quiet(schedule, solution.getClass().getPackageName())
+                            .withLatency(Latency.millis(1, Draw.oneOf(random, 1, 8)))
+                            .withFaults(faults));
             Fleet fleet = new Fleet(solution, solution.rules(), world, machines, _ -> random.nextLong(-skew, skew + 1));
             if (random.chance(150)) {
                 fleet.store().isDown(window, 2 * window);
             }
             List<Rule> rules = Stream.of("api", "web")
                     .limit(1 + random.nextInt(2))
-                    .map(domain -> new Rule(domain, List.of(new Descriptor("user", null)),
-                            Draw.oneOf(random, Algorithm.values()), 1 + random.nextInt(5), window))
+                    .map(domain -> new Rule(
+                            domain,
+                            List.of(new Descriptor("user", null)),
+                            Draw.oneOf(random, Algorithm.values()),
+                            1 + random.nextInt(5),
+                            window))
                     .toList();
             SharedRequests requests = new SharedRequests(fleet, rules);
             ClientMoves moves = ClientMoves.unattended();
             for (int i = 0; i < 6; i++) {
-                requests.offer(moves, "request " + i, random.nextInt(machines), Draw.from(random, rules),
-                        Draw.oneOf(random, "a", "a", "a", "b"), Draw.oneOf(random, 1, 1, 1, 2, 3));
+                requests.offer(
+                        moves,
+                        "request " + i,
+                        random.nextInt(machines),
+                        Draw.from(random, rules),
+                        Draw.oneOf(random, "a", "a", "a", "b"),
+                        Draw.oneOf(random, 1, 1, 1, 2, 3));
             }
             faults.start();
             for (int step = 0; step < 40; step++) {
@@ -97,7 +113,9 @@ final class FleetStress {
     }
 
     @Test
-    @Check(id = "X12", title = "Edge regions under delays, duplicates, reordering, losses and partitions",
+    @Check(
+            id = "X12",
+            title = "Edge regions under delays, duplicates, reordering, losses and partitions",
             schedules = 13,
             hint = "Send absolute counts with their window, merge them by maximum, and let the clock end a window.")
     void edge(RateLimiterSolution solution, Schedules schedules) {
@@ -139,7 +157,9 @@ final class FleetStress {
     }
 
     @Test
-    @Check(id = "X13", title = "Edge regions under heavy traffic with new keys in every window",
+    @Check(
+            id = "X13",
+            title = "Edge regions under heavy traffic with new keys in every window",
             hint = "One message per peer and interval is enough, and old windows must be forgotten.")
     void economy(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

@@ -47,8 +47,12 @@ final class RuleStress {
                 .limit(random.nextInt(4))
                 .map(key -> new Descriptor(key, random.chance(600) ? null : Draw.from(random, values)))
                 .toList();
-        return new Rule(Draw.oneOf(random, "api", "api", "api", "API"), descriptors,
-                Draw.oneOf(random, Algorithm.values()), Draw.oneOf(random, 1, 11), Draw.oneOf(random, 1, 11));
+        return new Rule(
+                Draw.oneOf(random, "api", "api", "api", "API"),
+                descriptors,
+                Draw.oneOf(random, Algorithm.values()),
+                Draw.oneOf(random, 1, 11),
+                Draw.oneOf(random, 1, 11));
     }
 
     private static List<Rule> rules(RandomStream random, List<String> values, int count) {
@@ -56,18 +60,27 @@ final class RuleStress {
     }
 
     private static boolean fits(Rule rule, Request request) {
-        return rule.domain().equals(request.domain()) && rule.descriptors().stream().allMatch(wanted ->
-                request.attributes().containsKey(wanted.key())
-                        && (wanted.value() == null || wanted.value().equals(request.attributes().get(wanted.key()))));
+        return rule.domain().equals(request.domain())
+                && rule.descriptors().stream()
+                        .allMatch(wanted -> request.attributes().containsKey(wanted.key())
+                                && (wanted.value() == null
+                                        || wanted.value()
+                                                .equals(request.attributes().get(wanted.key()))));
     }
 
     @Test
-    @Check(id = "X5", title = "Random requests are matched against random rules", schedules = 30,
+    @Check(
+            id = "X5",
+            title = "Random requests are matched against random rules",
+            schedules = 30,
             hint = "More descriptors win, then more exact values, then the earlier rule. Every named attribute must be "
                     + "present, and case matters.")
     void matching(RateLimiterSolution solution, Schedules schedules) {
-        Comparator<Rule> specificity = Comparator.<Rule>comparingInt(rule -> rule.descriptors().size())
-                .thenComparingLong(rule -> rule.descriptors().stream().filter(one -> one.value() != null).count());
+        Comparator<Rule> specificity = Comparator.<Rule>comparingInt(
+                        rule -> rule.descriptors().size())
+                .thenComparingLong(rule -> rule.descriptors().stream()
+                        .filter(one -> one.value() != null)
+                        .count());
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("rules");
             RuleMatcher matcher = solution.rules();
@@ -80,13 +93,19 @@ final class RuleStress {
                         .forEach(key -> attributes.put(key, Draw.from(random, values)));
                 Request request = new Request("api", attributes, 1);
                 Optional<Rule> match = matcher.match(rules, request);
-                List<Rule> fitting = rules.stream().filter(rule -> fits(rule, request)).toList();
+                List<Rule> fitting =
+                        rules.stream().filter(rule -> fits(rule, request)).toList();
                 int at = match.map(fitting::indexOf).orElse(-1);
-                boolean isBest = at >= 0 && IntStream.range(0, fitting.size()).allMatch(other ->
-                        specificity.compare(fitting.get(at), fitting.get(other)) >= (other < at ? 1 : 0));
+                boolean isBest = at >= 0
+                        && IntStream.range(0, fitting.size())
+                                .allMatch(other -> specificity.compare(fitting.get(at), fitting.get(other))
+                                        >= (other < at ? 1 : 0));
                 if (fitting.isEmpty() ? match.isPresent() : !isBest) {
-                    throw Violation.of("rule", "The match was not the most specific rule that fits.",
-                            "For " + request + " the match is " + match.map(Rule::toString).orElse("empty")
+                    throw Violation.of(
+                            "rule",
+                            "The match was not the most specific rule that fits.",
+                            "For " + request + " the match is "
+                                    + match.map(Rule::toString).orElse("empty")
                                     + ", which is not the best of the rules that fit: " + fitting + ".");
                 }
             }
@@ -97,7 +116,10 @@ final class RuleStress {
     private record Caller(Rule rule, List<String> values) {}
 
     @Test
-    @Check(id = "X6", title = "Counter keys of random rules and similar callers", schedules = 13,
+    @Check(
+            id = "X6",
+            title = "Counter keys of random rules and similar callers",
+            schedules = 13,
             hint = "The key must tell apart every field of the rule and every named value, and depend on nothing else. "
                     + "Any separator can also occur inside a value.")
     void counterKeys(RateLimiterSolution solution, Schedules schedules) {
@@ -110,27 +132,38 @@ final class RuleStress {
                     : List.of("", "x", separator, "x" + separator, separator + "x", "x" + separator + "x");
             List<Rule> rules = new ArrayList<>(rules(random, values, 3));
             Rule base = rules.getFirst();
-            List<Descriptor> anyValue =
-                    base.descriptors().stream().map(one -> new Descriptor(one.key(), null)).toList();
+            List<Descriptor> anyValue = base.descriptors().stream()
+                    .map(one -> new Descriptor(one.key(), null))
+                    .toList();
             rules.add(new Rule(base.domain(), anyValue, base.algorithm(), base.limit(), base.windowMs()));
-            rules.add(new Rule(Draw.oneOf(random, base.domain(), "web"), base.descriptors(),
-                    Draw.oneOf(random, Algorithm.values()), Draw.oneOf(random, 1, 11), Draw.oneOf(random, 1, 11)));
+            rules.add(new Rule(
+                    Draw.oneOf(random, base.domain(), "web"),
+                    base.descriptors(),
+                    Draw.oneOf(random, Algorithm.values()),
+                    Draw.oneOf(random, 1, 11),
+                    Draw.oneOf(random, 1, 11)));
             Map<String, Caller> callers = new HashMap<>();
             for (int i = 0; i < 80; i++) {
                 Rule rule = Draw.from(random, rules);
                 Map<String, String> attributes = new LinkedHashMap<>();
-                rule.descriptors().forEach(one ->
-                        attributes.put(one.key(), one.value() == null ? Draw.from(random, values) : one.value()));
+                rule.descriptors()
+                        .forEach(one -> attributes.put(
+                                one.key(), one.value() == null ? Draw.from(random, values) : one.value()));
                 Caller caller = new Caller(rule, List.copyOf(attributes.values()));
                 String key = matcher.counterKey(rules, rule, new Request(rule.domain(), attributes, 1));
                 Require.that("key", key != null, "The counter's key is null.");
                 Caller other = callers.computeIfAbsent(key, _ -> caller);
                 if (!caller.equals(other)) {
-                    throw Violation.of("key", "Two different callers got the same counter key.",
+                    throw Violation.of(
+                            "key",
+                            "Two different callers got the same counter key.",
                             (caller + " and " + other + " share the counter " + key + ".").replace("\0", "\\0"));
                 }
                 attributes.put("agent", "curl");
-                Require.equal("key", "The key with another cost, one more attribute and no other rules", key,
+                Require.equal(
+                        "key",
+                        "The key with another cost, one more attribute and no other rules",
+                        key,
                         matcher.counterKey(List.of(rule), rule, new Request(rule.domain(), attributes, 2)));
             }
         });
@@ -140,7 +173,8 @@ final class RuleStress {
         long belowOne = Draw.oneOf(random, 0L, -1L);
         List<Descriptor> repeated = Draw.shuffled(
                 random, List.of(new Descriptor("user", "x"), new Descriptor("ip", null), new Descriptor("user", null)));
-        return Draw.oneOf(random,
+        return Draw.oneOf(
+                random,
                 new Rule("", List.of(), Algorithm.FIXED_WINDOW, 1, 1),
                 new Rule("api", repeated, Algorithm.FIXED_WINDOW, 1, 1),
                 new Rule("api", List.of(), Algorithm.SLIDING_LOG, belowOne, 1),
@@ -148,7 +182,10 @@ final class RuleStress {
     }
 
     @Test
-    @Check(id = "X7", title = "The rule cache sees valid lists, invalid lists and outages", schedules = 10,
+    @Check(
+            id = "X7",
+            title = "The rule cache sees valid lists, invalid lists and outages",
+            schedules = 10,
             hint = "run() loads at once and never ends. It keeps the old rules unless a whole list is valid.")
     void cache(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -178,11 +215,18 @@ final class RuleStress {
                 }
                 world.runFor(refresh + 120);
                 inForce = isValid ? next : inForce;
-                Require.equal("rules", "current() after a refresh",
+                Require.equal(
+                        "rules",
+                        "current() after a refresh",
                         "With a refresh every " + refresh + " ms, current() " + (refresh + 120)
-                                + " ms after the source offered " + next, inForce, cache.current());
+                                + " ms after the source offered " + next,
+                        inForce,
+                        cache.current());
                 Request request = new Request("api", Map.of("user", "u"), 1);
-                Require.equal("rules", "The limit in force", matcher.match(inForce, request).map(Rule::limit),
+                Require.equal(
+                        "rules",
+                        "The limit in force",
+                        matcher.match(inForce, request).map(Rule::limit),
                         cache.limit());
             }
             cache.requireFewLoads();
@@ -190,7 +234,10 @@ final class RuleStress {
     }
 
     @Test
-    @Check(id = "X8", title = "HTTP responses to random verdicts", schedules = 30,
+    @Check(
+            id = "X8",
+            title = "HTTP responses to random verdicts",
+            schedules = 30,
             hint = "Send exactly the headers that HttpGate lists for the verdict, and round waits up to whole seconds.")
     void http(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -215,12 +262,19 @@ final class RuleStress {
                 List.of("X-RateLimit-Limit", "X-RateLimit-Remaining", "Retry-After", "X-RateLimit-Retry-After");
         Map<String, String> headers = new TreeMap<>();
         IntStream.range(0, values.length).forEach(i -> headers.put(names.get(i), Long.toString(values[i])));
-        Require.equal("http", "The response", "The response to " + verdict + (rule.isEmpty() ? " without a rule" : ""),
-                new Response(status, headers), gate.respond(rule, verdict));
+        Require.equal(
+                "http",
+                "The response",
+                "The response to " + verdict + (rule.isEmpty() ? " without a rule" : ""),
+                new Response(status, headers),
+                gate.respond(rule, verdict));
     }
 
     @Test
-    @Check(id = "X9", title = "Retry delays for random spans and attempts", schedules = 10,
+    @Check(
+            id = "X9",
+            title = "Retry delays for random spans and attempts",
+            schedules = 10,
             hint = "Draw uniformly from 0 to min(cap, base * 2^attempt), both included, and mind the overflow.")
     void retries(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -233,9 +287,12 @@ final class RuleStress {
             RetryPolicy policy = solution.retryPolicy(base, cap, maxAttempts);
             for (int tried = maxAttempts - 1; tried <= maxAttempts + 1; tried++) {
                 OptionalLong asked = Draw.oneOf(random, OptionalLong.empty(), OptionalLong.of(10));
-                Require.equal("retry", "Whether there is another try",
+                Require.equal(
+                        "retry",
+                        "Whether there is another try",
                         "With maxAttempts " + maxAttempts + ", whether attempt " + tried + " gets a delay",
-                        tried < maxAttempts, policy.nextDelayMs(tried, asked, random).isPresent());
+                        tried < maxAttempts,
+                        policy.nextDelayMs(tried, asked, random).isPresent());
             }
         });
     }

@@ -11,9 +11,7 @@ public record Asked(String caller, long cost, dev.assay.simulator.service.Reques
     }
 
     long ended() {
-        return check.isAnswered()
-                ? (check.endedNanos() + NANOS_PER_MILLI - 1) / NANOS_PER_MILLI
-                : Long.MAX_VALUE / 2;
+        return check.isAnswered() ? (check.endedNanos() + NANOS_PER_MILLI - 1) / NANOS_PER_MILLI : Long.MAX_VALUE / 2;
     }
 
     boolean isRunning() {

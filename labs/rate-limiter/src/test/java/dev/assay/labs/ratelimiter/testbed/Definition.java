@@ -79,7 +79,9 @@ public abstract class Definition implements Limiter {
         Traffic traffic = new Traffic(schedule, window, costs ? Math.min(limit + 2, MAX_AMOUNT) : 1, backPermille);
         long begin = Draw.oneOf(schedule.stream("begin"), 0L, 0L, TODAY_MS, MAX_TIME_MS - 20 * window);
         for (int i = 0; i < requests; i++) {
-            compare(limiter, Math.min(MAX_TIME_MS, begin / window * window + traffic.nextTime()),
+            compare(
+                    limiter,
+                    Math.min(MAX_TIME_MS, begin / window * window + traffic.nextTime()),
                     traffic.nextPermits());
         }
     }
@@ -94,7 +96,10 @@ public abstract class Definition implements Limiter {
             require("decision", allows(seen, permits), call, " allowed a request that it had to reject.");
             passes.add(new Pass(seen, permits));
             long left = allowed.remaining();
-            require("remaining", left == 0 || (left > 0 && allows(seen, left)), call,
+            require(
+                    "remaining",
+                    left == 0 || (left > 0 && allows(seen, left)),
+                    call,
                     " reported a number of remaining permits that it could not allow at that moment.");
             require("remaining", !allows(seen, left + 1), call, " reported fewer remaining permits than it had.");
         } else if (decision instanceof Rejected rejected) {
@@ -107,15 +112,27 @@ public abstract class Definition implements Limiter {
 
     private void requireHonest(Call call, long retry) {
         if (call.permits() > limit) {
-            require("retry-after", retry == Rejected.NEVER, call,
+            require(
+                    "retry-after",
+                    retry == Rejected.NEVER,
+                    call,
                     " did not answer NEVER to a request for more than its limit.");
             return;
         }
-        require("retry-after", retry >= 1 && retry < Long.MAX_VALUE / 2, call,
+        require(
+                "retry-after",
+                retry >= 1 && retry < Long.MAX_VALUE / 2,
+                call,
                 " gave a retry time below 1 ms, or NEVER, for a request that would be allowed later.");
-        require("retry-after", allows(seen + retry, call.permits()), call,
+        require(
+                "retry-after",
+                allows(seen + retry, call.permits()),
+                call,
                 " gave a retry time that was too short: the request would be rejected again.");
-        require("retry-after", !allows(seen + retry - 1, call.permits()), call,
+        require(
+                "retry-after",
+                !allows(seen + retry - 1, call.permits()),
+                call,
                 " gave a retry time that was too long: the request would be allowed earlier.");
     }
 
@@ -127,9 +144,12 @@ public abstract class Definition implements Limiter {
         List<String> latest = passes.subList(Math.max(0, passes.size() - MAX_PASSES_SHOWN), passes.size()).stream()
                 .map(pass -> pass.permits() + " at " + pass.time())
                 .toList();
-        throw Violation.of(rule, statement, statement + " With " + name + ", tryAcquire(" + call.time() + ", "
-                + call.permits() + ") returns " + call.decision() + ". The largest time so far is " + seen
-                + ", and the latest admissions are " + latest + ".");
+        throw Violation.of(
+                rule,
+                statement,
+                statement + " With " + name + ", tryAcquire(" + call.time() + ", "
+                        + call.permits() + ") returns " + call.decision() + ". The largest time so far is " + seen
+                        + ", and the latest admissions are " + latest + ".");
     }
 
     /** The definition itself as a limiter, for tests in which it is not the limiter that is examined. */
@@ -155,7 +175,8 @@ public abstract class Definition implements Limiter {
                 long sum = permits;
                 for (int i = passes.size() - 1; i >= 0; i--) {
                     sum += passes.get(i).permits();
-                    if (Math.ceilDiv((sum - capacity) * period, tokens) > time - passes.get(i).time()) {
+                    if (Math.ceilDiv((sum - capacity) * period, tokens)
+                            > time - passes.get(i).time()) {
                         return false;
                     }
                 }
@@ -166,8 +187,7 @@ public abstract class Definition implements Limiter {
 
     /** A fixed window of so many milliseconds. */
     public static Definition fixedWindow(long limit, long window) {
-        return new Definition(
-                "A fixed window", "fixed windows of " + limit + " in " + window + " ms", limit, window) {
+        return new Definition("A fixed window", "fixed windows of " + limit + " in " + window + " ms", limit, window) {
             @Override
             boolean allows(List<Pass> passes, long time, long permits) {
                 return sum(passes, time / window * window, time) + permits <= limit;
@@ -177,8 +197,7 @@ public abstract class Definition implements Limiter {
 
     /** A sliding log of so many milliseconds. */
     public static Definition slidingLog(long limit, long window) {
-        return new Definition(
-                "A sliding log", "a sliding log of " + limit + " in " + window + " ms", limit, window) {
+        return new Definition("A sliding log", "a sliding log of " + limit + " in " + window + " ms", limit, window) {
             @Override
             boolean allows(List<Pass> passes, long time, long permits) {
                 return sum(passes, time - window + 1, time) + permits <= limit;

@@ -74,18 +74,23 @@ public final class EdgeMonitor {
         }
         boolean admitted = regions.admits(region, key);
         if (admitted) {
-            Require.that("limit", own < limit,
+            Require.that(
+                    "limit",
+                    own < limit,
                     "A region by itself admitted more requests in one window than the limit.",
-                    "A region admits " + (own + 1) + " requests by itself in one window; the limit is " + limit
-                            + ".");
-            Require.that("fresh", known < limit,
+                    "A region admits " + (own + 1) + " requests by itself in one window; the limit is " + limit + ".");
+            Require.that(
+                    "fresh",
+                    known < limit,
                     "A region admitted a request although the limit had been reached so long before that it had "
                             + "to know.",
                     "A region admits a request, although " + known + " of " + limit
                             + " were admitted in this window so long ago that it must have been told.");
             admissions.add(new Admission(now, region, key));
         } else {
-            Require.that("justified", all >= limit,
+            Require.that(
+                    "justified",
+                    all >= limit,
                     "A region rejected a request although all regions together had admitted fewer than the limit "
                             + "in this window.",
                     "A region rejects a request, although only " + all + " of " + limit
@@ -97,7 +102,9 @@ public final class EdgeMonitor {
     /** Requires at most three messages per interval and peer so far, with a few to spare. */
     public void requireFewMessages() {
         long most = Arrays.stream(sent).flatMapToLong(Arrays::stream).max().orElse(0);
-        Require.that("messages", most <= 3 * (now() / syncMs) + 10,
+        Require.that(
+                "messages",
+                most <= 3 * (now() / syncMs) + 10,
                 "A region sent a peer more than three messages per sync interval.",
                 "In " + now() / syncMs + " sync intervals a region sent " + most
                         + " messages to one peer; at most three an interval are allowed.");
@@ -110,7 +117,9 @@ public final class EdgeMonitor {
 
     /** Requires that region 0 keeps at most four windows, given its {@link #slots} at the end of the first. */
     public void requireMemoryWithin(long slotsOfOneWindow) {
-        Require.that("memory", slots() <= 4 * slotsOfOneWindow + 100,
+        Require.that(
+                "memory",
+                slots() <= 4 * slotsOfOneWindow + 100,
                 "After many windows a region kept more than four times as much as in the first.");
     }
 

@@ -15,7 +15,10 @@ public final class Jitter {
     public static void requireUniform(
             RateLimiterSolution solution, RandomStream random, long base, long cap, int attempt) {
         RetryPolicy policy = solution.retryPolicy(base, cap, 1_000);
-        long span = BigInteger.valueOf(base).shiftLeft(attempt).min(BigInteger.valueOf(cap)).longValueExact();
+        long span = BigInteger.valueOf(base)
+                .shiftLeft(attempt)
+                .min(BigInteger.valueOf(cap))
+                .longValueExact();
         String what = "After " + attempt + " failed tries, from " + base + " ms up to " + cap + " ms";
         int tries = attempt == 5 || span < 10 ? 2_000 : 400;
         double sum = 0;
@@ -25,7 +28,9 @@ public final class Jitter {
             long asked = i % 2 == 0 ? 0 : 30_000;
             OptionalLong retryAfter = asked == 0 ? OptionalLong.empty() : OptionalLong.of(asked);
             long delay = policy.nextDelayMs(attempt, retryAfter, random).orElse(-1);
-            Require.that("retry", delay >= asked && delay <= asked + span,
+            Require.that(
+                    "retry",
+                    delay >= asked && delay <= asked + span,
                     "A delay was missing, or was outside the range from the server's wait to that wait plus the span.",
                     what + (asked == 0 ? "" : ", and asked to wait 30 s") + ", the delay is " + delay
                             + " ms; it must be between " + asked + " and " + (asked + span) + ".");
@@ -35,7 +40,8 @@ public final class Jitter {
         }
         // Either tolerance is more than seven standard deviations of the mean.
         double mean = sum / tries / span;
-        Require.that("retry",
+        Require.that(
+                "retry",
                 Math.abs(mean - 0.5) <= (tries == 2_000 && span >= 10 ? 0.06 : 0.12)
                         && least <= span / 10
                         && most >= span - span / 10,

@@ -25,8 +25,8 @@ public final class RunningCache {
     /** Starts a cache, whose source has the given rules at first. */
     public RunningCache(
             RateLimiterSolution solution, RuleMatcher matcher, Schedule schedule, List<Rule> first, long refreshMs) {
-        this.world = new World(
-                World.Setup.quiet(schedule, solution.getClass().getPackageName()).withLatency(Latency.millis(1, 20)));
+        this.world = new World(World.Setup.quiet(schedule, solution.getClass().getPackageName())
+                .withLatency(Latency.millis(1, 20)));
         this.source = new SimulatedRules(world, first);
         this.refreshMs = refreshMs;
         Instance instance = world.instance("gate");
@@ -60,7 +60,9 @@ public final class RunningCache {
     /** Requires at most one load per refresh interval. */
     public void requireFewLoads() {
         int loads = world.calls().size();
-        Require.that("calls", loads <= world.nowMillis() / refreshMs + 2,
+        Require.that(
+                "calls",
+                loads <= world.nowMillis() / refreshMs + 2,
                 "The rules were loaded more often than once per refresh interval.",
                 "In " + world.nowMillis() + " ms, with a refresh interval of " + refreshMs
                         + " ms, the rules were loaded " + loads + " times.");

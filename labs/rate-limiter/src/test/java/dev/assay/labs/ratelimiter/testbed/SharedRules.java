@@ -32,7 +32,8 @@ public final class SharedRules {
     /** Requires that a check has ended with a verdict. */
     public static void requireAnswered(Asked asked) {
         if (!asked.check().isAnswered()) {
-            throw Violation.of("answer",
+            throw Violation.of(
+                    "answer",
                     "A check ended with an exception, or did not end. Its caller must always get a verdict.",
                     "A check ends without an answer (" + asked.check().state() + "): its caller must get a verdict.");
         }
@@ -63,7 +64,9 @@ public final class SharedRules {
                         sum += other.cost();
                     }
                 }
-                Require.that("limit", sum <= rule.limit(),
+                Require.that(
+                        "limit",
+                        sum <= rule.limit(),
                         "More permits passed for one caller in one window than the limit.",
                         "In one window of " + length + " ms, " + sum + " permits passed for one caller; the limit is "
                                 + rule.limit() + ".");
@@ -86,10 +89,12 @@ public final class SharedRules {
                     }
                     most = Math.max(most, sum);
                 }
-                Require.that("justified", most + one.cost() > rule.limit(),
+                Require.that(
+                        "justified",
+                        most + one.cost() > rule.limit(),
                         "A request was rejected although its permits were still available.",
-                        "A request for " + one.cost() + " was rejected although at most " + most + " of "
-                                + rule.limit() + " permits were taken.");
+                        "A request for " + one.cost() + " was rejected although at most " + most + " of " + rule.limit()
+                                + " permits were taken.");
             }
         }
     }
@@ -102,7 +107,9 @@ public final class SharedRules {
             for (long at = asked.began(); at <= asked.ended(); at++) {
                 fits |= retry == (at / rule.windowMs() + 1) * rule.windowMs() - at;
             }
-            Require.that("retry-after", fits,
+            Require.that(
+                    "retry-after",
+                    fits,
                     "The retry time of a rejected request did not lead to the end of the store's window.",
                     "A request was rejected " + asked.began() % rule.windowMs() + " ms into a window of "
                             + rule.windowMs() + " ms and told to come again after " + retry + " ms.");
@@ -113,9 +120,11 @@ public final class SharedRules {
     public static void requireFailsOpen(Asked asked) {
         Verdict verdict = asked.check().result();
         long took = asked.check().endedNanos() - asked.check().beganNanos();
-        Require.that("slow", took <= 60 * NANOS_PER_MILLI, "A check took longer than one timeout of the store.",
-                "A check took " + took / NANOS_PER_MILLI
-                        + " ms, while an answer of the store takes 50 ms at most.");
+        Require.that(
+                "slow",
+                took <= 60 * NANOS_PER_MILLI,
+                "A check took longer than one timeout of the store.",
+                "A check took " + took / NANOS_PER_MILLI + " ms, while an answer of the store takes 50 ms at most.");
         // An answer takes at most 20 ms; a check of 50 ms had none.
         boolean hadNoAnswer = took >= 50 * NANOS_PER_MILLI;
         Require.that(
@@ -139,14 +148,21 @@ public final class SharedRules {
 
     /** Requires that so many checks have made at most as many calls. */
     public static void requireOneRoundTrip(World world, int checks) {
-        Require.that("calls", world.calls().size() <= checks, "A check made more than one round trip to the store.",
+        Require.that(
+                "calls",
+                world.calls().size() <= checks,
+                "A check made more than one round trip to the store.",
                 checks + " checks made " + world.calls().size() + " calls of the store.");
     }
 
     /** Requires an empty store; call it two windows after the last request. */
     public static void requireNothingLeft(Fleet fleet) {
-        Require.that("left", fleet.store().size() == 0, "Two windows after the last request, the store still had keys.",
-                "Two windows after the last request, the store still has " + fleet.store().size() + " keys.");
+        Require.that(
+                "left",
+                fleet.store().size() == 0,
+                "Two windows after the last request, the store still had keys.",
+                "Two windows after the last request, the store still has "
+                        + fleet.store().size() + " keys.");
     }
 
     /**
@@ -165,9 +181,11 @@ public final class SharedRules {
         Fleet fleet = new Fleet(solution, matcher, world, 2);
         Limiter together = (now, permits) -> {
             world.runFor(now - world.nowMillis());
-            Asked asked = new Asked("u", permits,
-                    fleet.check(random.nextInt(2), List.of(rule), rule,
-                            new Request("api", Map.of("user", "u"), permits)));
+            Asked asked = new Asked(
+                    "u",
+                    permits,
+                    fleet.check(
+                            random.nextInt(2), List.of(rule), rule, new Request("api", Map.of("user", "u"), permits)));
             world.runFor(0);
             requireAnswered(asked);
             Verdict verdict = asked.check().result();

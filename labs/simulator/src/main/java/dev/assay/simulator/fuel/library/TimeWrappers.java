@@ -61,7 +61,12 @@ public final class TimeWrappers {
 
         @Override
         public String toString() {
-            return new StringBuilder("OffsetClock[").append(base).append(',').append(offset).append(']').toString();
+            return new StringBuilder("OffsetClock[")
+                    .append(base)
+                    .append(',')
+                    .append(offset)
+                    .append(']')
+                    .toString();
         }
     }
 }
