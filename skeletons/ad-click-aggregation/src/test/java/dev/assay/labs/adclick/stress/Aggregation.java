@@ -44,9 +44,12 @@ final class Aggregation {
     }
 
     @Test
-    @Check(id = "X1", title = "Random logs under random settings, with snapshots", schedules = 8,
+    @Check(
+            id = "X1",
+            title = "Random logs under random settings, with snapshots",
+            schedules = 8,
             hint = "Follow the rules of ClickAggregator in their order. A snapshot is a copy of everything that"
-            + " accept() looks at.")
+                    + " accept() looks at.")
     void aggregator(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("log");
@@ -57,8 +60,8 @@ final class Aggregation {
             Oracle oracle = new Oracle(config, log);
             boolean restarts = random.chance(500);
             ClickAggregator aggregator = solution.aggregator(config, partition);
-            Require.equal("watermark", "The watermark before the first record", Long.MIN_VALUE,
-                    aggregator.watermarkMs());
+            Require.equal(
+                    "watermark", "The watermark before the first record", Long.MIN_VALUE, aggregator.watermarkMs());
             for (int i = 0; i < log.size(); i++) {
                 String where = log.get(i) + " with " + config;
                 if (restarts && random.chance(150)) {
@@ -72,50 +75,63 @@ final class Aggregation {
                     requireRecordsChecked(aggregator, log.get(i - 1));
                 }
                 Compared.effect(where, aggregator.accept(log.get(i)), oracle.verdict(i), oracle.results(i));
-                Require.equal("watermark", "The watermark", "The watermark after " + where, oracle.watermark(i),
+                Require.equal(
+                        "watermark",
+                        "The watermark",
+                        "The watermark after " + where,
+                        oracle.watermark(i),
                         aggregator.watermarkMs());
                 if (i % 50 == 0) {
                     long size = StateSize.of(aggregator.snapshot());
                     long bound = oracle.stateBound(i);
-                    Require.that("state", size <= bound, "A snapshot held more elements than the contract allows.",
+                    Require.that(
+                            "state",
+                            size <= bound,
+                            "A snapshot held more elements than the contract allows.",
                             "After " + where + " the snapshot holds " + size + " elements; " + bound + " are allowed.");
                 }
             }
             refused("aggregator() with a null configuration", () -> solution.aggregator(null, 0));
             refused("aggregator() for the partition -1", () -> solution.aggregator(config, -1));
             refused("restored() from null", () -> solution.restored(config, 0, null));
-            refused("restored() from a record that is no snapshot", () ->
-                    solution.restored(config, 0, new Heartbeat(1)));
+            refused(
+                    "restored() from a record that is no snapshot",
+                    () -> solution.restored(config, 0, new Heartbeat(1)));
         });
     }
 
     private static void requireRecordsChecked(ClickAggregator aggregator, LogEntry<LogEvent> last) {
         refused("accept(null)", () -> aggregator.accept(null));
         refused("accept() of the previous record again", () -> aggregator.accept(last));
-        refused("accept() of a record of another partition", () ->
-                aggregator.accept(new LogEntry<>(last.partition() + 1, last.offset() + 1, null, last.value(),
-                last.timestamp())));
+        refused(
+                "accept() of a record of another partition",
+                () -> aggregator.accept(
+                        new LogEntry<>(last.partition() + 1, last.offset() + 1, null, last.value(), last.timestamp())));
     }
 
     @Test
-    @Check(id = "X2", title = "The cost of a record when many impressions are remembered",
+    @Check(
+            id = "X2",
+            title = "The cost of a record when many impressions are remembered",
             hint = "Keep the impressions in the order in which they expire, and look only at the oldest.")
     void cost(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             int many = 1_200 + schedule.stream("size").nextInt(300);
             Work few = cost(solution, 20);
             double ratio = cost(solution, many).stepsPerStepOf(few);
-            Require.that("cost", !few.isCounted() || ratio <= 8,
+            Require.that(
+                    "cost",
+                    !few.isCounted() || ratio <= 8,
                     "A record became much more expensive when more impressions were remembered.",
                     "A record costs " + Math.round(ratio) + " times as much with " + many + " remembered impressions"
-                    + " as with 20.");
+                            + " as with 20.");
         });
     }
 
     /** One click a second, and a horizon of so many seconds. */
     private static Work cost(AdClickSolution solution, int remembered) {
-        ClickAggregator aggregator = solution.aggregator(new AdConfig(20_000, 0, 0, 0, remembered * 1_000L, List.of()),
-                0);
+        ClickAggregator aggregator =
+                solution.aggregator(new AdConfig(20_000, 0, 0, 0, remembered * 1_000L, List.of()), 0);
         IntConsumer click = i -> aggregator.accept(
                 new LogEntry<>(0, i, null, new Click("imp-" + i, 0, "ad-1", i * 1_000L, null, null, null), i * 1_000L));
         IntStream.range(0, remembered).forEach(click);
@@ -123,9 +139,12 @@ final class Aggregation {
     }
 
     @Test
-    @Check(id = "X3", title = "Reconciliation of random logs", schedules = 6,
+    @Check(
+            id = "X3",
+            title = "Reconciliation of random logs",
+            schedules = 6,
             hint = "Of the clicks of an impression that are not rejected, the one with the smallest (timestamp,"
-            + " partition, offset) counts.")
+                    + " partition, offset) counts.")
     void reconciler(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("books");
@@ -134,8 +153,9 @@ final class Aggregation {
                 reconcile(solution.reconciler(), config, random, impressions);
             }
             Reconciler reconciler = solution.reconciler();
-            refused("reconcile() with a null configuration", () ->
-                    reconciler.reconcile(null, List.of(), Map.of(), 0, 1));
+            refused(
+                    "reconcile() with a null configuration",
+                    () -> reconciler.reconcile(null, List.of(), Map.of(), 0, 1));
             refused("reconcile() with a null log", () -> reconciler.reconcile(config, null, Map.of(), 0, 1));
             refused("reconcile() with null counts", () -> reconciler.reconcile(config, List.of(), null, 0, 1));
             refused("reconcile() from 1 to 0", () -> reconciler.reconcile(config, List.of(), Map.of(), 1, 0));
@@ -150,17 +170,22 @@ final class Aggregation {
         for (int i = 0; i < impressions; i++) {
             String id = "imp-" + i;
             long stamp = span + random.nextLong(0, Draw.oneOf(random, 2L, 2 * config.dedupeHorizonMs()));
-            Supplier<Click> valid = () -> RandomLog.click(random, id, "ad-" + random.nextInt(2),
-                    random.nextLong(0, span));
-            counting.add(random.chance(150) ? RandomLog.click(random, id, "ad-0", stamp + config.maxFutureSkewMs())
-                    : valid.get());
+            Supplier<Click> valid =
+                    () -> RandomLog.click(random, id, "ad-" + random.nextInt(2), random.nextLong(0, span));
+            counting.add(
+                    random.chance(150)
+                            ? RandomLog.click(random, id, "ad-0", stamp + config.maxFutureSkewMs())
+                            : valid.get());
             long offset = 10L * i + 5;
             log.add(new LogEntry<>(1, offset, null, counting.getLast(), stamp));
             long later = stamp + Draw.oneOf(random, 1L, 3 * config.dedupeHorizonMs());
-            LogEvent rejected = Draw.oneOf(random, RandomLog.click(random, id, "ad-0", -1),
+            LogEvent rejected = Draw.oneOf(
+                    random,
+                    RandomLog.click(random, id, "ad-0", -1),
                     RandomLog.click(random, id, "ad-0", stamp + config.maxFutureSkewMs() + 1),
                     RandomLog.click(random, id, Draw.oneOf(random, null, " "), 0),
-                    RandomLog.click(random, Draw.oneOf(random, null, " "), "ad-0", 0), new Heartbeat(stamp));
+                    RandomLog.click(random, Draw.oneOf(random, null, " "), "ad-0", 0),
+                    new Heartbeat(stamp));
             Stream.<LogEntry<LogEvent>>of(
                             new LogEntry<>(0, offset - 1, null, rejected, stamp),
                             new LogEntry<>(1, offset + 1, null, valid.get(), stamp),
@@ -175,13 +200,17 @@ final class Aggregation {
         List<Correction> expected = new ArrayList<>();
         Set<Long> windows = new TreeSet<>(List.of(0L));
         counting.forEach(click -> windows.add(config.windowOf(click.timeMs())));
-        List<Integer> filters = Stream.concat(Stream.of(0), config.filters().stream().map(Filter::id)).sorted()
+        List<Integer> filters = Stream.concat(
+                        Stream.of(0), config.filters().stream().map(Filter::id))
+                .sorted()
                 .toList();
         for (long window : windows) {
             for (String ad : List.of("ad-0", "ad-1")) {
                 for (int filter : filters) {
                     RowKey key = new RowKey(ad, window, filter);
-                    long truth = counting.stream().filter(click -> countsFor(config, click, key)).count();
+                    long truth = counting.stream()
+                            .filter(click -> countsFor(config, click, key))
+                            .count();
                     long shown = Draw.oneOf(random, truth, truth, truth, 0L, truth + 1);
                     if (shown > 0 || random.chance(200)) {
                         served.put(key, shown);
@@ -196,16 +225,21 @@ final class Aggregation {
         List<Correction> actual = reconciler.reconcile(config, shuffled, Collections.unmodifiableMap(served), from, to);
         if (!expected.equals(actual)) {
             String input = shuffled.size() <= 6 ? shuffled.toString() : "of " + shuffled.size() + " records";
-            Require.equal("corrections", "The list of corrections",
+            Require.equal(
+                    "corrections",
+                    "The list of corrections",
                     "With " + config + " and the log " + input + ", the list of corrections in [" + from + ", " + to
-                    + ")", expected, actual);
+                            + ")",
+                    expected,
+                    actual);
         }
     }
 
     private static boolean countsFor(AdConfig config, Click click, RowKey key) {
         return click.adId().equals(key.adId())
                 && config.windowOf(click.timeMs()) == key.windowStartMs()
-                && (key.filterId() == 0 || config.filters().stream()
-                .anyMatch(filter -> filter.id() == key.filterId() && filter.fits(click)));
+                && (key.filterId() == 0
+                        || config.filters().stream()
+                                .anyMatch(filter -> filter.id() == key.filterId() && filter.fits(click)));
     }
 }

@@ -39,8 +39,14 @@ final class Browsers {
 
     private record Attempt(Impression impression, ClickRequest request, boolean isValid) {
         Click click() {
-            return new Click(impression.id(), impression.servedAtMs(), impression.ad(), request.clickTimeMs(),
-                    request.userId(), request.ip(), request.country());
+            return new Click(
+                    impression.id(),
+                    impression.servedAtMs(),
+                    impression.ad(),
+                    request.clickTimeMs(),
+                    request.userId(),
+                    request.ip(),
+                    request.country());
         }
     }
 
@@ -49,14 +55,18 @@ final class Browsers {
     }
 
     @Test
-    @Check(id = "X11", title = "Random clicks while the cache and the log fail", schedules = 8,
+    @Check(
+            id = "X11",
+            title = "Random clicks while the cache and the log fail",
+            schedules = 8,
             hint = "Check the token first, append next, and tell the cache last. No failure may cost the redirect.")
     void clicks(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             boolean hasFaults = schedule.stream("mode").chance(600);
             List<Fault> kinds = new ArrayList<>(Fault.COMMON);
             kinds.addAll(List.of(new Fault.Refused(), new Fault.LateEffect(400)));
-            FaultSwarm swarm = new FaultSwarm(schedule).on("cache", 1_000, kinds).on("clicks", 1_000, kinds);
+            FaultSwarm swarm =
+                    new FaultSwarm(schedule).on("cache", 1_000, kinds).on("clicks", 1_000, kinds);
             World world = Pipeline.world(solution, schedule, hasFaults ? Latency.millis(1, 5) : Latency.NONE, swarm);
             Entrance entrance = new Entrance(solution, world, 2, PARTITIONS, Browsers::partitionOf);
             if (hasFaults) {
@@ -76,8 +86,8 @@ final class Browsers {
                 for (int i = Draw.oneOf(random, 1, 1, 1, 3); i > 0; i--) {
                     Impression impression = impression(random, entrance.now(), impressions);
                     long age = entrance.now() - impression.servedAtMs();
-                    if (!hasFaults || Math.min(Math.abs(age - DAY_MILLIS),
-                            Math.abs(age + AHEAD_MILLIS)) > MARGIN_MILLIS) {
+                    if (!hasFaults
+                            || Math.min(Math.abs(age - DAY_MILLIS), Math.abs(age + AHEAD_MILLIS)) > MARGIN_MILLIS) {
                         burst.add(attempt(random, entrance, impression, age <= DAY_MILLIS && age >= -AHEAD_MILLIS));
                     }
                 }
@@ -87,7 +97,10 @@ final class Browsers {
             }
             Request<ClickResponse> unknown = entrance.handle(0, entrance.click("unknown", "no-such-ad"));
             world.runFor(MARGIN_MILLIS);
-            Require.equal("answer", "The answer for an ad that does not exist", new ClickResponse(404, null, false),
+            Require.equal(
+                    "answer",
+                    "The answer for an ad that does not exist",
+                    new ClickResponse(404, null, false),
                     unknown.result());
             requireLogExplained(entrance, attempts);
         });
@@ -98,9 +111,16 @@ final class Browsers {
         if (!known.isEmpty() && random.chance(550)) {
             return known.get(known.size() - Draw.scaled(random, 1, known.size()));
         }
-        long age = random.chance(600) ? random.nextInt(9_000)
-                : Draw.oneOf(random, DAY_MILLIS, DAY_MILLIS + 1, DAY_MILLIS + 9_000, -AHEAD_MILLIS, -AHEAD_MILLIS - 1,
-                -DAY_MILLIS);
+        long age = random.chance(600)
+                ? random.nextInt(9_000)
+                : Draw.oneOf(
+                        random,
+                        DAY_MILLIS,
+                        DAY_MILLIS + 1,
+                        DAY_MILLIS + 9_000,
+                        -AHEAD_MILLIS,
+                        -AHEAD_MILLIS - 1,
+                        -DAY_MILLIS);
         known.add(new Impression("imp-" + known.size(), "ad-" + (1 + random.nextInt(9)), now - age));
         return known.getLast();
     }
@@ -117,8 +137,13 @@ final class Browsers {
             case 3 -> ad = ad.equals("ad-1") ? "ad-2" : "ad-1";
             default -> {}
         }
-        ClickRequest request = new ClickRequest(token, ad, random.nextLong(0, 2 * entrance.now()),
-                Draw.oneOf(random, null, "u-1"), Draw.oneOf(random, null, "10.0.0.1"), Draw.oneOf(random, null, "DE"));
+        ClickRequest request = new ClickRequest(
+                token,
+                ad,
+                random.nextLong(0, 2 * entrance.now()),
+                Draw.oneOf(random, null, "u-1"),
+                Draw.oneOf(random, null, "10.0.0.1"),
+                Draw.oneOf(random, null, "DE"));
         return new Attempt(impression, request, isFresh && flaw > 3);
     }
 
@@ -127,9 +152,12 @@ final class Browsers {
         World world = entrance.world();
         int calls = world.calls().size();
         int faults = world.injectedFaults().size();
-        List<Long> copies = burst.stream().map(attempt -> entrance.logged(attempt.impression().id())).toList();
+        List<Long> copies = burst.stream()
+                .map(attempt -> entrance.logged(attempt.impression().id()))
+                .toList();
         List<Request<ClickResponse>> requests = burst.stream()
-                .map(attempt -> entrance.handle(machine, attempt.request())).toList();
+                .map(attempt -> entrance.handle(machine, attempt.request()))
+                .toList();
         for (int i = 0; i < burst.size(); i++) {
             Attempt attempt = burst.get(i);
             String id = attempt.impression().id();
@@ -137,10 +165,15 @@ final class Browsers {
                 continue;
             }
             boolean isTracked = requests.get(i).result().tracked();
-            Require.that("token", attempt.isValid() || !isTracked, "A click with an invalid token was tracked.",
+            Require.that(
+                    "token",
+                    attempt.isValid() || !isTracked,
+                    "A click with an invalid token was tracked.",
                     attempt.request() + " was tracked at the time " + entrance.now() + ", although its token is not"
-                    + " valid.");
-            long appends = world.calls().stream().skip(calls).filter(call -> call.operation().startsWith("append"))
+                            + " valid.");
+            long appends = world.calls().stream()
+                    .skip(calls)
+                    .filter(call -> call.operation().startsWith("append"))
                     .count();
             boolean mayGiveUp = appends >= 2 && world.injectedFaults().size() - faults >= 2;
             Require.that(
@@ -151,18 +184,24 @@ final class Browsers {
                             + " fewer than two appends failed.");
             Require.that("tries", appends <= 3L * burst.size(), "A click was appended in more than three tries.");
             if (!hasFaults && copies.get(i) > 0) {
-                Require.equal("appends", "The number of copies in the log after another click on a tracked impression",
-                        copies.get(i), entrance.logged(id));
+                Require.equal(
+                        "appends",
+                        "The number of copies in the log after another click on a tracked impression",
+                        copies.get(i),
+                        entrance.logged(id));
             }
         }
     }
 
     /** Requires that every entry of the log is the click of a valid request, in the partitioner's partition. */
     private static void requireLogExplained(Entrance entrance, List<Attempt> attempts) {
-        Set<Click> valid = attempts.stream().filter(Attempt::isValid).map(Attempt::click).collect(Collectors.toSet());
+        Set<Click> valid =
+                attempts.stream().filter(Attempt::isValid).map(Attempt::click).collect(Collectors.toSet());
         for (LogEntry<LogEvent> entry : entrance.all()) {
             if (!(entry.value() instanceof Click click) || !valid.contains(click)) {
-                throw Violation.of("logged", "The log has an entry that is not the click of a valid request.",
+                throw Violation.of(
+                        "logged",
+                        "The log has an entry that is not the click of a valid request.",
                         "The log has " + entry.value() + ", which is not the click of a valid request.");
             }
             Require.equal("logged", "The partition of a click", partitionOf(click), entry.partition());

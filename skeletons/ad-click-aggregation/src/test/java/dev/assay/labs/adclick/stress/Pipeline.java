@@ -43,14 +43,17 @@ final class Pipeline {
     private static final long PATIENCE_MILLIS = 300_000;
 
     static World world(AdClickSolution solution, Schedule schedule, Latency latency, Faults faults) {
-        return new World(World.Setup.quiet(schedule, solution.getClass().getPackageName()).withLatency(latency)
+        return new World(World.Setup.quiet(schedule, solution.getClass().getPackageName())
+                .withLatency(latency)
                 .withFaults(faults));
     }
 
     private static FaultSwarm swarm(Schedule schedule, String... ports) {
         RandomStream random = schedule.stream("kinds of faults");
         List<Fault> kinds = new ArrayList<>(Fault.COMMON);
-        kinds.addAll(List.of(new Fault.Refused(), new Fault.LateEffect(random.nextLong(1_001, 6_000)),
+        kinds.addAll(List.of(
+                new Fault.Refused(),
+                new Fault.LateEffect(random.nextLong(1_001, 6_000)),
                 new Fault.Pause(random.nextLong(5, 5_000))));
         FaultSwarm swarm = new FaultSwarm(schedule);
         for (String port : ports) {
@@ -60,24 +63,27 @@ final class Pipeline {
     }
 
     /** A random log for a partition, whose commits are watched from now on. */
-    private static List<LogEntry<LogEvent>> watchedLog(Site site, RandomLog source, RandomStream random, int partition,
-            int records) {
+    private static List<LogEntry<LogEvent>> watchedLog(
+            Site site, RandomLog source, RandomStream random, int partition, int records) {
         List<LogEntry<LogEvent>> log = source.entries(random, partition, records);
         Ledger.watch(site, partition, Ledger.due(new Oracle(source.config, log), log.size()));
         return log;
     }
 
     @Test
-    @Check(id = "X7", title = "A worker while ports fail, processes pause or crash, and newer owners take over",
-            schedules = 6, hint = "Commit results and position together, save a checkpoint only afterwards, and ask"
-            + " committed() when a commit gets no answer.")
+    @Check(
+            id = "X7",
+            title = "A worker while ports fail, processes pause or crash, and newer owners take over",
+            schedules = 6,
+            hint = "Commit results and position together, save a checkpoint only afterwards, and ask"
+                    + " committed() when a commit gets no answer.")
     void workers(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("workers");
             FaultSwarm swarm = swarm(schedule, "clicks", "results", "checkpoints");
             RandomLog source = new RandomLog(random);
-            Site site = new Site(world(solution, schedule, Latency.millis(1, 4), swarm), solution, solution,
-                    source.config, 1);
+            Site site = new Site(
+                    world(solution, schedule, Latency.millis(1, 4), swarm), solution, solution, source.config, 1);
             List<LogEntry<LogEvent>> log = watchedLog(site, source, random, 0, 700);
             swarm.start();
             site.keepOwned(0, "worker 0");
@@ -106,22 +112,30 @@ final class Pipeline {
     }
 
     @Test
-    @Check(id = "X8", title = "Two workers with a backlog, a restart, and records that trickle in",
+    @Check(
+            id = "X8",
+            title = "Two workers with a backlog, a restart, and records that trickle in",
             hint = "Work in batches, commit what you have without waiting for more, and save a checkpoint for each"
-            + " partition every few hundred records.")
+                    + " partition every few hundred records.")
     void economy(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("economy");
             RandomLog source = new RandomLog(random);
-            Site site = new Site(world(solution, schedule, Latency.millis(1, 4), Faults.none()), solution, solution,
-                    source.config, 2);
+            Site site = new Site(
+                    world(solution, schedule, Latency.millis(1, 4), Faults.none()),
+                    solution,
+                    solution,
+                    source.config,
+                    2);
             List<LogEntry<LogEvent>> backlog = watchedLog(site, source, random, 0, 1_200 + random.nextInt(1_800));
             List<LogEntry<LogEvent>> trickle = watchedLog(site, source, random, 1, 260);
             Owner busy = site.keepOwned(0, "busy");
             Owner idle = site.keepOwned(1, "idle");
             site.load(backlog).awaitConsumed(0, PATIENCE_MILLIS);
             int calls = busy.instance().calls();
-            Require.that("calls", calls <= backlog.size() / 2,
+            Require.that(
+                    "calls",
+                    calls <= backlog.size() / 2,
                     "With a backlog, a worker made more than one port call for every two records.",
                     calls + " port calls for a backlog of " + backlog.size() + " records.");
             site.requireFewCheckpoints(busy);
@@ -144,20 +158,25 @@ final class Pipeline {
             site.load(log.subList(loaded, end));
             loaded = end;
             int due = IntStream.range(0, isSteady ? end - 1 - 30_000 / gapMillis : end)
-                    .map(i -> oracle.results(i).size()).sum();
-            BooleanSupplier isCommitted = () -> site.results().entries(site.resultTopic(), 1).size() >= due;
+                    .map(i -> oracle.results(i).size())
+                    .sum();
+            BooleanSupplier isCommitted =
+                    () -> site.results().entries(site.resultTopic(), 1).size() >= due;
             site.world().runUntil(isCommitted, isSteady ? 0 : 30_000);
             site.require();
-            Require.that("time", isCommitted.getAsBoolean(),
-                    "A row was not committed within 30 s after its last record.");
+            Require.that(
+                    "time", isCommitted.getAsBoolean(), "A row was not committed within 30 s after its last record.");
             site.runFor(gapMillis);
         }
     }
 
     @Test
-    @Check(id = "X9", title = "An owner pauses at a random call while a newer one takes over", schedules = 2,
+    @Check(
+            id = "X9",
+            title = "An owner pauses at a random call while a newer one takes over",
+            schedules = 2,
             hint = "Open the partition before you load. After a VersionConflict go on, and never replace a newer"
-            + " checkpoint with an older one.")
+                    + " checkpoint with an older one.")
     void takeover(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("takeover");
@@ -172,8 +191,8 @@ final class Pipeline {
                 return call.operation().startsWith("open") ? slowOpen : Faults.NONE;
             };
             RandomLog source = new RandomLog(random);
-            Site site = new Site(world(solution, schedule, Latency.millis(1, 4), faults), solution, solution,
-                    source.config, 1);
+            Site site = new Site(
+                    world(solution, schedule, Latency.millis(1, 4), faults), solution, solution, source.config, 1);
             site.load(watchedLog(site, source, random, 0, 2_000));
             site.own(0, "first");
             site.world().runUntil(() -> callsLeft[0] < 0, 10_000);
@@ -189,16 +208,21 @@ final class Pipeline {
     }
 
     @Test
-    @Check(id = "X10",
-            title = "Writers while ports fail and writes take effect late", schedules = 6,
+    @Check(
+            id = "X10",
+            title = "Writers while ports fail and writes take effect late",
+            schedules = 6,
             hint = "Set rows instead of adding to them, never lower a tier, and move the position only with or after"
-            + " the rows.")
+                    + " the rows.")
     void writers(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("writers");
             FaultSwarm swarm = swarm(schedule, "results", "database");
-            World world = world(solution, schedule, Latency.millis(1, 4), call ->
-                    call.instance().equals("worker") ? Faults.NONE : swarm.at(call));
+            World world = world(
+                    solution,
+                    schedule,
+                    Latency.millis(1, 4),
+                    call -> call.instance().equals("worker") ? Faults.NONE : swarm.at(call));
             Site site = new Site(world, solution, solution, AdConfig.standard(List.of()), 2);
             int partition = random.nextInt(2);
             swarm.start();
@@ -223,7 +247,10 @@ final class Pipeline {
             site.runFor(swarm.stop());
             world.runUntil(() -> expected.equals(stored(site)), PATIENCE_MILLIS);
             site.runFor(5_000);
-            Require.equal("stored", "The table of rows, each with its highest tier and that tier's count,", expected,
+            Require.equal(
+                    "stored",
+                    "The table of rows, each with its highest tier and that tier's count,",
+                    expected,
                     stored(site));
         });
     }
@@ -234,12 +261,14 @@ final class Pipeline {
         for (int i = Draw.scaled(random, 1, 16); i > 0; i--) {
             int ad = step + random.nextInt(4);
             Tier tier = Draw.oneOf(random, Tier.FAST, Tier.FAST, Tier.FINAL, Tier.FINAL, Tier.BATCH);
-            Row row = new Row(partition, new RowKey("ad-" + ad, 60_000, ad % 2), tier,
-                    1 + (ad + 2L * tier.ordinal()) % 5);
+            Row row = new Row(
+                    partition, new RowKey("ad-" + ad, 60_000, ad % 2), tier, 1 + (ad + 2L * tier.ordinal()) % 5);
             results.add(random.chance(150) ? new Progress(partition, step) : row);
             if (results.getLast().equals(row)) {
-                highest.merge(row.key().rowId(partition), new StoredRow(tier, row.count()), (old, next) ->
-                        next.tier().compareTo(old.tier()) > 0 ? next : old);
+                highest.merge(
+                        row.key().rowId(partition),
+                        new StoredRow(tier, row.count()),
+                        (old, next) -> next.tier().compareTo(old.tier()) > 0 ? next : old);
             }
         }
         return results;

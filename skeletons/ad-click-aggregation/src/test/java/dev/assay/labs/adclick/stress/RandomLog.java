@@ -13,8 +13,8 @@ import java.util.List;
 
 /** Random settings and raw logs. Times lie on a coarse grid, give or take a millisecond, so that they hit edges. */
 final class RandomLog {
-    private static final List<Filter> FILTERS = List.of(new Filter(7, "DE", null, null),
-            new Filter(2, null, "u-1", null), new Filter(10, "DE", null, "ip-1"));
+    private static final List<Filter> FILTERS = List.of(
+            new Filter(7, "DE", null, null), new Filter(2, null, "u-1", null), new Filter(10, "DE", null, "ip-1"));
 
     final AdConfig config;
     private final long unit;
@@ -25,8 +25,13 @@ final class RandomLog {
         start = Draw.oneOf(random, 0L, 1_800_000_000_000L);
         int window = 1 + random.nextInt(6);
         int lateness = random.nextInt(8);
-        config = new AdConfig(window * unit, random.nextInt(5) * unit, lateness * unit, random.nextInt(30) * unit,
-                (window + lateness + Draw.scaled(random, 0, 60)) * unit, FILTERS.subList(0, random.nextInt(4)));
+        config = new AdConfig(
+                window * unit,
+                random.nextInt(5) * unit,
+                lateness * unit,
+                random.nextInt(30) * unit,
+                (window + lateness + Draw.scaled(random, 0, 60)) * unit,
+                FILTERS.subList(0, random.nextInt(4)));
     }
 
     /** A log with consecutive offsets. Its last record is a heartbeat that closes every window. */
@@ -57,7 +62,8 @@ final class RandomLog {
         }
         if (kind < 14) {
             String blank = Draw.oneOf(random, null, "", " ");
-            return random.chance(500) ? click(random, blank, "ad-1", time)
+            return random.chance(500)
+                    ? click(random, blank, "ad-1", time)
                     : click(random, "imp-" + earlier.size(), blank, time);
         }
         if (kind < 45 && !earlier.isEmpty()) {
@@ -69,7 +75,13 @@ final class RandomLog {
     }
 
     static Click click(RandomStream random, String impression, String ad, long time) {
-        return new Click(impression, 0, ad, time, Draw.oneOf(random, null, "u-1", "u-2"),
-                Draw.oneOf(random, null, "ip-1"), Draw.oneOf(random, null, "DE", "FR"));
+        return new Click(
+                impression,
+                0,
+                ad,
+                time,
+                Draw.oneOf(random, null, "u-1", "u-2"),
+                Draw.oneOf(random, null, "ip-1"),
+                Draw.oneOf(random, null, "DE", "FR"));
     }
 }

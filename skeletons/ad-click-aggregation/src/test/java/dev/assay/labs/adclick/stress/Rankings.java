@@ -50,15 +50,19 @@ final class Rankings {
     }
 
     @Test
-    @Check(id = "X4", title = "Random minutes and ranges in a cube", schedules = 3,
+    @Check(
+            id = "X4",
+            title = "Random minutes and ranges in a cube",
+            schedules = 3,
             hint = "A correction changes the hour and the day by the difference. Tile a range with the largest aligned"
-            + " buckets that fit.")
+                    + " buckets that fit.")
     void cube(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("cube");
             long firstDay = Draw.oneOf(random, 0L, 20_000L);
             LongSupplier minutes = () -> (((firstDay + random.nextInt(3)) * 24 + Draw.oneOf(random, 0, 0, 1, 23)) * 60
-                    + Draw.oneOf(random, 0, 0, 1, 59)) * MINUTE;
+                            + Draw.oneOf(random, 0, 0, 1, 59))
+                    * MINUTE;
             MemoryTable table = new MemoryTable();
             NaiveCube naive = new NaiveCube();
             ClickCube cube = solution.cube(table);
@@ -71,7 +75,9 @@ final class Rankings {
                 int puts = table.puts();
                 cube.set(ad, minute, filter, count);
                 naive.set(ad, minute, filter, count);
-                Require.that("reads", table.gets() - gets <= 3 && table.puts() - puts <= 3,
+                Require.that(
+                        "reads",
+                        table.gets() - gets <= 3 && table.puts() - puts <= 3,
                         "set() made more than three gets or three puts.");
                 if (step % 4 == 3) {
                     long other = minutes.getAsLong();
@@ -79,11 +85,17 @@ final class Rankings {
                     long to = Math.max(minute, other) + random.nextInt(2) * MINUTE;
                     int n = random.nextInt(7);
                     ClickCube asked = random.chance(200) ? solution.cube(table) : cube;
-                    Require.equal("count", "The result of count()",
+                    Require.equal(
+                            "count",
+                            "The result of count()",
                             "count(" + ad + ", " + from + ", " + to + ", " + filter + ")",
-                            naive.sums(from, to, filter).getOrDefault(ad, 0L), asked.count(ad, from, to, filter));
-                    Require.equal("top", "The result of top()",
-                            "top(" + from + ", " + to + ", " + n + ", " + filter + ")", naive.top(from, to, n, filter),
+                            naive.sums(from, to, filter).getOrDefault(ad, 0L),
+                            asked.count(ad, from, to, filter));
+                    Require.equal(
+                            "top",
+                            "The result of top()",
+                            "top(" + from + ", " + to + ", " + n + ", " + filter + ")",
+                            naive.top(from, to, n, filter),
                             asked.top(from, to, n, filter));
                     NaiveCube.requireFewReads(table, asked, from, to);
                 }
@@ -98,8 +110,9 @@ final class Rankings {
             refused("count() for the ad '" + ad + "'", () -> cube.count(ad, minute, minute, 0));
         }
         long inside = minute + random.nextLong(1, MINUTE);
-        for (long[] range : new long[][] {{-MINUTE, minute}, {inside, minute + MINUTE}, {minute, inside},
-                {minute + MINUTE, minute}}) {
+        for (long[] range :
+                new long[][] {{-MINUTE, minute}, {inside, minute + MINUTE}, {minute, inside}, {minute + MINUTE, minute}
+                }) {
             refused("count() of " + Arrays.toString(range), () -> cube.count("ad-1", range[0], range[1], 0));
             refused("top() of " + Arrays.toString(range), () -> cube.top(range[0], range[1], 1, 0));
         }
@@ -114,16 +127,20 @@ final class Rankings {
     }
 
     @Test
-    @Check(id = "X5", title = "Random plans for a partitioner", schedules = 3,
+    @Check(
+            id = "X5",
+            title = "Random plans for a partitioner",
+            schedules = 3,
             hint = "The split in force when the impression was served decides. Mix the bits of a hash, and use"
-            + " Math.floorMod.")
+                    + " Math.floorMod.")
     void partitioner(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("plan");
             int partitions = Draw.oneOf(random, 16, 1 + random.nextInt(16));
             String ad = Draw.oneOf(random, LOWEST_HASH, "ad-" + random.nextInt(1_000_000));
             List<Split> plan = IntStream.rangeClosed(1, 3)
-                    .mapToObj(i -> new Split(ad, DAY * i, 1 + random.nextInt(partitions))).toList();
+                    .mapToObj(i -> new Split(ad, DAY * i, 1 + random.nextInt(partitions)))
+                    .toList();
             ClickPartitioner partitioner = solution.partitioner(partitions, Draw.shuffled(random, plan));
             for (int splits = 0; splits <= plan.size(); splits++) {
                 // A partitioner that does not know the later splits yet must agree.
@@ -133,26 +150,35 @@ final class Rankings {
                 for (int i = 0; i < 30 * ways; i++) {
                     long served = DAY * splits + Draw.scaled(random, 0, DAY - 1);
                     String impression = i == 0 ? LOWEST_HASH : "imp-" + random.nextInt(Integer.MAX_VALUE);
-                    int partition = partitionOf(partitioner, partitions,
+                    int partition = partitionOf(
+                            partitioner,
+                            partitions,
                             new Click(impression, served, ad, served + random.nextInt(9_000), "u-" + i, "ip", "DE"));
-                    int other = partitionOf(earlier, partitions,
-                            new Click(impression, served, ad, served, null, null, null));
+                    int other = partitionOf(
+                            earlier, partitions, new Click(impression, served, ad, served, null, null, null));
                     if (partition != other) {
-                        throw Violation.of("together", "Clicks of one impression went to different partitions.",
+                        throw Violation.of(
+                                "together",
+                                "Clicks of one impression went to different partitions.",
                                 "Two clicks of " + impression + ", served at " + served + ", went to " + partition
-                                + " and " + other + ". The plan is " + plan + "; one partitioner knew only its first "
-                                + splits + " splits.");
+                                        + " and " + other + ". The plan is " + plan
+                                        + "; one partitioner knew only its first "
+                                        + splits + " splits.");
                     }
                     used.add(partition);
                 }
-                Require.equal("ways", "The number of partitions of an ad",
-                        "With " + plan + ", the number of partitions for impressions served on day " + splits, ways,
+                Require.equal(
+                        "ways",
+                        "The number of partitions of an ad",
+                        "With " + plan + ", the number of partitions for impressions served on day " + splits,
+                        ways,
                         used.size());
             }
             requireBalance(solution, random, random.chance(600), partitions, plan.getLast());
             int ways = Draw.oneOf(random, 0, partitions + 1);
-            refused("A split of " + ways + " ways over " + partitions + " partitions", () ->
-                    solution.partitioner(partitions, List.of(new Split(ad, 0, ways))));
+            refused(
+                    "A split of " + ways + " ways over " + partitions + " partitions",
+                    () -> solution.partitioner(partitions, List.of(new Split(ad, 0, ways))));
             refused("A partitioner for 0 partitions", () -> solution.partitioner(0, List.of()));
             refused("partitionOf(null)", () -> partitioner.partitionOf(null));
         });
@@ -161,23 +187,34 @@ final class Rankings {
     private static int partitionOf(ClickPartitioner partitioner, int partitions, Click click) {
         int partition = partitioner.partitionOf(click);
         if (partition < 0 || partition >= partitions) {
-            throw Violation.of("range", "partitionOf() returned a number outside the range of partitions.",
+            throw Violation.of(
+                    "range",
+                    "partitionOf() returned a number outside the range of partitions.",
                     click + " went to the partition " + partition + " of " + partitions + ".");
         }
         return partition;
     }
 
     /** Spreads ads that are not split, or the impressions of one that is. Their names count up. */
-    private static void requireBalance(AdClickSolution solution, RandomStream random, boolean ofAds, int partitions,
-            Split split) {
+    private static void requireBalance(
+            AdClickSolution solution, RandomStream random, boolean ofAds, int partitions, Split split) {
         int[] shares = new int[ofAds ? 16 : partitions];
         ClickPartitioner partitioner = solution.partitioner(shares.length, List.of(split));
         int total = ofAds ? 2_000 : 10_000;
         int first = random.nextInt(9_000_000);
         for (int i = first; i < first + total; i++) {
-            shares[partitionOf(partitioner, shares.length,
-                    new Click(ofAds ? "imp" : "imp-" + i, split.fromServedAtMs(), ofAds ? "other-" + i : split.adId(),
-                    0, null, null, null))]++;
+            shares[
+                    partitionOf(
+                            partitioner,
+                            shares.length,
+                            new Click(
+                                    ofAds ? "imp" : "imp-" + i,
+                                    split.fromServedAtMs(),
+                                    ofAds ? "other-" + i : split.adId(),
+                                    0,
+                                    null,
+                                    null,
+                                    null))]++;
         }
         double allowed = ofAds ? 1.5 * total / shares.length : 1.2 * total / split.ways();
         Require.that(
@@ -189,9 +226,12 @@ final class Rankings {
     }
 
     @Test
-    @Check(id = "X6", title = "Results of several partitions in a random interleaving", schedules = 10,
+    @Check(
+            id = "X6",
+            title = "Results of several partitions in a random interleaving",
+            schedules = 10,
             hint = "Add up the FINAL rows of all partitions, and report a window once, when the slowest partition has"
-            + " passed it.")
+                    + " passed it.")
     void reducer(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("results");
@@ -202,12 +242,18 @@ final class Rankings {
             // The model keeps a window as the minute with the same number.
             NaiveCube finals = new NaiveCube();
             List<Deque<Result>> streams = IntStream.range(0, partitions)
-                    .mapToObj(partition -> results(random, config, partition)).toList();
+                    .mapToObj(partition -> results(random, config, partition))
+                    .toList();
             long[] progress = new long[partitions];
             Arrays.fill(progress, Long.MIN_VALUE);
             int reported = 0;
             while (streams.stream().anyMatch(stream -> !stream.isEmpty())) {
-                Result next = Draw.from(random, streams.stream().filter(stream -> !stream.isEmpty()).toList()).remove();
+                Result next = Draw.from(
+                                random,
+                                streams.stream()
+                                        .filter(stream -> !stream.isEmpty())
+                                        .toList())
+                        .remove();
                 if (next instanceof Progress reached) {
                     progress[next.partition()] = reached.watermarkMs();
                 } else if (next instanceof Row row && row.tier() == Tier.FINAL) {
@@ -217,16 +263,25 @@ final class Rankings {
                     finals.set(row.key().adId(), minute, row.key().filterId(), sum + row.count());
                 }
                 List<TopN> expected = new ArrayList<>();
-                for (; closesAt(config, reported) <= Arrays.stream(progress).min().orElseThrow(); reported++) {
+                for (;
+                        closesAt(config, reported)
+                                <= Arrays.stream(progress).min().orElseThrow();
+                        reported++) {
                     for (int filter : List.of(2, 17)) {
-                        expected.add(new TopN(reported * config.windowMs(), filter,
+                        expected.add(new TopN(
+                                reported * config.windowMs(),
+                                filter,
                                 finals.top(reported * MINUTE, (reported + 1) * MINUTE, n, filter)));
                     }
                 }
                 expected.removeIf(list -> list.top().isEmpty());
-                Require.equal("top", "The list of windows that the reducer returned",
+                Require.equal(
+                        "top",
+                        "The list of windows that the reducer returned",
                         "With windows of " + config.windowMs() + " ms and a lateness of " + config.allowedLatenessMs()
-                        + " ms, the answer to " + next, expected, reducer.accept(next));
+                                + " ms, the answer to " + next,
+                        expected,
+                        reducer.accept(next));
             }
             refused("A reducer for 0 partitions", () -> solution.reducer(config, 0, 1));
             refused("A reducer with n = 0", () -> solution.reducer(config, 1, 0));
@@ -252,8 +307,8 @@ final class Rankings {
                 }
             }
             if (window == 3 || random.chance(700)) {
-                results.add(new Progress(partition,
-                        closesAt(config, window) + Draw.scaled(random, 0, config.windowMs() - 1)));
+                results.add(new Progress(
+                        partition, closesAt(config, window) + Draw.scaled(random, 0, config.windowMs() - 1)));
             }
         }
         return results;

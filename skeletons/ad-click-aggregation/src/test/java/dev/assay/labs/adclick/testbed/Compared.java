@@ -26,9 +26,10 @@ public final class Compared {
             throw Violation.of("verdict", "accept() returned null.", "What accept gives for " + where + " is null.");
         }
         if (actual.verdict() != verdict) {
-            throw Violation.of( "verdict", FixedText.of("A record that had to be ", verdict.name(),
-                    " got another verdict."), "The verdict on " + where + " must be " + verdict + ", but is "
-                    + actual.verdict() + ".");
+            throw Violation.of(
+                    "verdict",
+                    FixedText.of("A record that had to be ", verdict.name(), " got another verdict."),
+                    "The verdict on " + where + " must be " + verdict + ", but is " + actual.verdict() + ".");
         }
         Violation problem = difference(where, expected, actual.results());
         if (problem != null) {
@@ -36,8 +37,10 @@ public final class Compared {
         }
         for (int i = 0; i + 1 < actual.results().size(); i++) {
             if (actual.results().get(i) instanceof Progress) {
-                throw Violation.of( "progress", "In the results of a record, the Progress came before a row. It must"
-                        + " be last.", "The results of " + where + " tell the progress before the rows.");
+                throw Violation.of(
+                        "progress",
+                        "In the results of a record, the Progress came before a row. It must" + " be last.",
+                        "The results of " + where + " tell the progress before the rows.");
             }
         }
     }
@@ -61,31 +64,42 @@ public final class Compared {
                         && other instanceof Row instead
                         && row.key().equals(instead.key())
                         && row.tier() == instead.tier()) {
-                    return Violation.of("results", FixedText.of("A ", row.tier().name(), " row had the wrong count."),
+                    return Violation.of(
+                            "results",
+                            FixedText.of("A ", row.tier().name(), " row had the wrong count."),
                             "Among the results of " + where + ", the count of " + describe(row.key(), row.tier())
-                            + " must be " + row.count() + ", but is " + instead.count() + ".");
+                                    + " must be " + row.count() + ", but is " + instead.count() + ".");
                 }
                 if (one instanceof Progress right && other instanceof Progress wrong) {
-                    return Violation.of("results", "A Progress had the wrong watermark.",
+                    return Violation.of(
+                            "results",
+                            "A Progress had the wrong watermark.",
                             "Among the results of " + where + ", the watermark of the progress must be "
-                            + right.watermarkMs() + ", but is " + wrong.watermarkMs() + ".");
+                                    + right.watermarkMs() + ", but is " + wrong.watermarkMs() + ".");
                 }
             }
         }
         if (!added.isEmpty() && expected.contains(added.getFirst())) {
-            return Violation.of("results", "The same result was produced twice.",
+            return Violation.of(
+                    "results",
+                    "The same result was produced twice.",
                     "Among the results of " + where + " is " + describe(added.getFirst()) + " twice.");
         }
         if (!added.isEmpty()) {
-            return Violation.of("results", "A row or a Progress was produced for a record at which it was not due.",
+            return Violation.of(
+                    "results",
+                    "A row or a Progress was produced for a record at which it was not due.",
                     "Among the results of " + where + " is " + describe(added.getFirst()) + ", which is not due"
-                    + " there.");
+                            + " there.");
         }
         if (missing.isEmpty()) {
             return null;
         }
-        String kind = missing.getFirst() instanceof Row row ? FixedText.of(row.tier().name(), " row") : "Progress";
-        return Violation.of("results", FixedText.of("A ", kind, " that was due was missing from the results."),
+        String kind =
+                missing.getFirst() instanceof Row row ? FixedText.of(row.tier().name(), " row") : "Progress";
+        return Violation.of(
+                "results",
+                FixedText.of("A ", kind, " that was due was missing from the results."),
                 "Among the results of " + where + ", " + describe(missing.getFirst()) + " is missing.");
     }
 

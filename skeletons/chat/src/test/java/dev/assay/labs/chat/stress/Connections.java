@@ -55,7 +55,8 @@ final class Connections {
             devices.put(
                     key,
                     opens
-                            ? new State(link, true, sinceMillis, messenger.world().nowMillis())
+                            ? new State(
+                                    link, true, sinceMillis, messenger.world().nowMillis())
                             : new State(link, false, old.seenFrom(), old.seenTo()));
         }
     }

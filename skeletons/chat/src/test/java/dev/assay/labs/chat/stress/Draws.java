@@ -87,8 +87,8 @@ final class Draws {
             long upTo = isRacing ? Math.min(seq(random, last), last) : seq(random, last);
             return mark(random.chance(500), user(random), device(random), conversation, upTo);
         }
-        earlier.add(kind < 2 ? create(random) : kind < 7 ? membership(random, conversation) : send(random,
-                conversation));
+        earlier.add(
+                kind < 2 ? create(random) : kind < 7 ? membership(random, conversation) : send(random, conversation));
         return earlier.getLast();
     }
 
@@ -101,7 +101,9 @@ final class Draws {
         if (!OWNER.equals(creator)) {
             members.add(OWNER);
         }
-        return create(random.chance(80) ? "g".repeat(51) : orInvalid(random, Draw.from(random, requestIds)), creator,
+        return create(
+                random.chance(80) ? "g".repeat(51) : orInvalid(random, Draw.from(random, requestIds)),
+                creator,
                 members);
     }
 

@@ -156,7 +156,8 @@ final class RatchetDriver {
         if (sealed.chain() >= side.receivingChain) {
             int end = isNewChain ? sealed.envelope().previousCount() : number;
             long missing = side.incoming.stream()
-                    .filter(one -> one.chain() == side.receivingChain && one.envelope().number() < end)
+                    .filter(one ->
+                            one.chain() == side.receivingChain && one.envelope().number() < end)
                     .count();
             gap = Math.max(end - side.received, isNewChain ? number : 0);
             gapWithEarlier = Math.max(missing, gap);
@@ -165,7 +166,8 @@ final class RatchetDriver {
             requireRefused(side, side.session, sealed.envelope(), sealed.ad(), sealed + " with " + gap + " missing");
             return;
         }
-        byte[] plaintext = decrypt(side.session, PlainData.copy(sealed.envelope()), sealed.ad().clone());
+        byte[] plaintext = decrypt(
+                side.session, PlainData.copy(sealed.envelope()), sealed.ad().clone());
         if (plaintext == null && gapWithEarlier > Session.MAX_SKIP) {
             return; // a session may count those that are missing from earlier in the chain
         }

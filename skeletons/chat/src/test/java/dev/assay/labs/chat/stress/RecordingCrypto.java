@@ -21,7 +21,8 @@ final class RecordingCrypto implements Crypto {
 
     @Override
     public byte[] publicKey(byte[] privateKey) {
-        return results.computeIfAbsent(Arrays.toString(privateKey), key -> real.publicKey(privateKey)).clone();
+        return results.computeIfAbsent(Arrays.toString(privateKey), key -> real.publicKey(privateKey))
+                .clone();
     }
 
     @Override

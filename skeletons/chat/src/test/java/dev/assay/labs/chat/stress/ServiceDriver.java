@@ -139,7 +139,8 @@ final class ServiceDriver {
     /** More members and more conversations than a small scan returns. */
     void crowd(RandomStream random) {
         int size = messenger.config().maxMembers();
-        List<String> members = IntStream.range(1, size).mapToObj(i -> "m" + (1_000 + i)).toList();
+        List<String> members =
+                IntStream.range(1, size).mapToObj(i -> "m" + (1_000 + i)).toList();
         applyQuietly(draws.create("crowd", Draws.OWNER, members));
         applyQuietly(Draws.membership(Kind.JOINED, Draws.OWNER, "c-crowd", "late"));
         apply(Draws.send(Draws.OWNER, "1", "c-crowd", "to-all", "hi"));
@@ -212,8 +213,9 @@ final class ServiceDriver {
                 fits(change, expected, reply),
                 "A reply was not what the contract requires after the requests before it.",
                 change + " answered " + reply + "; it should be "
-                        + (expected instanceof Reply.Accepted accepted ? "Accepted with seq "
-                                + accepted.seq() : expected)
+                        + (expected instanceof Reply.Accepted accepted
+                                ? "Accepted with seq " + accepted.seq()
+                                : expected)
                         + ".");
         requireTime(change, reply, since);
     }
@@ -247,7 +249,8 @@ final class ServiceDriver {
             long readUpTo = model.readUpTo(reader, conversation);
             requirePushed(
                     new Frame.ReadUpTo(conversation, readUpTo),
-                    link -> link.user().equals(reader) && !link.device().equals(change.arguments().get(1)),
+                    link -> link.user().equals(reader)
+                            && !link.device().equals(change.arguments().get(1)),
                     readUpTo > readBefore);
         }
     }
@@ -258,13 +261,15 @@ final class ServiceDriver {
         }
         List<Reply> left = List.of(new Reply.Done(), new Reply.Rejected(Reply.Code.NOT_A_MEMBER));
         boolean leaves = change.name().equals("remove")
-                && Objects.equals(change.arguments().getFirst(), change.arguments().getLast());
+                && Objects.equals(
+                        change.arguments().getFirst(), change.arguments().getLast());
         // The contract does not say which of these two reasons create looks for first.
         boolean isEither = change.name().equals("create")
                 && expected.equals(new Reply.Rejected(Reply.Code.TOO_MANY_MEMBERS))
                 && new Reply.Rejected(Reply.Code.ID_REUSED).equals(reply);
-        return expected.equals(reply) || isEither || (leaves && reply != null && left.containsAll(List.of(expected,
-                reply)));
+        return expected.equals(reply)
+                || isEither
+                || (leaves && reply != null && left.containsAll(List.of(expected, reply)));
     }
 
     private void requireTime(ServiceModel.Change change, Reply reply, long sinceMillis) {
@@ -363,8 +368,9 @@ final class ServiceDriver {
             throw Violation.of("API", "sync did not answer with a Page.", what + " answered " + reply + ".");
         }
         List<Message> visible = model.visible(user, conversation);
-        List<Message> wanted =
-                visible.stream().filter(message -> after < message.seq() && message.seq() <= covered).toList();
+        List<Message> wanted = visible.stream()
+                .filter(message -> after < message.seq() && message.seq() <= covered)
+                .toList();
         Predicate<Message> isLater = message -> message.seq() > Math.max(after, covered);
         boolean isStranger = !model.participants(conversation).contains(user);
         Require.that(
@@ -382,7 +388,10 @@ final class ServiceDriver {
                         + " and more = " + more + ". The user " + (isStranger ? "was never a member and " : "")
                         + "may see " + visible.stream().map(Message::seq).toList() + ", and pageSize is "
                         + messenger.config().pageSize() + ".");
-        long stays = 1 + visible.stream().filter(one -> one.kind() == Kind.JOINED && one.body().equals(user)).count();
+        long stays = 1
+                + visible.stream()
+                        .filter(one -> one.kind() == Kind.JOINED && one.body().equals(user))
+                        .count();
         requireCalls(what, plainCalls - calls, 4 + stays + Math.ceilDiv(messages.size(), 50));
     }
 
@@ -423,7 +432,8 @@ final class ServiceDriver {
                 "The heads did not list the user's conversations with the newest visible and the last read message.",
                 what + " answered " + heads + "; they should be " + latest
                         + (earliest.equals(latest) ? "." : ", or before the concurrent requests " + earliest + "."));
-        for (Message message : model.messages().subList(before.messages().size(), model.messages().size())) {
+        for (Message message : model.messages()
+                .subList(before.messages().size(), model.messages().size())) {
             boolean isInHeads = areAtMost(List.of(new Reply.Head(message.conversation(), message.seq(), 0)), heads);
             boolean isMember = model.members(message.conversation()).contains(link.user());
             if (!hasFailed && !isInHeads && isMember && model.audience(message).contains(link.user())) {
@@ -433,10 +443,11 @@ final class ServiceDriver {
     }
 
     private static boolean areAtMost(List<Reply.Head> lower, List<Reply.Head> upper) {
-        return lower.stream().allMatch(low -> upper.stream().anyMatch(high ->
-                Objects.equals(low.conversation(), high.conversation())
-                        && low.lastSeq() <= high.lastSeq()
-                        && low.readUpTo() <= high.readUpTo()));
+        return lower.stream()
+                .allMatch(low -> upper.stream()
+                        .anyMatch(high -> Objects.equals(low.conversation(), high.conversation())
+                                && low.lastSeq() <= high.lastSeq()
+                                && low.readUpTo() <= high.readUpTo()));
     }
 
     private void connect(RandomStream random) {
@@ -515,7 +526,8 @@ final class ServiceDriver {
     }
 
     private void awaitPush(Frame frame, Predicate<Connections.Link> isRecipient) {
-        for (Connections.Link link : connections.fresh().stream().filter(isRecipient).toList()) {
+        for (Connections.Link link :
+                connections.fresh().stream().filter(isRecipient).toList()) {
             BooleanSupplier hasArrived = () -> connections.arrivals().stream()
                     .anyMatch(arrival -> arrival.link().equals(link) && frame.equals(timeless(arrival.frame())));
             Require.that(
@@ -532,7 +544,9 @@ final class ServiceDriver {
             if (timeless(arrival.frame()) instanceof Frame.Deliver(Message message)) {
                 Require.that(
                         "I6",
-                        model.messages().contains(message) && model.audience(message).contains(arrival.link().user()),
+                        model.messages().contains(message)
+                                && model.audience(message)
+                                        .contains(arrival.link().user()),
                         "A message was pushed that is not stored, or to a user who may not see it.",
                         arrival.frame() + " was pushed to " + arrival.link() + ". It is not stored, or this user may"
                                 + " not see it.");

@@ -20,7 +20,10 @@ import java.util.function.Function;
 /** The replies that the contract requires when requests come one at a time and nothing fails. Times are all 0. */
 final class ServiceModel {
     /** A request that may change something, for both a server and the model. */
-    record Change(String name, List<Object> arguments, Function<ChatService, Reply> real,
+    record Change(
+            String name,
+            List<Object> arguments,
+            Function<ChatService, Reply> real,
             Function<ServiceModel, Reply> modelled) {
         @Override
         public String toString() {
@@ -91,7 +94,9 @@ final class ServiceModel {
             return refusal;
         }
         for (Message old : messages) {
-            if (old.sender().equals(user) && old.senderDevice().equals(device) && old.clientMessageId().equals(id)) {
+            if (old.sender().equals(user)
+                    && old.senderDevice().equals(device)
+                    && old.clientMessageId().equals(id)) {
                 return old.conversation().equals(conversation) && old.body().equals(body)
                         ? new Reply.Accepted(old.seq(), 0)
                         : new Reply.Rejected(Reply.Code.ID_REUSED);
@@ -169,7 +174,9 @@ final class ServiceModel {
     }
 
     List<Message> transcript(String conversation) {
-        return messages.stream().filter(message -> message.conversation().equals(conversation)).toList();
+        return messages.stream()
+                .filter(message -> message.conversation().equals(conversation))
+                .toList();
     }
 
     long last(String conversation) {
@@ -177,7 +184,9 @@ final class ServiceModel {
     }
 
     List<Message> visible(String user, String conversation) {
-        return transcript(conversation).stream().filter(message -> audience(message).contains(user)).toList();
+        return transcript(conversation).stream()
+                .filter(message -> audience(message).contains(user))
+                .toList();
     }
 
     /** The users who may see a message. */
@@ -205,7 +214,9 @@ final class ServiceModel {
     private Set<String> membersAfter(String conversation, long seq) {
         Set<String> users = new TreeSet<>(foundings.get(conversation).members());
         for (Message message : messages) {
-            if (message.kind() != Kind.TEXT && message.seq() <= seq && message.conversation().equals(conversation)) {
+            if (message.kind() != Kind.TEXT
+                    && message.seq() <= seq
+                    && message.conversation().equals(conversation)) {
                 if (message.kind() == Kind.JOINED) {
                     users.add(message.body());
                 } else {
@@ -222,7 +233,14 @@ final class ServiceModel {
 
     /** A message as the model has it: without its time. */
     static Message timeless(Message message) {
-        return new Message(message.conversation(), message.seq(), message.sender(), message.senderDevice(),
-                message.clientMessageId(), message.kind(), message.body(), 0);
+        return new Message(
+                message.conversation(),
+                message.seq(),
+                message.sender(),
+                message.senderDevice(),
+                message.clientMessageId(),
+                message.kind(),
+                message.body(),
+                0);
     }
 }

@@ -137,7 +137,9 @@ public final class Users {
     }
 
     private Phone someWriter() {
-        List<Phone> writers = messenger.phones().stream().filter(phone -> !phone.user().equals(GUEST)).toList();
+        List<Phone> writers = messenger.phones().stream()
+                .filter(phone -> !phone.user().equals(GUEST))
+                .toList();
         return writers.get(random.nextInt(writers.size()));
     }
 
@@ -160,9 +162,8 @@ public final class Users {
         String conversation = someConversation();
         messenger.ask(
                 isAdded ? "add guest" : "remove guest",
-                service -> isAdded
-                        ? service.add(OWNER, conversation, GUEST)
-                        : service.remove(OWNER, conversation, GUEST));
+                service ->
+                        isAdded ? service.add(OWNER, conversation, GUEST) : service.remove(OWNER, conversation, GUEST));
     }
 
     /** One of the last frames for any phone of this user arrives here: a duplicate, or one that is out of order. */
@@ -193,7 +194,8 @@ public final class Users {
     private void requireCaughtUp(Phone phone, String conversation, List<Message> transcript) {
         long known = messenger.audit().acceptedBefore(conversation, phone.openedMillis());
         for (Frame frame : phone.frames()) {
-            if (frame instanceof Frame.Deliver(Message message) && message.conversation().equals(conversation)) {
+            if (frame instanceof Frame.Deliver(Message message)
+                    && message.conversation().equals(conversation)) {
                 known = Math.max(known, message.seq());
             }
         }

@@ -1,17 +1,19 @@
 package dev.assay.labs.hashing.open;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.labs.hashing.Arc;
 import dev.assay.labs.hashing.Hash64;
 import dev.assay.labs.hashing.HashingSolution;
+import dev.assay.labs.hashing.Partitioner;
+import dev.assay.labs.hashing.Rendezvous;
 import dev.assay.labs.hashing.Ring;
 import dev.assay.labs.hashing.testbed.TableHasher;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Nine drawings to work with. The hidden tests ask the same questions with other numbers, and a few more. */
+/** Small examples to work with. The hidden tests ask the same questions with other numbers, and a few more. */
 @Part(id = "P", title = "Public tests")
 final class ConsistentHashingTest {
     /** Three nodes of one point each, at 100, 200 and 300. */
@@ -35,15 +37,15 @@ final class ConsistentHashingTest {
             hint = "ceiling, not higher: a key that lies exactly on a point belongs to it.")
     void clockwise(HashingSolution solution) {
         Ring ring = threeNodes(solution);
-        Expect.equal("owner", "The owner of the key at 50", "A", ring.owner("early"));
-        Expect.equal("owner", "The owner of the key at 100, exactly on A's point,", "A", ring.owner("on A"));
-        Expect.equal("owner", "The owner of the key at 150", "B", ring.owner("middle"));
+        Require.equal("owner", "The owner of the key at 50", "A", ring.owner("early"));
+        Require.equal("owner", "The owner of the key at 100, exactly on A's point,", "A", ring.owner("on A"));
+        Require.equal("owner", "The owner of the key at 150", "B", ring.owner("middle"));
     }
 
     @Test
     @Check(id = "P2", title = "After the last point comes the first", hint = "It is a circle.")
     void wrapsAround(HashingSolution solution) {
-        Expect.equal(
+        Require.equal(
                 "owner",
                 "The owner of the key at 301, after the last point,",
                 "A",
@@ -59,7 +61,7 @@ final class ConsistentHashingTest {
         Ring ring = solution.ring(drawing(), 1);
         ring.add("A");
         ring.add("B");
-        Expect.equal("arcs", "The answer when C joins at 300", List.of(new Arc(200, 300, "A", "C")), ring.add("C"));
+        Require.equal("arcs", "The answer when C joins at 300", List.of(new Arc(200, 300, "A", "C")), ring.add("C"));
     }
 
     @Test
@@ -70,11 +72,11 @@ final class ConsistentHashingTest {
     void collision(HashingSolution solution) {
         Ring ring = solution.ring(new TableHasher().place("A#0", 7).place("B#0", 7).place("key", 5), 1);
         ring.add("B");
-        Expect.equal("owner", "The owner before A joins", "B", ring.owner("key"));
+        Require.equal("owner", "The owner before A joins", "B", ring.owner("key"));
         ring.add("A");
-        Expect.equal("owner", "The owner after A has joined at B's position", "A", ring.owner("key"));
+        Require.equal("owner", "The owner after A has joined at B's position", "A", ring.owner("key"));
         ring.remove("A");
-        Expect.equal("owner", "The owner after A has left", "B", ring.owner("key"));
+        Require.equal("owner", "The owner after A has left", "B", ring.owner("key"));
     }
 
     @Test
@@ -84,15 +86,15 @@ final class ConsistentHashingTest {
             hint = "Walk at most once around the circle.")
     void replicas(HashingSolution solution) {
         Ring ring = threeNodes(solution);
-        Expect.equal("replicas", "Two replicas of the key at 150", List.of("B", "C"), ring.replicas("middle", 2));
-        Expect.equal("replicas", "Nine replicas on three nodes", List.of("B", "C", "A"), ring.replicas("middle", 9));
+        Require.equal("replicas", "Two replicas of the key at 150", List.of("B", "C"), ring.replicas("middle", 2));
+        Require.equal("replicas", "Nine replicas on three nodes", List.of("B", "C", "A"), ring.replicas("middle", 9));
     }
 
     @Test
     @Check(id = "P6", title = "The capacity of ten keys on three nodes and 25 %", hint = "Round up, in whole numbers.")
     void capacity(HashingSolution solution) {
         long capacity = solution.boundedLoad(solution.ring(drawing(), 1), 25).capacity(10, 3);
-        Expect.equal("capacity", "capacity(10, 3) at 25 %", 5L, capacity);
+        Require.equal("capacity", "capacity(10, 3) at 25 %", 5L, capacity);
     }
 
     @Test
@@ -101,18 +103,18 @@ final class ConsistentHashingTest {
             title = "Jump hash gives the published buckets",
             hint = "The shift is unsigned; the division is in double.")
     void jump(HashingSolution solution) {
-        Expect.equal("jump", "bucket(1, 10)", 6, solution.jump().bucket(1, 10));
-        Expect.equal("jump", "bucket(42, 57)", 43, solution.jump().bucket(42, 57));
-        Expect.equal("jump", "bucket(0xDEAD10CC, 666)", 361, solution.jump().bucket(0xDEAD10CCL, 666));
-        Expect.equal("jump", "bucket(256, 1024)", 520, solution.jump().bucket(256, 1024));
+        Require.equal("jump", "bucket(1, 10)", 6, solution.jump().bucket(1, 10));
+        Require.equal("jump", "bucket(42, 57)", 43, solution.jump().bucket(42, 57));
+        Require.equal("jump", "bucket(0xDEAD10CC, 666)", 361, solution.jump().bucket(0xDEAD10CCL, 666));
+        Require.equal("jump", "bucket(256, 1024)", 520, solution.jump().bucket(256, 1024));
     }
 
     @Test
     @Check(id = "P8", title = "Slots of Redis Cluster, with a hash tag", hint = "CRC-16/XMODEM begins with 0.")
     void slots(HashingSolution solution) {
-        Expect.equal("slot", "slot(123456789)", 12_739, solution.slots().slot("123456789"));
-        Expect.equal("slot", "slot(user:42)", 15_880, solution.slots().slot("user:42"));
-        Expect.equal("slot", "slot({user:42}.cart)", 15_880, solution.slots().slot("{user:42}.cart"));
+        Require.equal("slot", "slot(123456789)", 12_739, solution.slots().slot("123456789"));
+        Require.equal("slot", "slot(user:42)", 15_880, solution.slots().slot("user:42"));
+        Require.equal("slot", "slot({user:42}.cart)", 15_880, solution.slots().slot("{user:42}.cart"));
     }
 
     @Test
@@ -122,6 +124,28 @@ final class ConsistentHashingTest {
             hint = "The backends take turns; whoever meets a taken entry walks on by its own skip.")
     void maglev(HashingSolution solution) {
         List<String> table = solution.maglev(new Hash64(), List.of("c", "a", "b"), 7).table();
-        Expect.equal("maglev", "The table", List.of("a", "c", "b", "c", "b", "a", "a"), table);
+        Require.equal("maglev", "The table", List.of("a", "c", "b", "c", "b", "a", "a"), table);
+    }
+
+    @Test
+    @Check(id = "P10", title = "Modulo: from two nodes to three", hint = "Read the hash as unsigned: -1 is 2^64 - 1.")
+    void modulo(HashingSolution solution) {
+        TableHasher hasher = new TableHasher().place("six", 6).place("eight", 8).place("last", -1);
+        Partitioner two = solution.modulo(hasher, List.of("B", "A"));
+        Partitioner three = solution.modulo(hasher, List.of("B", "A", "C"));
+        Require.equal("owner", "The owner of the key at 8 among B, A, C", "C", three.owner("eight"));
+        Require.equal("owner", "The owner of the key at 2^64 - 1 among B, A, C", "B", three.owner("last"));
+        Require.equal("moved", "The number of keys that move, of those at 6, 8 and 2^64 - 1,", 2,
+                solution.moved(two, three, List.of("six", "eight", "last")));
+    }
+
+    @Test
+    @Check(id = "P11", title = "Rendezvous hashing: three bids for one key",
+            hint = "The highest unsigned bid wins, and of equal bids that of the smaller name.")
+    void rendezvous(HashingSolution solution) {
+        TableHasher bids = new TableHasher().place("A/key", 5).place("B/key", 5).place("C/key", -1);
+        Rendezvous rendezvous = solution.rendezvous(bids, List.of("B", "C", "A"));
+        Require.equal("rendezvous", "The owner if A and B bid 5 and C bids 2^64 - 1", "C", rendezvous.owner("key"));
+        Require.equal("rendezvous", "The list of two winners", List.of("C", "A"), rendezvous.top("key", 2));
     }
 }

@@ -19,8 +19,9 @@ public final class TableHasher implements Hasher {
     public long hash(String text) {
         Long position = positions.get(text);
         if (position == null) {
-            throw new Violation(
-                    "label",
+            throw Violation.of("label",
+                    "A label was hashed that the contract does not define. Points are labelled node#0, node#1 and so "
+                            + "on, and a key is hashed as it is.",
                     "Hashed an unexpected label '" + text + "'. Points are labelled node#0, node#1, ...;"
                             + " a key is hashed as it is.");
         }

@@ -96,7 +96,10 @@ final class ServiceDriver {
         if (call.port().equals("notifier") && isQuiet) {
             Require.that(
                     "commit",
-                    inFlight.stream().allMatch(one -> verdicts.value(Schema.OPERATIONS, one.request().opId()) != null),
+                    inFlight.stream()
+                            .allMatch(one -> verdicts.value(
+                                            Schema.OPERATIONS, one.request().opId())
+                                    != null),
                     "A change was published before it was committed.");
         }
         return call.instance().equals("service") ? faults.at(call) : Faults.NONE;
@@ -140,9 +143,10 @@ final class ServiceDriver {
             open(who, random.chance(900) ? ns : Draw.from(random, NAMESPACES), id);
         }
         String upload = random.chance(900) ? id : "up" + random.nextInt(earlier.size() + 1);
-        earlier.add(random.chance(200)
-                ? new CommitRequest(ns, path, base, null, "op" + earlier.size(), null)
-                : new CommitRequest(ns, path, base, Office.manifest(contents), "op" + earlier.size(), upload));
+        earlier.add(
+                random.chance(200)
+                        ? new CommitRequest(ns, path, base, null, "op" + earlier.size(), null)
+                        : new CommitRequest(ns, path, base, Office.manifest(contents), "op" + earlier.size(), upload));
         return earlier.getLast();
     }
 
@@ -199,8 +203,15 @@ final class ServiceDriver {
             Row<UploadRow> row = uploadId == null ? null : cloud.store().get(Schema.UPLOADS, uploadId);
             return row != null
                     && row.value().state() == UploadState.OPEN
-                    && cloud.store().replace(Schema.UPLOADS, uploadId, row.version(),
-                            new UploadRow(row.value().ns(), UploadState.ABORTED, row.value().createdAtMs()));
+                    && cloud.store()
+                            .replace(
+                                    Schema.UPLOADS,
+                                    uploadId,
+                                    row.version(),
+                                    new UploadRow(
+                                            row.value().ns(),
+                                            UploadState.ABORTED,
+                                            row.value().createdAtMs()));
         });
     }
 
@@ -211,13 +222,16 @@ final class ServiceDriver {
         if (!isQuiet) {
             return;
         }
-        int chunks = request.manifest() == null ? 0 : request.manifest().chunks().size();
+        int chunks =
+                request.manifest() == null ? 0 : request.manifest().chunks().size();
         requireCalls("A commit of " + chunks + " chunks", at.instance().calls() - calls, 8 + chunks);
         if (isNew && result instanceof Committed committed) {
             Wake event = new Wake.Event(request.ns(), new NamespaceChanged(request.ns(), committed.seq()));
-            List<Wake> heard = office.ask("listen", () -> Stream.generate(() -> channel.await(100))
-                    .takeWhile(Wake.Event.class::isInstance)
-                    .toList());
+            List<Wake> heard = office.ask(
+                    "listen",
+                    () -> Stream.generate(() -> channel.await(100))
+                            .takeWhile(Wake.Event.class::isInstance)
+                            .toList());
             Require.that(
                     "commit",
                     heard.contains(event),
@@ -257,14 +271,20 @@ final class ServiceDriver {
     /** A request may be written only at a moment at which nothing speaks against it. */
     private void committed(List<SimulatedStore.Change> changes) {
         for (SimulatedStore.Change change : changes) {
-            List<Commit> writers = inFlight.stream().filter(one -> one.request().opId().equals(change.id())).toList();
+            List<Commit> writers = inFlight.stream()
+                    .filter(one -> one.request().opId().equals(change.id()))
+                    .toList();
             if (change.table().equals(Schema.OPERATIONS.name()) && change.after() != null && !writers.isEmpty()) {
                 Require.that(
                         "commit",
-                        writers.stream().anyMatch(one -> one.applied().getLast().contains(change.after().value())),
+                        writers.stream()
+                                .anyMatch(one -> one.applied()
+                                        .getLast()
+                                        .contains(change.after().value())),
                         "A commit was written although the tables required another result at that moment.",
-                        inWords(writers.getFirst()) + " was written as " + change.after().value() + " when its result"
-                                + " had to be " + writers.getFirst().applied().getLast().getFirst() + ".");
+                        inWords(writers.getFirst()) + " was written as "
+                                + change.after().value() + " when its result" + " had to be "
+                                + writers.getFirst().applied().getLast().getFirst() + ".");
             }
         }
         inFlight.forEach(one -> one.applied().add(verdicts.commit(one.who(), one.request(), one.quotaBytes())));
@@ -291,8 +311,8 @@ final class ServiceDriver {
         boolean answer = ask(what, service -> service.openUpload(who, ns, id));
         Require.equal("commit", "The result of openUpload", what + ", whose row was " + before + ",", opens, answer);
         if (before != null || !opens) {
-            Require.equal("commit", "An upload's row", "The row after " + what, before, verdicts.value(Schema.UPLOADS,
-                    id));
+            Require.equal(
+                    "commit", "An upload's row", "The row after " + what, before, verdicts.value(Schema.UPLOADS, id));
         }
     }
 

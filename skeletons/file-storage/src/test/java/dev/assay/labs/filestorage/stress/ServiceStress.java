@@ -79,7 +79,8 @@ final class ServiceStress {
                 contents.forEach(office::store);
                 office.open(Cloud.owner(), ns, id);
                 Manifest manifest = i == files ? null : Office.manifest(contents);
-                office.commit(Cloud.owner(),
+                office.commit(
+                        Cloud.owner(),
                         new CommitRequest(ns, "f" + i % files, i / files, manifest, id, i == files ? null : id));
             }
             Instance machine = cloud.world().instance("collector");
@@ -106,7 +107,7 @@ final class ServiceStress {
                         "The port calls of a collection did not grow only with its pages and deletions.",
                         "A collection of " + chunks + " chunks and " + files + " files made "
                                 + (machine.calls() - before) + " port calls and deleted " + deleted.size()
-                                        + " chunks.");
+                                + " chunks.");
                 if (age == sessionMs) { // a file that the collector has seen is deleted
                     office.commit(Cloud.owner(), new CommitRequest(ns, "f1", 2, null, "late", null));
                 }
@@ -153,15 +154,19 @@ final class ServiceStress {
                 String id = "op" + i;
                 Office.Desk desk = office.desk("device" + i);
                 List<String> contents = List.of(Draw.oneOf(random, "a", "b", "c", id), Draw.oneOf(random, "a", id));
-                world.after(random.nextInt(100_000), () -> uploads.put(
-                        desk.instance().begin(
-                                "upload " + contents,
-                                () -> Office.upload(cloud.blobs(), desk.service(), id, 0, contents, id)),
-                        world.nowMillis()));
+                world.after(
+                        random.nextInt(100_000),
+                        () -> uploads.put(
+                                desk.instance()
+                                        .begin(
+                                                "upload " + contents,
+                                                () -> Office.upload(
+                                                        cloud.blobs(), desk.service(), id, 0, contents, id)),
+                                world.nowMillis()));
                 Instance machine = world.instance("collector" + i);
                 collectors.add(machine);
-                world.after(random.nextInt(100_000 * (i + 1)), () -> collect(cloud.collector(solution, machine),
-                        machine));
+                world.after(
+                        random.nextInt(100_000 * (i + 1)), () -> collect(cloud.collector(solution, machine), machine));
             }
             world.runFor(300_000);
             world.runUntil(

@@ -63,7 +63,10 @@ final class SyncStress {
         Home(FileStorageSolution solution, Schedule schedule, int devices) {
             this.solution = solution;
             swarm = new FaultSwarm(schedule)
-                    .on(Line.NAME, 200, Stream.concat(CRASHES.stream(), NETWORK.stream()).toList())
+                    .on(
+                            Line.NAME,
+                            200,
+                            Stream.concat(CRASHES.stream(), NETWORK.stream()).toList())
                     .on(Folder.NAME, 120, CRASHES)
                     .on(Disk.NAME, 120, CRASHES);
             swarm.start();
@@ -100,7 +103,8 @@ final class SyncStress {
         /** After the grace period, the collector deletes the chunks of replaced versions. */
         void collect() {
             household.world().runFor(130_000);
-            Instance machine = household.world().instance("collector " + household.world().nowMillis());
+            Instance machine =
+                    household.world().instance("collector " + household.world().nowMillis());
             GarbageCollector collector = household.cloud().collector(solution, machine);
             machine.begin("collect", () -> {
                 collector.collect();
@@ -180,7 +184,9 @@ final class SyncStress {
 
     private static long copies(Household household, String path) {
         List<String> saved = List.of(path, "other", "zzz");
-        return household.cloud().tree().keySet().stream().filter(name -> !saved.contains(name)).count();
+        return household.cloud().tree().keySet().stream()
+                .filter(name -> !saved.contains(name))
+                .count();
     }
 
     /** Returns the hash of what the user leaves at the path, or null. */
@@ -213,7 +219,8 @@ final class SyncStress {
             household.offer(moves, paths, random);
             home.beforeCall = call -> {
                 RandomStream user = schedule.stream("user of " + call.instance(), call.index());
-                if (call.instance().startsWith("device") && user.chance(call.port().equals(Folder.NAME) ? 100 : 20)) {
+                if (call.instance().startsWith("device")
+                        && user.chance(call.port().equals(Folder.NAME) ? 100 : 20)) {
                     int device = Integer.parseInt(call.instance().substring("device".length()));
                     if (user.chance(250)) {
                         household.remove(device, Draw.from(user, paths));
@@ -260,7 +267,11 @@ final class SyncStress {
                         lounge.notifier().disconnect("device");
                     }
                 } else if (kind == 2) {
-                    requireRate(lounge, 3_600_000, isConnected ? 600 : 60, isConnected ? 8 : 3_600,
+                    requireRate(
+                            lounge,
+                            3_600_000,
+                            isConnected ? 600 : 60,
+                            isConnected ? 8 : 3_600,
                             isConnected ? "connected and idle" : "disconnected");
                 } else if (kind == 3 && isConnected) {
                     lounge.fails(Integer.MAX_VALUE);

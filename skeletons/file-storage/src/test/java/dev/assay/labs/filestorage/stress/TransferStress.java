@@ -150,9 +150,15 @@ final class TransferStress {
     }
 
     private static void refused(
-            String call, FileStorageSolution solution, List<FileChunk> before, List<FileChunk> after,
-                    PartLimits limits) {
-        Require.refused(call, IllegalArgumentException.class, () -> solution.partPlanner().plan(before, after, limits));
+            String call,
+            FileStorageSolution solution,
+            List<FileChunk> before,
+            List<FileChunk> after,
+            PartLimits limits) {
+        Require.refused(
+                call,
+                IllegalArgumentException.class,
+                () -> solution.partPlanner().plan(before, after, limits));
     }
 
     private static List<FileChunk> file(RandomStream random, int chunk, int letters) {
@@ -215,12 +221,15 @@ final class TransferStress {
                             PlainData.copy(manifest));
                     Require.that(
                             "upload",
-                            manifest.chunks().stream().allMatch(chunk -> plane.getChunk(chunk.hash()).isPresent()),
+                            manifest.chunks().stream()
+                                    .allMatch(chunk ->
+                                            plane.getChunk(chunk.hash()).isPresent()),
                             "upload returned although one of its chunks was not stored.");
                 } catch (PortException escaped) {
                     Require.that(
-                            "upload", plane.hasFailedThrice(),
-                                    "An upload gave up before a call had failed three times.");
+                            "upload",
+                            plane.hasFailedThrice(),
+                            "An upload gave up before a call had failed three times.");
                 }
             }
             Require.refused("No upload id", IllegalArgumentException.class, () -> uploader.upload(null, new byte[1]));

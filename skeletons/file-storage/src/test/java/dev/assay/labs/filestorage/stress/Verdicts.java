@@ -52,7 +52,9 @@ final class Verdicts {
 
     boolean isOpen(String uploadId, String ns) {
         UploadRow upload = value(Schema.UPLOADS, uploadId);
-        return upload != null && upload.state() == UploadState.OPEN && upload.ns().equals(ns);
+        return upload != null
+                && upload.state() == UploadState.OPEN
+                && upload.ns().equals(ns);
     }
 
     FileEntry entry(String ns, String path) {
@@ -60,7 +62,8 @@ final class Verdicts {
     }
 
     long usedBytes(String user) {
-        return Objects.requireNonNullElse(value(Schema.QUOTAS, user), new QuotaRow(0)).usedBytes();
+        return Objects.requireNonNullElse(value(Schema.QUOTAS, user), new QuotaRow(0))
+                .usedBytes();
     }
 
     Set<String> missing(List<String> hashes) {
@@ -87,11 +90,13 @@ final class Verdicts {
             if (!isOpen(request.uploadId(), request.ns())) {
                 results.add(new CommitResult.UploadExpired());
             }
-            Set<String> missing = missing(request.manifest().chunks().stream().map(FileChunk::hash).toList());
+            Set<String> missing = missing(
+                    request.manifest().chunks().stream().map(FileChunk::hash).toList());
             if (!missing.isEmpty()) {
                 results.add(new CommitResult.MissingChunks(missing));
             }
-            long growth = request.manifest().size() - (entry.manifest() == null ? 0 : entry.manifest().size());
+            long growth = request.manifest().size()
+                    - (entry.manifest() == null ? 0 : entry.manifest().size());
             if (growth > 0 && usedBytes(namespace.owner()) + growth > quotaBytes) {
                 results.add(new CommitResult.QuotaExceeded(usedBytes(namespace.owner())));
             }

@@ -20,7 +20,9 @@ public final class Cuts {
         int from = 0;
         for (int i = 0; i < cuts.length; i++) {
             int size = cuts[i] - from;
-            Require.that("bounds", size > 0,
+            Require.that(
+                    "bounds",
+                    size > 0,
                     "A chunk had no bytes: cuts must be strictly ascending.",
                     "Chunk " + i + " of " + what + " has no bytes: it has " + size + ".");
             Require.that(

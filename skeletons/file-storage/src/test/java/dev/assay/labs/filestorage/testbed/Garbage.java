@@ -25,8 +25,12 @@ public final class Garbage {
                 .filter(row -> row.value().manifest() != null)
                 .forEach(row ->
                         row.value().manifest().chunks().forEach(chunk -> needed.add(Schema.chunkKey(chunk.hash()))));
-        long left = cloud.blobs().all().stream().filter(blob -> !needed.contains(blob.key())).count();
-        Require.that("garbage", left == 0,
+        long left = cloud.blobs().all().stream()
+                .filter(blob -> !needed.contains(blob.key()))
+                .count();
+        Require.that(
+                "garbage",
+                left == 0,
                 "Chunks that no current file has were left after two collections later than the grace period.",
                 "Garbage is left: " + left + " chunks, " + when + ".");
         needed.forEach(key -> Require.that("J1", cloud.blobs().has(key), "A chunk of a current file is gone."));
@@ -34,7 +38,9 @@ public final class Garbage {
 
     /** An upload may expire when it took longer than a session; before that it can always be committed. */
     public static void judge(Request<CommitResult> upload, long began, String what) {
-        Require.that("answer", upload.isAnswered(),
+        Require.that(
+                "answer",
+                upload.isAnswered(),
                 "An upload got no answer while it or a collection was paused.",
                 "No answer comes to " + what + ": " + upload.state() + ".");
         long took = began == Long.MAX_VALUE ? 0 : upload.endedNanos() / 1_000_000 - began;

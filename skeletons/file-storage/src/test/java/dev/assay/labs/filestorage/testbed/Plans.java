@@ -29,9 +29,14 @@ public final class Plans {
             FileStorageSolution solution, List<FileChunk> before, List<FileChunk> after, PartLimits limits) {
         Set<String> known = new HashSet<>();
         before.forEach(chunk -> known.add(chunk.hash()));
-        long least = after.stream().filter(chunk -> !known.contains(chunk.hash())).mapToLong(FileChunk::length).sum();
+        long least = after.stream()
+                .filter(chunk -> !known.contains(chunk.hash()))
+                .mapToLong(FileChunk::length)
+                .sum();
         long sent = sent(plan(solution, before, after, limits), before, after, limits);
-        Require.that("plan", sent == least,
+        Require.that(
+                "plan",
+                sent == least,
                 "A plan uploaded chunks that the old file has, although the limits allowed copying them.",
                 "The plan uploads " + sent + " bytes, " + least + " suffice.");
     }
@@ -76,7 +81,9 @@ public final class Plans {
                         "Part " + number + " is for offset " + upload.targetOffset() + ", but stands at " + at + ".");
                 sent += upload.length();
             } else if (part instanceof CopyPart copy) {
-                Require.that("plan", copy.sourceOffset() >= 0 && copy.sourceOffset() + copy.length() <= total,
+                Require.that(
+                        "plan",
+                        copy.sourceOffset() >= 0 && copy.sourceOffset() + copy.length() <= total,
                         "A CopyPart reached outside the old file.",
                         "Part " + number + " copies what is not in the old file.");
                 target.to(at);

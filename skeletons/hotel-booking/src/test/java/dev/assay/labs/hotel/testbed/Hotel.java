@@ -1,8 +1,11 @@
 package dev.assay.labs.hotel.testbed;
 
+import dev.assay.exam.Require;
+import dev.assay.kit.port.PspCreate;
 import dev.assay.kit.port.PspPayment;
 import dev.assay.kit.port.PspStatus;
 import dev.assay.kit.port.Row;
+import dev.assay.kit.port.TxAborted;
 import dev.assay.labs.hotel.BookingService;
 import dev.assay.labs.hotel.CancelReply;
 import dev.assay.labs.hotel.HoldReply;
@@ -16,6 +19,8 @@ import dev.assay.labs.hotel.ReservationRow;
 import dev.assay.labs.hotel.Schema;
 import dev.assay.labs.hotel.Status;
 import dev.assay.labs.hotel.Stays;
+import dev.assay.simulator.Blame;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Bank;
@@ -61,7 +66,7 @@ public final class Hotel {
     private final SimulatedIds ids;
     private final Witness witness;
     private final List<Server<BookingService>> servers = new ArrayList<>();
-    private final Map<String, String> cards = new HashMap<>();
+    private final Map<String, PspCreate> authorizations = new HashMap<>();
     private boolean isTicking;
 
     /**
@@ -75,10 +80,35 @@ public final class Hotel {
         this.world = world;
         this.config = config;
         this.store = new SimulatedStore(world, "store");
-        this.psp = new SimulatedPsp(world, bank);
+        this.psp = new SimulatedPsp(world, recording(bank));
         this.ids = new SimulatedIds(schedule);
         this.witness = new Witness(store, config.overbookBp(), this::now);
         world.checkInPlays(witness::require);
+    }
+
+    private Bank recording(Bank bank) {
+        return new Bank() {
+            @Override
+            public Course course(PspCreate request) {
+                authorizations.putIfAbsent(request.reference(), request);
+                return bank.course(request);
+            }
+
+            @Override
+            public long thinkMillis(String operation, String reference) {
+                return bank.thinkMillis(operation, reference);
+            }
+        };
+    }
+
+    /** The first authorization request that reached the bank for a reservation; null if none did. */
+    PspCreate authorization(String id) {
+        return authorizations.get(id);
+    }
+
+    /** Whether the bank was given a card of this kind, one of those of {@link CardBank}, for a reservation. */
+    boolean wasGiven(String id, String kind) {
+        return authorizations.containsKey(id) && authorizations.get(id).cardToken().startsWith(kind);
     }
 
     /** Puts nights on sale, before anything runs. */
@@ -99,7 +129,10 @@ public final class Hotel {
         servers.add(server);
         server.tickEvery(isTicking ? TICK_MILLIS : 0).boot();
         if (!world.runUntil(server::isUp, 60_000)) {
-            throw new Violation("start", "The instance " + name + " does not come up: start() fails or does not end.");
+            throw Violation.of(
+                    "start",
+                    "An instance did not come up: its start() kept failing or did not return.",
+                    "The instance " + name + " does not come up: start() fails or does not end.");
         }
         return server;
     }
@@ -167,7 +200,6 @@ public final class Hotel {
 
     /** Asks an instance to pay, once. */
     public Request<PayReply> pay(int server, String id, String card) {
-        cards.putIfAbsent(id, card);
         return servers.get(server).request("pay " + id, service -> service.pay(id, card));
     }
 
@@ -187,15 +219,24 @@ public final class Hotel {
         world.runUntil(() -> request.state() != Request.State.RUNNING, 600_000);
         witness.require();
         if (request.failure() != null) {
-            throw new Violation("answer", "The request '" + request.what() + "' failed with "
-                    + request.failure().getClass().getSimpleName() + ": " + request.failure().getMessage() + ".");
+            throw Violation.of(
+                    "answer",
+                    FixedText.of("A request that had to be answered failed with ", Blame.kind(request.failure()), "."),
+                    "The request '" + request.what() + "' failed with " + request.failure().getClass().getSimpleName()
+                            + ": " + request.failure().getMessage() + ".");
         }
         if (!request.isAnswered()) {
-            throw new Violation("answer", "The request '" + request.what() + "' has no answer after ten minutes, or its"
-                    + " process died: it is " + request.state() + ".");
+            throw Violation.of(
+                    "answer",
+                    "A request was not answered within ten minutes, or its process died.",
+                    "The request '" + request.what() + "' has no answer after ten minutes, or its process died: it is "
+                            + request.state() + ".");
         }
         if (request.result() == null) {
-            throw new Violation("answer", "The request '" + request.what() + "' answers null.");
+            throw Violation.of(
+                    "answer",
+                    "A request returned null instead of an answer.",
+                    "The request '" + request.what() + "' answers null.");
         }
         return request.result();
     }
@@ -206,8 +247,9 @@ public final class Hotel {
         witness.require();
         return conversation
                 .answer()
-                .orElseThrow(() -> new Violation(
+                .orElseThrow(() -> Violation.of(
                         "answer",
+                        "A client kept repeating a request and never got an answer.",
                         what + ": the client asked " + conversation.tries().size() + " times and has no answer."));
     }
 
@@ -228,7 +270,10 @@ public final class Hotel {
     public ReservationRow reservation(String id) {
         Row<ReservationRow> row = store.committed(Schema.RESERVATIONS, id);
         if (row == null) {
-            throw new Violation("I7", "There is no row of reservation " + id + ".");
+            throw Violation.of(
+                    "I7",
+                    "A reservation that had to exist has no row in Schema.RESERVATIONS.",
+                    "There is no row of reservation " + id + ".");
         }
         return row.value();
     }
@@ -266,8 +311,10 @@ public final class Hotel {
             reservations().forEach(this::requireRest);
             psp.payments().forEach(payment -> {
                 if (store.committed(Schema.RESERVATIONS, payment.reference()) == null) {
-                    throw new Violation(
-                            "I6", "There is a payment for " + payment.reference() + ", which is no reservation.");
+                    throw Violation.of(
+                            "I6",
+                            "The provider has a payment whose reference is not the id of a reservation.",
+                            "There is a payment for " + payment.reference() + ", which is no reservation.");
                 }
             });
             return null;
@@ -279,53 +326,111 @@ public final class Hotel {
     private void requireRest(ReservationRow row) {
         String id = row.request().reservationId();
         if (row.status() == Status.PENDING_PAYMENT) {
-            throw new Violation("I6", "The reservation " + id + " is stuck in PENDING_PAYMENT.");
+            throw Violation.of(
+                    "I6",
+                    "A reservation was still PENDING_PAYMENT when every payment had to be finished.",
+                    "The reservation " + id + " is stuck in PENDING_PAYMENT.");
         }
-        if (row.status() == Status.PENDING_HOLD && now() > row.expiresAt() + 10_000) {
-            throw new Violation("I6", "The hold " + id + " ended " + (now() - row.expiresAt()) / 1_000
-                    + " s ago and still has its rooms.");
-        }
+        requireSwept(row);
         List<PspPayment> payments = psp.payments(id).stream()
                 .filter(one -> one.status() != PspStatus.DECLINED)
                 .toList();
         if (payments.size() > 1) {
-            throw new Violation(
-                    "I5", "The card of reservation " + id + " was authorized " + payments.size() + " times.");
+            throw Violation.of(
+                    "I5",
+                    "The card of one reservation was authorized more than once.",
+                    "The card of reservation " + id + " was authorized " + payments.size() + " times.");
         }
         PspPayment payment = payments.isEmpty() ? null : payments.getFirst();
         if (payment != null
                 && (payment.amount().minor() != row.totalCents()
                         || !payment.amount().currency().equals("USD"))) {
-            throw new Violation(
+            throw Violation.of(
                     "I6",
+                    "A payment was not made in USD, or not for the price fixed at the time of the hold.",
                     "The reservation " + id + " costs " + dollars(row.totalCents()) + " USD, its payment is about "
-                            + dollars(payment.amount().minor()) + " "
-                            + payment.amount().currency() + ".");
+                            + dollars(payment.amount().minor()) + " " + payment.amount().currency() + ".");
         }
         requireMoney(id, row, payment);
     }
 
+    /** Requires that a reservation is not a hold that ended more than ten seconds ago. */
+    public void requireSwept(ReservationRow row) {
+        String id = row.request().reservationId();
+        if (row.status() == Status.PENDING_HOLD && now() > row.expiresAt() + 10_000) {
+            throw Violation.of(
+                    "I6",
+                    "A hold still had its rooms more than ten seconds after its end.",
+                    "The hold " + id + " ended " + (now() - row.expiresAt()) / 1_000 + " s ago and still has its"
+                            + " rooms.");
+        }
+    }
+
+    /** Lets the instances a and b tick twelve times each while nothing is due, and requires that this is cheap. */
+    public void requireCheapTicks() {
+        int calls = world.calls().size();
+        long rows = store.rowsRead();
+        runFor(24_000);
+        int more = world.calls().size() - calls;
+        long read = store.rowsRead() - rows;
+        String situation = "There are " + reservations().size() + " reservations and nothing is due: 24 ticks ";
+        Require.that(
+                "cost",
+                more <= 24 * 3,
+                "Ticks made more than three calls each although nothing was due.",
+                situation + "made " + more + " calls; three for each are allowed.");
+        Require.that(
+                "cost",
+                read <= 24 * 10,
+                "Ticks read more than ten rows each although nothing was due.",
+                situation + "read " + read + " rows; ten for each are allowed.");
+    }
+
+    /** A request may fail when a port does, but not because it lost a race. */
+    public static void requireNotAborted(Request<?> request) {
+        if (request.failure() instanceof TxAborted aborted) {
+            throw Violation.of(
+                    "I8",
+                    "A request let TxAborted escape. The service must retry a transaction that loses a race or a"
+                            + " deadlock.",
+                    "The request '" + request.what() + "' threw " + aborted.getClass().getSimpleName()
+                            + ": take row locks in one order or try again.");
+        }
+    }
+
     private void requireMoney(String id, ReservationRow row, PspPayment payment) {
         if (payment != null && payment.status() != PspStatus.CAPTURED && payment.status() != PspStatus.CANCELED) {
-            throw new Violation(
-                    "I6", "The reservation " + id + " is " + row.status() + " but an authorization is still open.");
+            throw Violation.of(
+                    "I6",
+                    "An authorization was still open when every payment had to be captured or voided.",
+                    "The reservation " + id + " is " + row.status() + " but an authorization is still open.");
         }
         long captured = payment != null && payment.status() == PspStatus.CAPTURED ? row.totalCents() : 0;
         long kept = captured - (payment == null ? 0 : payment.refundedMinor());
         boolean isDue = row.status() == Status.CONFIRMED || row.status() == Status.CANCELED && isLate(id, row);
-        boolean isRefused = row.status() == Status.CANCELED && cards.getOrDefault(id, "").startsWith(CardBank.REFUSED);
+        boolean isRefused = row.status() == Status.CANCELED && wasGiven(id, CardBank.REFUSED);
         long due = isDue && !isRefused ? row.totalCents() : 0;
         if (kept != due && isDue && row.status() == Status.CANCELED) {
-            throw new Violation("I6", "The reservation " + id + " was canceled too late for a refund, but the guest"
-                    + " paid " + dollars(kept) + " instead of " + dollars(due) + ".");
+            throw Violation.of(
+                    "I6",
+                    "A reservation was canceled too late for a refund, but the hotel did not end up with the full"
+                            + " price.",
+                    "The reservation " + id + " was canceled too late for a refund, but the guest paid "
+                            + dollars(kept) + " instead of " + dollars(due) + ".");
         }
         if (kept != due) {
-            throw new Violation("I6", "The reservation " + id + " is " + row.status() + " but the guest paid "
-                    + dollars(kept) + " instead of " + dollars(due) + ".");
+            throw Violation.of(
+                    "I6",
+                    isDue ? "A reservation is confirmed, but the guest did not end up paying its full price."
+                            : "A guest ended up paying for a reservation that expired, was never confirmed, or was"
+                            + " canceled in time.",
+                    "The reservation " + id + " is " + row.status() + " but the guest paid " + dollars(kept)
+                            + " instead of " + dollars(due) + ".");
         }
     }
 
-    private boolean isLate(String id, ReservationRow row) {
+    /** Whether a confirmed reservation was canceled too late for a refund. */
+    boolean isLate(String id, ReservationRow row) {
         Long at = witness.canceledAt(id);
         long checkIn = row.request().checkIn().atStartOfDay(ZoneOffset.UTC).toInstant().toEpochMilli();
         return at != null && at > checkIn - config.freeCancelMillis();

@@ -25,14 +25,21 @@ public final class Plays implements Playground<HotelSolution> {
         Hotel hotel = new Hotel(solution, solution.stays(), world, schedule, config, new CardBank())
                 .sell(1, 1, NIGHT, 1, 1, 10_000)
                 .open();
+        FrontDesk desk = new FrontDesk(hotel);
         for (String guest : GUESTS) {
             int server = GUESTS.indexOf(guest);
             BooleanSupplier isUp = hotel.server(server)::isUp;
-            clients.request(guest + " holds", isUp, () -> hotel.hold(server, Hotel.stay(guest, NIGHT, 1, 1)));
-            clients.request(guest + " pays", isUp, () -> hotel.pay(server, guest, "visa"));
-            clients.request(guest + " cancels", isUp, () -> hotel.cancel(server, guest));
+            clients.request(guest + " holds", isUp, () -> desk.hold(server, Hotel.stay(guest, NIGHT, 1, 1)));
+            clients.request(guest + " pays", isUp, () -> desk.pay(server, guest, "visa"));
+            clients.request(guest + " cancels", isUp, () -> desk.cancel(server, guest));
+            clients.request(guest + " pays with a declined card", isUp, () ->
+                    desk.pay(server, guest, CardBank.DECLINED));
+            clients.request(guest + " pays and the capture is refused", isUp, () ->
+                    desk.pay(server, guest, CardBank.REFUSED));
         }
-        clients.check("rooms and money are right", hotel::settle);
+        clients.request("the room closes", hotel.server(0)::isUp, () -> desk.adjust(0, 1, 1, NIGHT, 0));
+        clients.request("the room opens", hotel.server(1)::isUp, () -> desk.adjust(1, 1, 1, NIGHT, 1));
+        clients.check("rooms and money are right", desk::settle);
     }
 
     @Override

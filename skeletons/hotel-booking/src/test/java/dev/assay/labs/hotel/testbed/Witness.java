@@ -5,6 +5,7 @@ import dev.assay.labs.hotel.NightRow;
 import dev.assay.labs.hotel.ReservationRow;
 import dev.assay.labs.hotel.Schema;
 import dev.assay.labs.hotel.Status;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.SimulatedStore;
 import dev.assay.simulator.service.SimulatedStore.Change;
@@ -87,65 +88,95 @@ public final class Witness {
             var row = store.committed(Schema.INVENTORY, id);
             int expected = owed.getOrDefault(id, 0);
             if (row == null) {
-                throw new Violation(
-                        "I1", "A reservation was made for the night " + date(id) + ", which is not on sale.");
+                throw Violation.of(
+                        "I1",
+                        "A reservation was made for a night that is not on sale.",
+                        "A reservation was made for the night " + date(id) + ", which is not on sale.");
             }
             if (row.value().reserved() != expected && why.isEmpty()) {
-                throw new Violation("I1", "After a commit that changed no reservation, " + row.value().reserved()
-                        + " rooms are reserved for the night " + date(id) + ", but reservations have " + expected
-                        + ".");
+                throw Violation.of(
+                        "I1",
+                        "A commit changed the reserved count of a night without changing any reservation.",
+                        "After a commit that changed no reservation, " + row.value().reserved() + " rooms are reserved"
+                                + " for the night " + date(id) + ", but reservations have " + expected + ".");
             }
             if (row.value().reserved() != expected) {
-                throw new Violation("I1", "After a commit that changed reservation " + String.join(", ", why) + ", "
-                        + row.value().reserved() + " rooms are reserved for the night " + date(id)
-                        + ", but reservations have " + expected + ".");
+                throw Violation.of(
+                        "I1",
+                        "After a commit that changed a reservation, the reserved count of a night was not the sum of"
+                                + " the rooms of its active reservations.",
+                        "After a commit that changed reservation " + String.join(", ", why) + ", "
+                                + row.value().reserved() + " rooms are reserved for the night " + date(id)
+                                + ", but reservations have " + expected + ".");
             }
         }
     }
 
     private void night(Change change) {
         if (change.after() == null) {
-            throw new Violation("I1", "The night " + date(change.id()) + " was deleted.");
+            throw Violation.of(
+                    "I1",
+                    "A night was deleted from the inventory.",
+                    "The night " + date(change.id()) + " was deleted.");
         }
         NightRow after = (NightRow) change.after().value();
         NightRow before = change.before() == null ? null : (NightRow) change.before().value();
         if (after.reserved() < 0) {
-            throw new Violation(
-                    "I3", "The night " + date(change.id()) + " has " + after.reserved() + " rooms reserved.");
+            throw Violation.of(
+                    "I3",
+                    "A commit made the reserved count of a night negative.",
+                    "The night " + date(change.id()) + " has " + after.reserved() + " rooms reserved.");
         }
         int was = before == null ? 0 : before.reserved();
         if (after.reserved() > was && after.reserved() > capacity(after)) {
-            throw new Violation(
+            throw Violation.of(
                     "I2",
+                    "A night was oversold: a commit raised its reserved count above its capacity.",
                     "The night " + date(change.id()) + " was oversold: " + after.reserved() + " rooms reserved, of "
                             + capacity(after) + " that may be sold.");
         }
         if (before != null && before.rateCents() != after.rateCents()) {
-            throw new Violation("I1", "The rate of the night " + date(change.id()) + " was changed.");
+            throw Violation.of(
+                    "I1",
+                    "A commit changed the rate of an existing night.",
+                    "The rate of the night " + date(change.id()) + " was changed.");
         }
     }
 
     private void transition(String id, ReservationRow before, ReservationRow after) {
         if (after == null) {
-            throw new Violation("I7", "The reservation " + id + " was deleted.");
+            throw Violation.of(
+                    "I7",
+                    "A reservation was deleted. Reservations must be kept for ever.",
+                    "The reservation " + id + " was deleted.");
         }
         if (before == null) {
             if (after.status() != Status.PENDING_HOLD) {
-                throw new Violation("I7", "The reservation " + id + " begins as " + after.status() + ".");
+                throw Violation.of(
+                        "I7",
+                        "A reservation was created with a status other than PENDING_HOLD.",
+                        "The reservation " + id + " begins as " + after.status() + ".");
             }
             if (!id.equals(after.request().reservationId())) {
-                throw new Violation(
-                        "I7", "The reservation " + after.request().reservationId() + " has the row " + id + ".");
+                throw Violation.of(
+                        "I7",
+                        "A reservation was stored under a row id other than its reservation id.",
+                        "The reservation " + after.request().reservationId() + " has the row " + id + ".");
             }
             return;
         }
         if (!before.request().equals(after.request()) || before.totalCents() != after.totalCents()) {
-            throw new Violation(
-                    "I7", "What reservation " + id + " asked for, or its price, was changed after it had been held.");
+            throw Violation.of(
+                    "I7",
+                    "The request or the price of a reservation was changed after the hold.",
+                    "What reservation " + id + " asked for, or its price, was changed after it had been held.");
         }
         if (!isLegal(before.status(), after.status())) {
-            throw new Violation(
-                    "I7", "The reservation " + id + " went from " + before.status() + " to " + after.status() + ".");
+            throw Violation.of(
+                    "I7",
+                    FixedText.of("A reservation went from ", before.status().name(),
+                            " to a status that Status does not allow from there."),
+                    "The reservation " + id + " went from " + before.status() + " to " + after.status() + ".");
         }
         if (before.status() == Status.CONFIRMED && after.status() == Status.CANCELED) {
             canceledAt.put(id, clock.getAsLong());

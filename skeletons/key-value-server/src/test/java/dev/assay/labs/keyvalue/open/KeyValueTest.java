@@ -1,8 +1,8 @@
 package dev.assay.labs.keyvalue.open;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.kit.port.KeyValues;
 import dev.assay.kit.port.PutResult;
@@ -12,6 +12,7 @@ import dev.assay.labs.keyvalue.CommandServer;
 import dev.assay.labs.keyvalue.KeyValueServer;
 import dev.assay.labs.keyvalue.KeyValueSolution;
 import dev.assay.labs.keyvalue.Lock;
+import dev.assay.labs.keyvalue.testbed.CommandSystem;
 import dev.assay.labs.keyvalue.testbed.KeyValueSystem;
 import dev.assay.labs.keyvalue.testbed.LockHolder;
 import dev.assay.simulator.Schedule;
@@ -36,10 +37,10 @@ final class KeyValueTest {
             hint = "A key that was never written has version 0 and an empty text.")
     void versions(KeyValueSolution solution) {
         KeyValueServer server = solution.server();
-        Expect.equal("version", "get(\"colour\") before any write", new Versioned<>(0, ""), server.get("colour"));
-        Expect.equal("version", "put(\"colour\", \"red\", 0)", true, server.put("colour", "red", 0));
-        Expect.equal("version", "put(\"colour\", \"blue\", 0) after it", false, server.put("colour", "blue", 0));
-        Expect.equal("version", "get(\"colour\") after both", new Versioned<>(1, "red"), server.get("colour"));
+        Require.equal("get", "get(\"colour\") before any write", new Versioned<>(0, ""), server.get("colour"));
+        Require.equal("put", "put(\"colour\", \"red\", 0)", true, server.put("colour", "red", 0));
+        Require.equal("put", "put(\"colour\", \"blue\", 0) after it", false, server.put("colour", "blue", 0));
+        Require.equal("get", "get(\"colour\") after both", new Versioned<>(1, "red"), server.get("colour"));
     }
 
     @Test
@@ -50,7 +51,7 @@ final class KeyValueTest {
             KeyValueSystem system = system(solution, schedule, Faults.at(Map.of(0, new Fault.LostReply())));
             system.client("a")
                     .begin("put colour", client ->
-                            Expect.equal("maybe", "put(\"colour\", \"red\", 0), whose first answer is lost,",
+                            Require.equal("maybe", "put(\"colour\", \"red\", 0), whose first answer is lost,",
                                     PutResult.MAYBE,
                                     client.store().put("colour", "red", 0)));
             system.await(5_000);
@@ -107,8 +108,8 @@ final class KeyValueTest {
         });
         String first = server.execute(new Command("a", 1, "paint"));
         String again = server.execute(new Command("a", 1, "paint"));
-        Expect.equal("once", "What was executed after one command has arrived twice", List.of("paint"), executed);
-        Expect.equal("once", "The second answer", first, again);
+        Require.equal("once", "What was executed after one command has arrived twice", List.of("paint"), executed);
+        Require.equal("once", "The second answer", first, again);
     }
 
     @Test
@@ -125,8 +126,34 @@ final class KeyValueTest {
                 });
             }
             system.await(5_000);
-            Expect.equal("calls", "The number of calls for ten reads and ten writes", 20,
+            Require.equal("calls", "The number of calls for ten reads and ten writes", 20,
                     system.world().calls().size());
+        });
+    }
+
+    @Test
+    @Check(id = "P7", title = "The server is unavailable for the first try of a read and of a write",
+            hint = "Unavailable means that the call had no effect: sleep 10 to 1,000 ms and retry.")
+    void unavailable(KeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Faults faults = Faults.at(Map.of(0, new Fault.Refused(), 2, new Fault.Refused()));
+            KeyValueSystem system = system(solution, schedule, faults).checkingRetries();
+            system.client("a").begin("read and write", client -> Require.equal("put", "The result of the write",
+                    PutResult.DONE, KeyValueSystem.overwrite(client.store(), "colour", "red")));
+            system.await(5_000);
+        });
+    }
+
+    @Test
+    @Check(id = "P8", title = "A session loses an answer, and then finds the server unavailable",
+            hint = "Send the same command, with the same number, until it is answered. The next one gets a new number.")
+    void session(KeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Faults faults = Faults.at(Map.of(0, new Fault.LostReply(), 1, new Fault.Refused()));
+            World world = new World(KeyValueSystem.setup(solution, schedule).withFaults(faults));
+            CommandSystem system = new CommandSystem(world, schedule, solution, 0).checkingRetries();
+            system.begin("a", 2);
+            system.await(5_000);
         });
     }
 }

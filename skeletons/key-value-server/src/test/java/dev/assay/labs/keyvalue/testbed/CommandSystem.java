@@ -14,7 +14,9 @@ import dev.assay.simulator.service.Service;
 import dev.assay.simulator.service.SimulatedIds;
 import dev.assay.simulator.service.World;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Sessions that append to one text, whose server executes commands at most once. */
 public final class CommandSystem {
@@ -24,7 +26,7 @@ public final class CommandSystem {
 
     private final World world;
     private final KeyValueSolution solution;
-    private final Service wire = new Service("server");
+    private final Service wire = new Service("commands");
     private final CommandServer server;
     private final Ids ids;
     private final RandomStream repetitions;
@@ -32,6 +34,7 @@ public final class CommandSystem {
     private final List<String> appended = new ArrayList<>();
     private final List<String> wanted = new ArrayList<>();
     private final List<Request<?>> running = new ArrayList<>();
+    private boolean checksRetries;
 
     /**
      * A system without clients.
@@ -48,38 +51,87 @@ public final class CommandSystem {
             appended.add(text);
             return appended.size() + " after " + text;
         });
+        world.show("commands", () -> server);
+    }
+
+    /** Also checks how long the sessions of clients created from now on sleep between two tries. */
+    public CommandSystem checkingRetries() {
+        checksRetries = true;
+        return this;
     }
 
     /** One client's way to the server. */
     private final class Calls implements CommandServer {
+        private final RetryMonitor retries;
+
+        Calls(RetryMonitor retries) {
+            this.retries = retries;
+        }
+
         @Override
         public String execute(Command command) {
             if (repetitions.chance(repeatedPermille)) {
                 long late = LEAST_LATE_MILLIS + repetitions.nextLong(0, MOST_LATE_MILLIS - LEAST_LATE_MILLIS);
                 world.after(late, () -> server.execute(command));
             }
-            return world.call(wire, "execute " + command, TIMEOUT_MILLIS, () -> server.execute(command));
+            return retries.call("execute",
+                    () -> world.call(wire, "execute " + command, TIMEOUT_MILLIS, () -> server.execute(command)));
         }
+    }
+
+    /** A client with a session of its own. */
+    public final class Client {
+        private final Instance machine;
+        private final Session session;
+        private int commands;
+
+        private Client(String name) {
+            machine = world.instance(name);
+            RetryMonitor retries = new RetryMonitor(machine, checksRetries);
+            session = solution.session(new Calls(retries), retries, ids);
+        }
+
+        /** Whether none of its commands is in flight. */
+        public boolean isIdle() {
+            return machine.isIdle();
+        }
+
+        /** Begins to append so many different texts, one after the other. */
+        public void append(int count) {
+            begin(Stream.generate(() -> machine.name() + commands++).limit(count).toList());
+        }
+
+        /** Begins to append the same text twice. These are two commands, so both must be executed. */
+        public void appendTwice() {
+            begin(Collections.nCopies(2, machine.name() + commands++));
+        }
+
+        private void begin(List<String> texts) {
+            wanted.addAll(texts);
+            running.add(machine.begin("appends " + String.join(", ", texts), () -> {
+                texts.forEach(this::execute);
+                return "";
+            }));
+        }
+
+        private void execute(String text) {
+            String answer = session.execute(text);
+            if (answer == null || !answer.endsWith(" after " + text)) {
+                throw Violation.of("answer", "A session did not return the application's answer to its command.",
+                        machine.name() + " appends " + text + " and gets the answer \"" + answer
+                                + "\", which is not the answer to this command.");
+            }
+        }
+    }
+
+    /** One more client. */
+    public Client client(String name) {
+        return new Client(name);
     }
 
     /** A new client appends so many texts, one after the other. */
     public void begin(String name, int count) {
-        Instance machine = world.instance(name);
-        Session session = solution.session(new Calls(), machine.clock(), ids);
-        for (int one = 0; one < count; one++) {
-            wanted.add(name + one);
-        }
-        running.add(machine.begin("appends " + count + " texts", () -> {
-            for (int one = 0; one < count; one++) {
-                String text = name + one;
-                String answer = session.execute(text);
-                if (answer == null || !answer.endsWith(" after " + text)) {
-                    throw new Violation("answer", name + " appends " + text + " and gets the answer \"" + answer
-                            + "\", which is that of another command.");
-                }
-            }
-            return "";
-        }));
+        client(name).append(count);
     }
 
     /**
@@ -89,17 +141,17 @@ public final class CommandSystem {
      */
     public void await(long mostMillis) {
         world.runUntil(() -> running.stream().allMatch(one -> one.state() != Request.State.RUNNING), mostMillis);
-        for (Request<?> one : running) {
-            if (!one.isAnswered()) {
-                throw new Violation(
-                        "ends", "After " + mostMillis + " ms a client has no answer to one of its commands.");
-            }
-        }
+        running.forEach(one -> KeyValueSystem.requireEnded(one, mostMillis));
         world.runFor(MOST_LATE_MILLIS + TIMEOUT_MILLIS);
         for (String text : wanted) {
-            long times = appended.stream().filter(text::equals).count();
-            if (times != 1) {
-                throw new Violation("once", "The command that appends " + text + " was executed " + times + " times.");
+            int times = Collections.frequency(appended, text);
+            int asked = Collections.frequency(wanted, text);
+            if (times != asked) {
+                throw Violation.of("once",
+                        times > asked
+                                ? "A command was executed more than once."
+                                : "A session returned, but its command was never executed.",
+                        "The text " + text + " was appended " + times + " times, for " + asked + " command(s).");
             }
         }
     }

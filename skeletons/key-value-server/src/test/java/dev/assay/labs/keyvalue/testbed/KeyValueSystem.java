@@ -6,6 +6,8 @@ import dev.assay.kit.port.PutResult;
 import dev.assay.labs.keyvalue.KeyValueServer;
 import dev.assay.labs.keyvalue.KeyValueSolution;
 import dev.assay.labs.keyvalue.Lock;
+import dev.assay.simulator.Blame;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.history.KeyValueHistory;
@@ -30,6 +32,7 @@ public final class KeyValueSystem {
     private final Ids ids;
     private final KeyValueHistory history = new KeyValueHistory();
     private final List<Request<?>> running = new ArrayList<>();
+    private boolean checksRetries;
 
     /**
      * A system without clients.
@@ -50,6 +53,12 @@ public final class KeyValueSystem {
         return World.Setup.quiet(schedule, solution.getClass().getPackageName()).withLatency(Latency.millis(1, 20));
     }
 
+    /** Also checks how often the clerks of clients created from now on call the server, and how long they sleep. */
+    public KeyValueSystem checkingRetries() {
+        checksRetries = true;
+        return this;
+    }
+
     /** The world that all this is in. */
     public World world() {
         return world;
@@ -62,8 +71,9 @@ public final class KeyValueSystem {
 
         private Client(String name) {
             machine = world.instance(name);
-            StoreCalls calls = new StoreCalls(world, wire, server);
-            store = new ObservedStore(world, machine, calls, clerks.clerk(calls, machine.clock()), history);
+            RetryMonitor retries = new RetryMonitor(machine, checksRetries);
+            StoreCalls calls = new StoreCalls(world, wire, server, retries);
+            store = new ObservedStore(world, machine, calls, retries, clerks.clerk(calls, retries), history);
         }
 
         /** Its clerk. */
@@ -110,13 +120,17 @@ public final class KeyValueSystem {
         history.requireLinearizable("linearizable");
     }
 
-    private void requireEnded(Request<?> request, long mostMillis) {
+    static void requireEnded(Request<?> request, long mostMillis) {
         if (request.state() == Request.State.RUNNING) {
-            throw new Violation("ends", "After " + mostMillis + " ms this still runs: " + request.what() + ".");
+            throw Violation.of("ends", "A client was still waiting long after its operation should have finished.",
+                    "After " + mostMillis + " ms this still runs: " + request.what() + ".");
         }
         if (request.failure() != null) {
-            throw new Violation("ends", "This ends with " + request.failure().getClass().getSimpleName()
-                    + ", but has to ask again until it has an answer: " + request.what() + ".");
+            throw Violation.of("gives up",
+                    FixedText.of("A client's operation ended with ", Blame.kind(request.failure()),
+                            ", but it must retry until it has an answer."),
+                    "This ends with " + request.failure().getClass().getSimpleName()
+                            + ", but has to retry until it has an answer: " + request.what() + ".");
         }
     }
 

@@ -25,7 +25,8 @@ public final class LockHolder {
         lock.acquire();
         String who = client.machine().name();
         if (!holder.isEmpty()) {
-            throw new Violation("one holder", who + " has the lock " + name + " now, and " + holder + " still has it.");
+            throw Violation.of("one holder", "A client acquired a lock that another client still held.",
+                    who + " has the lock " + name + " now, and " + holder + " still has it.");
         }
         holder = who;
     }

@@ -13,13 +13,16 @@ final class ObservedStore implements KeyValues {
     private final World world;
     private final Instance client;
     private final StoreCalls calls;
+    private final RetryMonitor retries;
     private final KeyValues clerk;
     private final KeyValueHistory history;
 
-    ObservedStore(World world, Instance client, StoreCalls calls, KeyValues clerk, KeyValueHistory history) {
+    ObservedStore(World world, Instance client, StoreCalls calls, RetryMonitor retries, KeyValues clerk,
+            KeyValueHistory history) {
         this.world = world;
         this.client = client;
         this.calls = calls;
+        this.retries = retries;
         this.clerk = clerk;
         this.history = history;
     }
@@ -28,9 +31,9 @@ final class ObservedStore implements KeyValues {
     public Versioned<String> get(String key) {
         client.lease().require();
         long calledAt = world.nowNanos();
-        Versioned<String> answer = clerk.get(key);
+        Versioned<String> answer = retries.operation("get", () -> clerk.get(key));
         if (answer == null) {
-            throw new Violation("API", "The clerk's get gives null.");
+            throw Violation.of("API", "The clerk's get returned null.");
         }
         history.get(client.name(), key, calledAt, world.nowNanos(), answer);
         return answer;
@@ -41,9 +44,9 @@ final class ObservedStore implements KeyValues {
         client.lease().require();
         long calledAt = world.nowNanos();
         StoreCalls.Operation operation = calls.begin();
-        PutResult result = clerk.put(key, value, version);
+        PutResult result = retries.operation("put", () -> clerk.put(key, value, version));
         if (result == null) {
-            throw new Violation("API", "The clerk's put gives null.");
+            throw Violation.of("API", "The clerk's put returned null.");
         }
         requireTrue(key, version, operation, result);
         history.put(client.name(), key, value, version, calledAt, world.nowNanos(), result);
@@ -53,19 +56,23 @@ final class ObservedStore implements KeyValues {
     private void requireTrue(String key, long version, StoreCalls.Operation operation, PutResult result) {
         String what = client.name() + " wants to replace version " + version + " of " + key;
         if (operation.writes() > 1) {
-            throw new Violation(
-                    "once", what + ", and the server has written " + operation.writes() + " versions for it.");
+            throw Violation.of("one write", "A single put of a clerk made the server write more than one version.",
+                    what + ", and the server has written " + operation.writes() + " versions for it.");
         }
         boolean isWritten = operation.writes() == 1;
         if (result == PutResult.DONE && !isWritten) {
-            throw new Violation("truth", what + " and is told DONE, but this call has written nothing.");
+            throw Violation.of("truth", "A clerk returned DONE, but the server had written nothing for that put.",
+                    what + " and is told DONE, but this call has written nothing.");
         }
         if (result == PutResult.REFUSED && isWritten) {
-            throw new Violation("truth", what + " and is told REFUSED, but this call has written the value.");
+            throw Violation.of("truth", "A clerk returned REFUSED, but one of its tries had written the value.",
+                    what + " and is told REFUSED, but this call has written the value.");
         }
         if (result == PutResult.MAYBE && !operation.isDoubtful()) {
-            throw new Violation(
-                    "truth", what + " and is told MAYBE, although no try was refused after one without an answer.");
+            throw Violation.of("truth",
+                    "A clerk returned MAYBE although the outcome was known. MAYBE is correct only if one try timed out "
+                            + "and a later one was refused.",
+                    what + " and is told MAYBE, although no try was refused after one without an answer.");
         }
     }
 }

@@ -3,35 +3,98 @@ package dev.assay.labs.keyvalue.testbed;
 import dev.assay.exam.play.ClientMoves;
 import dev.assay.exam.play.Playground;
 import dev.assay.exam.protocol.PreparedPlay;
+import dev.assay.kit.port.KeyValues;
 import dev.assay.kit.port.PutResult;
 import dev.assay.labs.keyvalue.KeyValueSolution;
 import dev.assay.labs.keyvalue.Lock;
+import dev.assay.simulator.Draw;
+import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
+import dev.assay.simulator.service.Instance;
 import dev.assay.simulator.service.World;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
-/** For {@code assay explore}: a server, and two clients that write one key and want one lock. */
+/** What clients can ask, for {@code assay explore} and {@code assay stress}. */
 public final class Plays implements Playground<KeyValueSolution> {
+    private static final long DEADLINE_MILLIS = 60_000;
+    private static final List<Long> HOLD_MILLIS = List.of(0L, 30L, 170L, 500L);
+
+    /** Two clients that write one key and want the same locks, and a third that sends commands. */
     @Override
     public void open(KeyValueSolution solution, Schedule schedule, ClientMoves clients) {
         World world = new World(KeyValueSystem.setup(solution, schedule));
-        KeyValueSystem system = new KeyValueSystem(world, schedule, solution, solution);
-        LockHolder holder = new LockHolder("door");
+        KeyValueSystem system = new KeyValueSystem(world, schedule, solution, solution).checkingRetries();
+        List<KeyValueSystem.Client> users = List.of(system.client("a"), system.client("b"));
+        offerOperations(world, users, List.of("colour"), schedule, clients);
+        offerLocks(solution, users, schedule, clients);
+        offerCheck(system, clients);
+        offerCommands(new CommandSystem(world, schedule, solution, 0).checkingRetries(), List.of("c"), clients);
+    }
+
+    /** Lets each client read and write any of the keys. */
+    public static void offerOperations(
+            World world, List<KeyValueSystem.Client> users, List<String> keys, Schedule schedule, ClientMoves moves) {
         AtomicInteger values = new AtomicInteger();
-        for (String name : List.of("a", "b")) {
-            KeyValueSystem.Client client = system.client(name);
-            Lock lock = client.lock(solution, "door");
-            BooleanSupplier isIdle = client.machine()::isIdle;
-            clients.request(name + " writes", isIdle, () -> client.begin("read and write", one -> {
-                PutResult result = KeyValueSystem.overwrite(one.store(), "colour", name + values.incrementAndGet());
-                world.note(() -> "is told " + result);
-            }));
-            clients.request(
-                    name + " uses the lock", isIdle, () -> client.begin("lock", one -> holder.hold(lock, one, 500)));
+        for (KeyValueSystem.Client user : users) {
+            String name = user.machine().name();
+            RandomStream random = schedule.stream("operations of " + name);
+            KeyValues store = user.store();
+            Supplier<String> key = () -> Draw.from(random, keys);
+            Consumer<PutResult> show = result -> world.note(() -> "is told " + result);
+            offer(moves, user, "reads", () -> store.get(key.get()));
+            offer(moves, user, "writes",
+                    () -> show.accept(KeyValueSystem.overwrite(store, key.get(), name + values.incrementAndGet())));
+            offer(moves, user, "writes a common value",
+                    () -> show.accept(KeyValueSystem.overwrite(store, key.get(), random.chance(700) ? "same" : "")));
+            offer(moves, user, "guesses a version", () -> show.accept(store.put(key.get(), "same", random.nextInt(3))));
         }
-        clients.check("all answers are linearizable", () -> system.await(60_000));
+    }
+
+    /** Lets each client hold one lock, or two at once. All take them in the same order, so none can deadlock. */
+    public static void offerLocks(
+            KeyValueSolution solution, List<KeyValueSystem.Client> users, Schedule schedule, ClientMoves moves) {
+        LockHolder doorHolder = new LockHolder("door");
+        LockHolder gateHolder = new LockHolder("gate");
+        for (KeyValueSystem.Client user : users) {
+            RandomStream random = schedule.stream("locks of " + user.machine().name());
+            Lock door = user.lock(solution, "door");
+            Lock gate = user.lock(solution, "gate");
+            Runnable round = () -> doorHolder.hold(door, user, Draw.from(random, HOLD_MILLIS));
+            offer(moves, user, "uses the lock", round);
+            offer(moves, user, "uses the lock twice", () -> {
+                round.run();
+                round.run();
+            });
+            offer(moves, user, "uses two locks", () -> {
+                doorHolder.take(door, user);
+                gateHolder.take(gate, user);
+                doorHolder.release(door, user);
+                gateHolder.release(gate, user);
+            });
+        }
+    }
+
+    /** Adds the check that all operations end, and that their answers fit one order. */
+    public static void offerCheck(KeyValueSystem system, ClientMoves moves) {
+        moves.check("all answers are linearizable", () -> system.await(DEADLINE_MILLIS));
+    }
+
+    /** Creates clients that send commands, and adds the check that each command is executed once. */
+    public static void offerCommands(CommandSystem system, List<String> names, ClientMoves moves) {
+        for (String name : names) {
+            CommandSystem.Client client = system.client(name);
+            moves.request(name + " sends a command", client::isIdle, () -> client.append(1));
+            moves.request(name + " sends two equal commands", client::isIdle, client::appendTwice);
+        }
+        moves.check("each command is executed once", () -> system.await(DEADLINE_MILLIS));
+    }
+
+    private static void offer(ClientMoves moves, KeyValueSystem.Client user, String what, Runnable work) {
+        Instance machine = user.machine();
+        moves.request(machine.name() + " " + what, machine::isIdle, () -> user.begin(what, _ -> work.run()));
     }
 
     @Override

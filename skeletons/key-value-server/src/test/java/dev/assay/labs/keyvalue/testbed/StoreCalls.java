@@ -6,6 +6,7 @@ import dev.assay.labs.keyvalue.KeyValueServer;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Service;
 import dev.assay.simulator.service.World;
+import java.util.function.Supplier;
 
 /**
  * One client's way to the server: calls take time and get lost. It remembers what has become of the client's present
@@ -18,6 +19,7 @@ final class StoreCalls implements KeyValueServer {
     private final World world;
     private final Service wire;
     private final KeyValueServer server;
+    private final RetryMonitor retries;
     private Operation operation = new Operation();
 
     /** What the server has done for one call of a clerk, by all of its tries, those that come late included. */
@@ -37,10 +39,11 @@ final class StoreCalls implements KeyValueServer {
         }
     }
 
-    StoreCalls(World world, Service wire, KeyValueServer server) {
+    StoreCalls(World world, Service wire, KeyValueServer server, RetryMonitor retries) {
         this.world = world;
         this.wire = wire;
         this.server = server;
+        this.retries = retries;
     }
 
     /** From now on what happens belongs to a new operation. */
@@ -51,14 +54,14 @@ final class StoreCalls implements KeyValueServer {
 
     @Override
     public Versioned<String> get(String key) {
-        return world.call(wire, "get " + key, TIMEOUT_MILLIS, () -> answer("get", server.get(key)));
+        return call("get", key, () -> answer(server.get(key)));
     }
 
     @Override
     public boolean put(String key, String value, long version) {
         Operation mine = operation;
         try {
-            boolean isWritten = world.call(wire, "put " + key + " over version " + version, TIMEOUT_MILLIS, () -> {
+            boolean isWritten = call("put", key + " over version " + version, () -> {
                 boolean written = server.put(key, value, version);
                 mine.writes += written ? 1 : 0;
                 return written;
@@ -71,9 +74,13 @@ final class StoreCalls implements KeyValueServer {
         }
     }
 
-    private static <A> A answer(String what, A answer) {
+    private <R> R call(String method, String arguments, Supplier<R> effect) {
+        return retries.call(method, () -> world.call(wire, method + " " + arguments, TIMEOUT_MILLIS, effect));
+    }
+
+    private static <A> A answer(A answer) {
         if (answer == null) {
-            throw new Violation("API", "The server's " + what + " gives null.");
+            throw Violation.of("API", "The server's get returned null.");
         }
         return answer;
     }

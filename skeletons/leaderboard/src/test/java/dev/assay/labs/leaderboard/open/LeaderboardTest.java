@@ -1,9 +1,10 @@
 package dev.assay.labs.leaderboard.open;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
+import dev.assay.labs.leaderboard.Estimates;
 import dev.assay.labs.leaderboard.LeaderboardConfig;
 import dev.assay.labs.leaderboard.LeaderboardService;
 import dev.assay.labs.leaderboard.LeaderboardSolution;
@@ -25,11 +26,12 @@ import dev.assay.simulator.service.Request;
 import dev.assay.simulator.service.Server;
 import dev.assay.simulator.service.SimulatedSortedSets;
 import dev.assay.simulator.service.World;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** Eight examples to work with. The hidden tests ask the same questions with other numbers, and a few more. */
+/** Examples to work with. The hidden tests ask the same questions with other numbers, and a few more. */
 @Part(id = "P", title = "Public tests")
 final class LeaderboardTest {
     private static final String JANUARY = "2026-01";
@@ -47,8 +49,10 @@ final class LeaderboardTest {
     private static <R> R ask(Arena arena, Server<LeaderboardService> server, Function<LeaderboardService, R> question) {
         Request<R> request = server.request("a question", question);
         arena.world().runFor(0);
-        Expect.that(
-                "answer", request.isAnswered(),
+        Require.that(
+                "answer",
+                request.isAnswered(),
+                "A query was not answered at once.",
                 "A server does not answer a query of the board at once; the request is " + request.state() + ".");
         return request.result();
     }
@@ -62,12 +66,12 @@ final class LeaderboardTest {
         set.set("cid", 20);
         set.set("dan", 20);
         set.set("eve", 10);
-        Expect.equal("range", "The whole set", List.of(new Ranked("ann", 30, 1), new Ranked("dan", 20, 2),
+        Require.equal("range", "The whole set", List.of(new Ranked("ann", 30, 1), new Ranked("dan", 20, 2),
                 new Ranked("cid", 20, 2),
                 new Ranked("bob", 20, 2), new Ranked("eve", 10, 5)), set.range(0, 10));
-        Expect.equal("add", "eve's score after 15 more", 25L, set.add("eve", 15));
-        Expect.equal("rank", "eve's rank with 25", 2L, set.rank("eve"));
-        Expect.equal("around", "eve and one neighbour on each side",
+        Require.equal("add", "eve's score after 15 more", 25L, set.add("eve", 15));
+        Require.equal("rank", "eve's rank with 25", 2L, set.rank("eve"));
+        Require.equal("around", "eve and one neighbour on each side",
                 List.of(new Ranked("ann", 30, 1), new Ranked("eve", 25, 2),
                 new Ranked("dan", 20, 3)), set.around("eve", 1, 1));
     }
@@ -84,15 +88,29 @@ final class LeaderboardTest {
                 String member = "u" + random.nextInt(60);
                 long score = random.nextInt(20);
                 if (random.chance(250)) {
-                    Expect.equal("remove", "op " + i + ": remove(" + member + ")", list.remove(member),
+                    Require.equal(
+                            "remove",
+                            "The result of remove()",
+                            "op " + i + ": remove(" + member + ")",
+                            list.remove(member),
                             set.remove(member));
                 } else {
                     set.set(member, score);
                     list.set(member, score);
                 }
                 String other = "u" + random.nextInt(60);
-                Expect.equal("rank", "op " + i + ": rank(" + other + ")", list.rank(other), set.rank(other));
-                Expect.equal("range", "op " + i + ": range(3, 5)", list.range(3, 5), set.range(3, 5));
+                Require.equal(
+                        "rank",
+                        "The result of rank()",
+                        "op " + i + ": rank(" + other + ")",
+                        list.rank(other),
+                        set.rank(other));
+                Require.equal(
+                        "range",
+                        "The result of range()",
+                        "op " + i + ": range(3, 5)",
+                        list.range(3, 5),
+                        set.range(3, 5));
             }
         });
     }
@@ -105,13 +123,13 @@ final class LeaderboardTest {
         long day = 1_767_225_600_000L; // 2026-01-01T00:00Z
         long noon = day + 12 * hour;
         ScoreCodec codec = solution.codec(day, day + 24 * hour, 1_000);
-        Expect.that("order", codec.pack(7, noon) > codec.pack(7, noon + hour),
+        Require.that("order", codec.pack(7, noon) > codec.pack(7, noon + hour),
                 "(7, 12:00) must order above (7, 13:00).");
-        Expect.that("order", codec.pack(8, noon + hour) > codec.pack(7, noon),
+        Require.that("order", codec.pack(8, noon + hour) > codec.pack(7, noon),
                 "(8, 13:00) must order above (7, 12:00).");
-        Expect.equal("round trip", "The score in (7, 12:00)", 7L, codec.score(codec.pack(7, noon)));
-        Expect.equal("round trip", "The time in (7, 12:00:00.999)", noon, codec.reachedAt(codec.pack(7, noon + 999)));
-        Expect.equal("limit", "The largest score beside 86,400 ticks, which take 17 bits", (1L << 36) - 1,
+        Require.equal("round trip", "The score in (7, 12:00)", 7L, codec.score(codec.pack(7, noon)));
+        Require.equal("round trip", "The time in (7, 12:00:00.999)", noon, codec.reachedAt(codec.pack(7, noon + 999)));
+        Require.equal("limit", "The largest score beside 86,400 ticks, which take 17 bits", (1L << 36) - 1,
                 codec.maxScore());
     }
 
@@ -129,11 +147,11 @@ final class LeaderboardTest {
             arena.win("e7", "bob", 1);
             arena.world().runFor(3_000);
             List<Ranked> expected = List.of(new Ranked("ann", 50, 1), new Ranked("bob", 40, 2));
-            Expect.equal("board", "The board", expected, ask(arena, server, service -> service.top(JANUARY, 10)));
-            Expect.equal("rows", "The number of rows in USER_SCORE", 50, arena.store().rows(Schema.USER_SCORE).size());
+            Require.equal("board", "The board", expected, ask(arena, server, service -> service.top(JANUARY, 10)));
+            Require.equal("rows", "The number of rows in USER_SCORE", 50, arena.store().rows(Schema.USER_SCORE).size());
             server.crash();
             arena.world().runFor(6_000);
-            Expect.equal("board", "The board after a crash", expected,
+            Require.equal("board", "The board after a crash", expected,
                     ask(arena, server, service -> service.top(JANUARY, 10)));
         });
     }
@@ -151,8 +169,8 @@ final class LeaderboardTest {
             }
             arena.world().runFor(3_000);
             List<Ranked> expected = List.of(new Ranked("u2", 30, 1), new Ranked("u1", 26, 2), new Ranked("u0", 22, 3));
-            Expect.equal("board", "The board of a", expected, ask(arena, a, service -> service.top(JANUARY, 10)));
-            Expect.equal("board", "The board of b", expected, ask(arena, b, service -> service.top(JANUARY, 10)));
+            Require.equal("board", "The board of a", expected, ask(arena, a, service -> service.top(JANUARY, 10)));
+            Require.equal("board", "The board of b", expected, ask(arena, b, service -> service.top(JANUARY, 10)));
         });
     }
 
@@ -170,12 +188,15 @@ final class LeaderboardTest {
             }
             arena.world().runFor(4_600);
             List<Arena.Frame> frames = arena.frames();
-            Expect.that("pushed", frames.size() >= 2 && frames.size() <= 10, frames.size()
-                    + " pushes; a first one and a few more would be right.");
+            Require.that(
+                    "pushed",
+                    frames.size() >= 2 && frames.size() <= 10,
+                    "A burst of events led to too few or too many pushes.",
+                    frames.size() + " pushes; a first one and a few more would be right.");
             Snapshot last = frames.getLast().snapshot();
-            Expect.equal("rows", "The last push's rows",
+            Require.equal("rows", "The last push's rows",
                     List.of(new SnapshotRow(1, "u1", "u1", 200), new SnapshotRow(2, "u0", "Zero", 100)), last.rows());
-            Expect.equal("period", "The last push's period", JANUARY, last.period());
+            Require.equal("period", "The last push's period", JANUARY, last.period());
         });
     }
 
@@ -187,7 +208,7 @@ final class LeaderboardTest {
             List<SimulatedSortedSets> shards = List.of(new SimulatedSortedSets(world, "low"),
                     new SimulatedSortedSets(world, "high"));
             fourUsers(world, solution.bands(List.copyOf(shards), List.of(0L, 10L)));
-            Expect.equal("content", "The members of the upper band", List.of(new SimulatedSortedSets.Scored("dan", 12),
+            Require.equal("content", "The members of the upper band", List.of(new SimulatedSortedSets.Scored("dan", 12),
                     new SimulatedSortedSets.Scored("ann", 10)), shards.get(1).members("lb"));
         });
     }
@@ -210,12 +231,39 @@ final class LeaderboardTest {
             board.move("cid", -1, 3);
             board.move("dan", -1, 9);
             board.move("dan", 9, 12);
-            Expect.equal("top", "top(3)", List.of(new Ranked("dan", 12, 1), new Ranked("ann", 10, 2),
+            Require.equal("top", "top(3)", List.of(new Ranked("dan", 12, 1), new Ranked("ann", 10, 2),
                     new Ranked("bob", 9, 3)), board.top(3));
             return board.rank("cid", 3);
         });
         world.runFor(5_000);
-        Expect.that("answer", request.isAnswered(), "The board gives no answer: " + request.state() + ".");
-        Expect.equal("rank", "cid's rank", 4L, request.result());
+        Require.that(
+                "answer",
+                request.isAnswered(),
+                "The board failed or did not return.",
+                "The board gives no answer: " + request.state() + ".");
+        Require.equal("rank", "cid's rank", 4L, request.result());
+    }
+
+    @Test
+    @Check(
+            id = "P9",
+            title = "Every capacity question has an answer",
+            hint = "Only the graded tests check whether the answers are right.")
+    void estimates(LeaderboardSolution solution) {
+        Estimates estimates = solution.estimates();
+        double[] answers = {
+            estimates.usersPerSecond(),
+            estimates.peakEventsPerSecond(),
+            estimates.rawMegabytes(),
+            estimates.measuredMegabytes(),
+            estimates.largestPackedScore(),
+            estimates.skipListLevels(),
+            estimates.messagesPerSecond(),
+            estimates.serversAskedForRank()
+        };
+        Require.that(
+                "estimate",
+                Arrays.stream(answers).allMatch(answer -> answer > 0),
+                "The answer to a capacity question is not a positive number.");
     }
 }

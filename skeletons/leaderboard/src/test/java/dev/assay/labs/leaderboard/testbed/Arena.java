@@ -1,5 +1,6 @@
 package dev.assay.labs.leaderboard.testbed;
 
+import dev.assay.exam.Require;
 import dev.assay.kit.port.Log;
 import dev.assay.kit.port.LogEntry;
 import dev.assay.kit.port.Topic;
@@ -12,6 +13,8 @@ import dev.assay.labs.leaderboard.Schema;
 import dev.assay.labs.leaderboard.ScoreEvent;
 import dev.assay.labs.leaderboard.Snapshot;
 import dev.assay.simulator.Schedule;
+import dev.assay.simulator.Violation;
+import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Instance;
 import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.Server;
@@ -144,6 +147,51 @@ public final class Arena {
     /** Appends an event, to its user's partition. */
     public void append(ScoreEvent event) {
         log.write(Schema.GAME_SCORE, event.userId() == null ? "nobody" : event.userId(), event);
+    }
+
+    /** Runs a check. If it fails, the failure lists the kinds of the faults that have been injected. */
+    public void namingFaults(Runnable check) {
+        try {
+            check.run();
+        } catch (Violation violation) {
+            String kinds = Fault.kinds(world.injectedFaults());
+            throw kinds.isEmpty() ? violation : violation.during(kinds, kinds);
+        }
+    }
+
+    /** Requires that the only instance has worked off a backlog of at least 240 events in batches. */
+    public void requireBatches() {
+        long statements = world.calls().stream().filter(call -> call.port().equals("store")).count();
+        // Reads of 25 average at least 18 even so: each partition's last read takes what is left.
+        Require.that(
+                "batches",
+                entriesRead >= 18 * batches,
+                "With a large backlog in the log, reads took far fewer than 25 entries on average.",
+                "Of a backlog of events, a read took "
+                        + entriesRead / Math.max(1, batches) + " on average; it takes what is there,"
+                        + " or at least 25.");
+        // What start() needs, and whoever looks for a position when there is nothing to read, is not meant: 100
+        // statements for that.
+        long allowed = entriesRead + 4L * batches + 100;
+        Require.that(
+                "budget",
+                statements <= allowed,
+                "Batches of n entries cost more than n + 4 store statements.",
+                "For " + entriesRead + " entries in " + batches + " batches the store got "
+                        + statements + " statements; n + 4 a batch would be " + (allowed - 100) + ".");
+    }
+
+    /** Requires that the instance a, which has started since the call {@code from}, read over 1,200 rows in pages. */
+    public void requirePages(int from) {
+        long pages = world.calls().stream()
+                .skip(from)
+                .filter(call -> call.instance().equals("a") && call.operation().contains("scan user_score "))
+                .count();
+        Require.that(
+                "pages",
+                pages >= 2,
+                "start() read more than 1,000 rows of USER_SCORE in one scan.",
+                "A start has read more than 1,200 rows of USER_SCORE in " + pages + " scan; a page has 1,000 at most.");
     }
 
     /** What the clocks show. */

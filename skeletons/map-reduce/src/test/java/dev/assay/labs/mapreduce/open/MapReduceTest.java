@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Examples to work with: three for the coordinator alone, then five for both halves. The testbed's monitors judge every
+ * Examples to work with: three for the coordinator alone, then six for both halves. The testbed's monitors judge every
  * call, here as in the hidden tests, which try each kind of trouble at every call.
  */
 @Part(id = "P", title = "Public tests")
@@ -116,6 +116,15 @@ final class MapReduceTest {
                     .awaitResult()
                     .requireNothingComputedTwice();
         });
+    }
+
+    @Test
+    @Check(id = "P9", title = "Keys whose hash codes are negative",
+            hint = "In Java, % of a negative number is negative, and so is Math.abs of the least int.")
+    void negativeHashes(MapReduceSolution solution, Schedules schedules) {
+        Workload workload = Workload.wordCount(3, "herring mackerel sardine anchovy " + Workload.LEAST_HASH);
+        schedules.forEach(schedule ->
+                system(solution, schedule, workload, Faults.none()).start("a").awaitResult());
     }
 
     private static MapReduceSystem system(

@@ -56,22 +56,27 @@ final class CoordinatorMonitor {
 
     private void checkMap(MapTask map) {
         if (map.input() == null || !inputs.contains(map.input())) {
-            throw limits.broken("task", "A map is to read " + map.input() + ", which is no input of the job.");
+            throw limits.broken("task", "The coordinator handed out a map whose input is not one of the job's inputs.",
+                    "A map is to read " + map.input() + ", which is no input of the job.");
         }
         if (map.partitions() != outputs.size()) {
-            throw limits.broken("task", "A map is to write " + map.partitions() + " partitions, but the job has "
-                    + outputs.size() + " outputs.");
+            throw limits.broken("task",
+                    "The coordinator handed out a map whose number of partitions is not the number of outputs.",
+                    "A map is to write " + map.partitions() + " partitions, but the job has " + outputs.size()
+                            + " outputs.");
         }
         checkAttempt(map.id(), map.input());
     }
 
     private void checkReduce(ReduceTask reduce) {
         if (reduce.output() == null || !outputs.contains(reduce.output())) {
-            throw limits.broken("task", "A reduce is to make " + reduce.output() + ", which is no output of the job.");
+            throw limits.broken("task",
+                    "The coordinator handed out a reduce whose output is not one of the job's outputs.",
+                    "A reduce is to make " + reduce.output() + ", which is no output of the job.");
         }
         List<String> open = unreported(inputs);
         if (!open.isEmpty()) {
-            throw limits.broken("phase",
+            throw limits.broken("phase", "The coordinator handed out a reduce before all maps had been reported.",
                     "A reduce is handed out although nobody has reported the map of " + open.getFirst() + ".");
         }
         checkAttempt(reduce.id(), reduce.output());
@@ -80,21 +85,28 @@ final class CoordinatorMonitor {
 
     private void checkFiles(String output, List<String> files) {
         if (files.size() != inputs.size()) {
-            throw limits.broken("task", "The reduce for " + output + " gets " + files.size()
-                    + " files, but needs one from each of " + inputs.size() + " maps.");
+            throw limits.broken("task",
+                    "The coordinator handed out a reduce that did not have exactly one file for each map.",
+                    "The reduce for " + output + " gets " + files.size() + " files, but needs one from each of "
+                            + inputs.size() + " maps.");
         }
         int partition = outputs.indexOf(output);
         Predicate<List<String>> isRead = report -> files.contains(report.get(partition));
         for (String input : inputs) {
             if (reports.get(input).stream().noneMatch(isRead)) {
-                throw limits.broken("task", "The reduce for " + output + " does not get the file that the map of "
-                        + input + " has reported for its partition.");
+                throw limits.broken("task",
+                        "The coordinator handed out a reduce without the file that one of the maps had reported for "
+                                + "its partition.",
+                        "The reduce for " + output + " does not get the file that the map of " + input
+                                + " has reported for its partition.");
             }
             List<List<String>> agreeing =
                     reportsInUse.getOrDefault(input, reports.get(input)).stream().filter(isRead).toList();
             if (agreeing.isEmpty()) {
-                throw limits.broken("mixed", "The reduce for " + output + " gets a file from one attempt of the map of "
-                        + input + ", but an earlier reduce got a file from another attempt.");
+                throw limits.broken("mixed",
+                        "The coordinator gave reduces files from two different attempts of the same map.",
+                        "The reduce for " + output + " gets a file from one attempt of the map of " + input
+                                + ", but an earlier reduce got a file from another attempt.");
             }
             reportsInUse.put(input, agreeing);
         }
@@ -102,15 +114,20 @@ final class CoordinatorMonitor {
 
     private void checkAttempt(long id, String task) {
         if (isReported(task)) {
-            throw limits.broken("again", "The task for " + task + " is handed out again although it was reported.");
+            throw limits.broken("again",
+                    "The coordinator handed out a task again although one of its attempts had been reported.",
+                    "The task for " + task + " is handed out again although it was reported.");
         }
         if (handedOutMillis.containsKey(task) && ageMillis(task) < EARLIEST_MILLIS) {
-            throw limits.broken("again", "The task for " + task + " is handed out again " + ageMillis(task)
-                    + " ms after its latest attempt, which has at least 5,000 ms.");
+            throw limits.broken("again",
+                    "The coordinator handed out a task again less than 5,000 ms after its latest attempt.",
+                    "The task for " + task + " is handed out again " + ageMillis(task)
+                            + " ms after its latest attempt, which has at least 5,000 ms.");
         }
         if (taskOfId.putIfAbsent(id, task) != null) {
-            throw limits.broken("id", "An attempt of the task for " + task + " has the id " + id
-                    + ", which an earlier attempt, for " + taskOfId.get(id) + ", has too.");
+            throw limits.broken("id", "The coordinator gave two attempts the same id.",
+                    "An attempt of the task for " + task + " has the id " + id + ", which an earlier attempt, for "
+                            + taskOfId.get(id) + ", has too.");
         }
         handedOutMillis.put(task, world.nowMillis());
     }
@@ -122,12 +139,17 @@ final class CoordinatorMonitor {
         }
         for (String task : open) {
             if (!handedOutMillis.containsKey(task)) {
-                throw limits.broken("due", "The coordinator says Wait although the task for " + task
-                        + " could begin and was never handed out.");
+                throw limits.broken("due",
+                        "The coordinator answered Wait although a task could begin that had never been handed out.",
+                        "The coordinator says Wait although the task for " + task
+                                + " could begin and was never handed out.");
             }
             if (ageMillis(task) > LATEST_MILLIS) {
-                throw limits.broken("due", "The coordinator says Wait although the task for " + task
-                        + " has had no report for " + ageMillis(task) + " ms; after 10,000 ms it is due again.");
+                throw limits.broken("due",
+                        "The coordinator answered Wait although the latest attempt of an unreported task was more "
+                                + "than 10,000 ms old.",
+                        "The coordinator says Wait although the task for " + task + " has had no report for "
+                                + ageMillis(task) + " ms; after 10,000 ms it is due again.");
             }
         }
     }
@@ -135,7 +157,7 @@ final class CoordinatorMonitor {
     private void checkExit() {
         List<String> open = openInThisPhase();
         if (!open.isEmpty()) {
-            throw limits.broken("exit",
+            throw limits.broken("exit", "The coordinator answered Exit before all tasks had been reported.",
                     "The coordinator says Exit although nobody has reported the task for " + open.getFirst() + ".");
         }
     }

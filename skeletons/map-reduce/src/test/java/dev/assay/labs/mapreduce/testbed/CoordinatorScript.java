@@ -8,11 +8,14 @@ import dev.assay.labs.mapreduce.Task.Exit;
 import dev.assay.labs.mapreduce.Task.MapTask;
 import dev.assay.labs.mapreduce.Task.ReduceTask;
 import dev.assay.labs.mapreduce.Task.Wait;
+import dev.assay.simulator.Draw;
+import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Instance;
 import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.World;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +80,34 @@ public final class CoordinatorScript {
             case ReduceTask reduce -> coordinator.finished(reduce.id(), List.of());
             case Wait _, Exit _ -> throw new IllegalArgumentException(attempt + " is nothing to report");
         }
+    }
+
+    /** Reports an attempt as a worker does that has nothing to write: all partitions of a map share one file. */
+    public void reportEmpty(Task attempt) {
+        if (attempt instanceof MapTask map) {
+            filesOfAttempt.computeIfAbsent(
+                    map.id(), _ -> Collections.nCopies(map.partitions(), "file-" + fileNumber--));
+        }
+        report(attempt);
+    }
+
+    /** Asks, reports any earlier attempt and lets time pass, so many times in random order; then finishes the job. */
+    public void actAtRandom(RandomStream random, int steps) {
+        int reportPermille = Draw.oneOf(random, 30, 300, 300, 500);
+        List<Task> attempts = new ArrayList<>();
+        for (int step = 0; step < steps; step++) {
+            if (!attempts.isEmpty() && random.chance(reportPermille)) {
+                report(random.chance(500) ? attempts.getLast() : Draw.from(random, attempts));
+            } else if (random.chance(300)) {
+                pass(Draw.oneOf(random, 4_999L, 10_001L, random.nextLong(1, 14_000), random.nextLong(1, 14_000)));
+            } else {
+                ask().ifPresent(attempts::add);
+            }
+        }
+        pass(10_001);
+        doAllDue();
+        attempts.forEach(this::report);
+        ask();
     }
 
     /** Lets so many milliseconds pass. */

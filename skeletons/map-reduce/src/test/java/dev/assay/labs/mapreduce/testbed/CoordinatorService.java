@@ -5,6 +5,7 @@ import dev.assay.labs.mapreduce.Coordinator;
 import dev.assay.labs.mapreduce.MapReduceSolution;
 import dev.assay.labs.mapreduce.Task;
 import dev.assay.simulator.Blame;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.service.Instance;
 import dev.assay.simulator.service.Service;
 import dev.assay.simulator.service.World;
@@ -20,7 +21,7 @@ final class CoordinatorService implements Coordinator {
     private final Service service = new Service(MapReduceSystem.COORDINATOR);
     private final String studentPackage;
     private final CoordinatorMonitor monitor;
-    private final Coordinator coordinator;
+    private Coordinator coordinator;
 
     CoordinatorService(
             World world, RunLimits limits, MapReduceSolution solution, List<String> inputs, List<String> outputs) {
@@ -28,8 +29,13 @@ final class CoordinatorService implements Coordinator {
         this.limits = limits;
         this.studentPackage = solution.getClass().getPackageName();
         this.monitor = new CoordinatorMonitor(world, limits, inputs, outputs);
-        this.coordinator = solution.coordinator(inputs, outputs, clockWithoutSleep());
-        world.show("memory of the coordinator", () -> coordinator);
+        Coordinator own = solution.coordinator(inputs, outputs, clockWithoutSleep());
+        this.coordinator = own;
+        world.show("memory of the coordinator", () -> own);
+    }
+
+    void widenIds() {
+        coordinator = new WideIds(coordinator);
     }
 
     @Override
@@ -62,7 +68,8 @@ final class CoordinatorService implements Coordinator {
         try {
             return method.get();
         } catch (RuntimeException thrown) {
-            throw limits.broken("API", "The coordinator threw " + Blame.describe(thrown, studentPackage) + ".");
+            throw limits.broken("API", FixedText.of("The coordinator threw ", Blame.kind(thrown), " on a legal call."),
+                    "The coordinator threw " + Blame.describe(thrown, studentPackage) + ".");
         }
     }
 

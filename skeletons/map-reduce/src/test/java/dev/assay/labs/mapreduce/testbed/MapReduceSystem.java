@@ -1,5 +1,6 @@
 package dev.assay.labs.mapreduce.testbed;
 
+import dev.assay.exam.Require;
 import dev.assay.labs.mapreduce.MapReduceSolution;
 import dev.assay.labs.mapreduce.Pair;
 import dev.assay.simulator.Schedule;
@@ -8,8 +9,10 @@ import dev.assay.simulator.service.Instance;
 import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.World;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,6 +26,9 @@ public final class MapReduceSystem {
     private static final long DEADLINE_MILLIS = 300_000;
     /** A call that is late has arrived after so long. */
     private static final long LATEST_CALL_MILLIS = 1_000;
+
+    private static final String MAPPED_TWICE = "Map was called twice for a pair, or with a key that is in no input.";
+    private static final String REDUCED_TWICE = "A key was reduced twice, although no work had to be repeated.";
 
     private final World world;
     private final Workload workload;
@@ -70,6 +76,12 @@ public final class MapReduceSystem {
         return Workload.numbered("result-", count, ".out");
     }
 
+    /** Spreads the ids that workers see over the whole range of long, as another coordinator might. Call it first. */
+    public MapReduceSystem withWideIds() {
+        coordinator.widenIds();
+        return this;
+    }
+
     /** Starts workers now. One that dies stays dead. */
     public MapReduceSystem start(String... names) {
         return startAfter(0, names);
@@ -110,15 +122,19 @@ public final class MapReduceSystem {
         workload.sequentialResult().forEach((key, expected) -> {
             String value = actual.remove(key);
             if (value == null) {
-                throw new Violation("result", "The key \"" + key + "\", which map gives, is in no output.");
+                throw Violation.of("result", "A key that map produced is missing from the outputs.",
+                        "The key \"" + key + "\", which map gives, is in no output.");
             }
             if (!value.equals(expected)) {
-                throw new Violation("result", "The key \"" + key + "\" has the value \"" + value
-                        + "\" in its output, but one process by itself computes \"" + expected + "\".");
+                throw Violation.of("result",
+                        "A key has a different value in the outputs than a sequential run of the job computes.",
+                        "The key \"" + key + "\" has the value \"" + value
+                                + "\" in its output, but one process by itself computes \"" + expected + "\".");
             }
         });
         if (!actual.isEmpty()) {
-            throw new Violation("result", "An output has the key \"" + actual.firstKey() + "\", which no map gives.");
+            throw Violation.of("result", "An output contains a key that no map produced.",
+                    "An output has the key \"" + actual.firstKey() + "\", which no map gives.");
         }
         return this;
     }
@@ -130,23 +146,26 @@ public final class MapReduceSystem {
      */
     public SortedMap<String, String> awaitOutputs() {
         if (!world.runUntil(() -> active == 0, DEADLINE_MILLIS)) {
-            throw new Violation("ends", "After five minutes of simulated time a worker still runs.");
+            throw Violation.of("ends", "After five minutes of simulated time a worker still runs.");
         }
         world.runFor(LATEST_CALL_MILLIS);
         SortedMap<String, String> all = new TreeMap<>();
         for (String output : outputNames) {
             if (!files.exists(output)) {
-                throw new Violation("result", "All workers have ended, and the output " + output + " does not exist.");
+                throw Violation.of("result", "All workers have ended, but an output does not exist.",
+                        "All workers have ended, and the output " + output + " does not exist.");
             }
             String previous = "";
             for (Pair pair : files.existing(output)) {
                 if (all.put(pair.key(), pair.value()) != null) {
-                    throw new Violation("result", "The key \"" + pair.key()
-                            + "\" is in the outputs twice, the second time in " + output + ".");
+                    throw Violation.of("result", "A key occurs twice in the outputs.",
+                            "The key \"" + pair.key() + "\" is in the outputs twice, the second time in " + output
+                                    + ".");
                 }
                 if (previous.compareTo(pair.key()) > 0) {
-                    throw new Violation("sorted", "The output " + output + " is not sorted by key: \"" + pair.key()
-                            + "\" comes after \"" + previous + "\".");
+                    throw Violation.of("sorted", "An output is not sorted by key in the order of String.compareTo.",
+                            "The output " + output + " is not sorted by key: \"" + pair.key() + "\" comes after \""
+                                    + previous + "\".");
                 }
                 previous = pair.key();
             }
@@ -154,9 +173,14 @@ public final class MapReduceSystem {
         return all;
     }
 
-    /** How many keys each output has, once the job has ended. */
-    public List<Integer> outputSizes() {
-        return outputNames.stream().map(output -> files.existing(output).size()).toList();
+    /** Requires partitions of similar size; for a finished job of ten partitions and 400 numbered keys. */
+    public void requireEvenPartitions() {
+        for (String output : outputNames) {
+            int size = files.existing(output).size();
+            Require.that("spread", size >= 10 && size <= 120,
+                    "Of 400 keys that differ in a number, one of ten partitions got fewer than 10 or more than 120.",
+                    "One of ten partitions gets " + size + " of 400 keys; each has to get 10 to 120.");
+        }
     }
 
     /** The calls so far of {@code map} or of {@code reduce}, in the order in which they began. */
@@ -164,13 +188,17 @@ public final class MapReduceSystem {
         return jobCalls.stream().filter(call -> call.function().equals(function)).toList();
     }
 
-    /** Requires that no work was repeated; for runs in which every task is quick and no two input pairs share a key. */
+    /** Requires that no work was repeated; for runs in which no attempt is lost or overtaken by another. */
     public void requireNothingComputedTwice() {
-        Set<List<String>> seen = new HashSet<>();
+        Map<String, Integer> unmapped = new HashMap<>();
+        workload.inputs().forEach(input -> input.forEach(pair -> unmapped.merge(pair.key(), 1, Integer::sum)));
+        Set<String> reduced = new HashSet<>();
         for (JobCall call : jobCalls) {
-            if (!seen.add(List.of(call.function(), call.key()))) {
-                throw new Violation("once", "The job's function " + call.function() + " is called twice for the key \""
-                        + call.key() + "\", although no worker has died or been slow.");
+            boolean isMap = call.function().equals("map");
+            if (isMap ? unmapped.merge(call.key(), -1, Integer::sum) < 0 : !reduced.add(call.key())) {
+                throw Violation.of("once", isMap ? MAPPED_TWICE : REDUCED_TWICE,
+                        "The job's function " + call.function() + " is called twice for the key \"" + call.key()
+                                + "\", although no worker has died or been slow.");
             }
         }
     }

@@ -16,8 +16,13 @@ final class RunLimits {
     }
 
     /** A violation to throw. The world throws it too, for on its way lies student code that may catch everything. */
-    Violation broken(String rule, String sentence) {
-        Violation violation = new Violation(rule, sentence);
+    Violation broken(String rule, String statement) {
+        return broken(rule, statement, statement);
+    }
+
+    /** The same for a statement whose details have values. */
+    Violation broken(String rule, String statement, String details) {
+        Violation violation = Violation.of(rule, statement, details);
         world.after(0, () -> {
             throw violation;
         });

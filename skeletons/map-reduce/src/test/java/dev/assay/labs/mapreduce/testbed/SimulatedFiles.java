@@ -57,8 +57,11 @@ final class SimulatedFiles implements SharedFiles {
         call("append " + named(file) + " +" + added.size(), () -> {
             boolean existed = exists(file);
             if (existed && frozen.contains(file) && !added.isEmpty()) {
-                throw limits.broken("files", "A worker appends to " + file + ", which others may have read: inputs, "
-                        + "reported files and outputs that exist never change.");
+                throw limits.broken("files",
+                        "A worker appended to an input, a reported file or an existing output. These must never "
+                                + "change.",
+                        "A worker appends to " + file + ", which others may have read: inputs, "
+                                + "reported files and outputs that exist never change.");
             }
             List<Pair> content = contents.computeIfAbsent(file, _ -> new ArrayList<>());
             Integer before = existed ? content.size() : null;
@@ -76,8 +79,11 @@ final class SimulatedFiles implements SharedFiles {
                 return false;
             }
             if (frozen.contains(file)) {
-                throw limits.broken("files", "A worker renames " + file + ", which others may need: inputs, "
-                        + "reported files and outputs keep their names.");
+                throw limits.broken("files",
+                        "A worker renamed an input, a reported file or an existing output. These must keep their "
+                                + "names.",
+                        "A worker renames " + file + ", which others may need: inputs, "
+                                + "reported files and outputs keep their names.");
             }
             contents.put(name, contents.remove(file));
             world.writes("pairs", file, content.size(), null);

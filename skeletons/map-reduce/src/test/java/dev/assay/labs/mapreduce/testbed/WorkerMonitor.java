@@ -11,6 +11,8 @@ import dev.assay.labs.mapreduce.Task.MapTask;
 import dev.assay.labs.mapreduce.Task.ReduceTask;
 import dev.assay.labs.mapreduce.Task.Wait;
 import dev.assay.labs.mapreduce.Worker;
+import dev.assay.simulator.Blame;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Lease;
 import dev.assay.simulator.service.Instance;
 import java.util.HashMap;
@@ -62,14 +64,18 @@ final class WorkerMonitor implements Coordinator, Time {
     private void requireFreeToAsk() {
         if (pending instanceof MapTask || pending instanceof ReduceTask) {
             throw limits.broken("report",
+                    "A worker asked for a new task before the report of its previous task had been answered.",
                     "Worker " + name + " asks for a task, but no report of its last one was answered.");
         }
         if (pending instanceof Wait && sleptMillis < LEAST_WAIT_MILLIS) {
-            throw limits.broken("sleep", "Worker " + name + " was told to wait and asks again after a sleep of "
-                    + sleptMillis + " ms; the least is 100 ms.");
+            throw limits.broken("sleep",
+                    "A worker that was told to wait asked again without sleeping for at least 100 ms.",
+                    "Worker " + name + " was told to wait and asks again after a sleep of " + sleptMillis
+                            + " ms; the least is 100 ms.");
         }
         if (pending instanceof Exit) {
-            throw limits.broken("exit", "Worker " + name + " was told to exit and asks again.");
+            throw limits.broken("exit", "A worker that was told to exit asked for a task again.",
+                    "Worker " + name + " was told to exit and asks again.");
         }
     }
 
@@ -82,6 +88,7 @@ final class WorkerMonitor implements Coordinator, Time {
             case MapTask map -> checkReport(map, names);
             case ReduceTask reduce -> checkReport(reduce, names);
             case null, default -> throw limits.broken("report",
+                    "A worker reported an attempt id that it had never been given.",
                     "Worker " + name + " reports the id " + id + ", which it was never given.");
         }
         files.freeze(names);
@@ -94,12 +101,16 @@ final class WorkerMonitor implements Coordinator, Time {
 
     private void checkReport(MapTask map, List<String> names) {
         if (names.size() != map.partitions()) {
-            throw limits.broken("report", "Worker " + name + " reports " + names.size() + " files for a map with "
-                    + map.partitions() + " partitions. Each partition has one file, an empty one too.");
+            throw limits.broken("report",
+                    "A worker reported a map without exactly one file for each partition. An empty partition needs a "
+                            + "file too.",
+                    "Worker " + name + " reports " + names.size() + " files for a map with " + map.partitions()
+                            + " partitions. Each partition has one file, an empty one too.");
         }
         for (String file : names) {
             if (!files.exists(file)) {
                 throw limits.broken("report",
+                        "A worker reported a map with a file that did not exist. An empty partition needs a file too.",
                         "Worker " + name + " reports a map with the file " + file + ", which does not exist.");
             }
         }
@@ -107,10 +118,12 @@ final class WorkerMonitor implements Coordinator, Time {
 
     private void checkReport(ReduceTask reduce, List<String> names) {
         if (!names.isEmpty()) {
-            throw limits.broken("report", "Worker " + name + " names files in the report of a reduce, which has none.");
+            throw limits.broken("report",
+                    "A worker named files in the report of a reduce, where the list must be empty.",
+                    "Worker " + name + " names files in the report of a reduce, which has none.");
         }
         if (!files.exists(reduce.output())) {
-            throw limits.broken("report",
+            throw limits.broken("report", "A worker reported a reduce whose output did not exist.",
                     "Worker " + name + " reports a reduce whose output " + reduce.output() + " does not exist.");
         }
     }
@@ -124,6 +137,7 @@ final class WorkerMonitor implements Coordinator, Time {
     public void sleep(long millis) {
         if (millis > MOST_SLEEP_MILLIS - sleptMillis) {
             throw limits.broken("sleep",
+                    "A worker slept for more than 1,000 ms in total between two calls of the coordinator.",
                     "Worker " + name + " sleeps for more than 1,000 ms without calling the coordinator.");
         }
         clock.sleep(millis);
@@ -135,14 +149,20 @@ final class WorkerMonitor implements Coordinator, Time {
         try {
             worker.run();
         } catch (OutcomeUnknown | Unavailable escaped) {
-            throw limits.broken("exit", "Worker " + name + " ends with " + escaped.getClass().getSimpleName()
-                    + ", but has to repeat a call of the coordinator until it is answered.");
+            throw limits.broken("retry",
+                    FixedText.of("A worker ended with ", Blame.kind(escaped), ", but it must retry the call."),
+                    "Worker " + name + " ends with " + escaped.getClass().getSimpleName()
+                            + ", but has to repeat a call of the coordinator until it is answered.");
         } catch (SimulatedFiles.MissingFile missing) {
-            throw limits.broken("files", "Worker " + name + " reads or renames " + missing.file
-                    + ", which does not exist: nothing was appended to it, or an attempt has renamed it.");
+            throw limits.broken("files",
+                    "A worker read or renamed a file that did not exist: nothing had been appended to it, or an "
+                            + "attempt had renamed it.",
+                    "Worker " + name + " reads or renames " + missing.file
+                            + ", which does not exist: nothing was appended to it, or an attempt has renamed it.");
         }
         if (!(pending instanceof Exit)) {
-            throw limits.broken("exit", "Worker " + name + " returns from run() although it was not told to exit.");
+            throw limits.broken("exit", "A worker returned from run() although it had not been told to exit.",
+                    "Worker " + name + " returns from run() although it was not told to exit.");
         }
     }
 }

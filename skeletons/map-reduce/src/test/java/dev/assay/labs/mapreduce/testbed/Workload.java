@@ -28,6 +28,17 @@ public record Workload(
         BiFunction<String, List<String>, String> reduce,
         ToLongFunction<String> mapMillis,
         ToLongFunction<String> reduceMillis) {
+    /** A key whose hash code is the least int, of which Math.abs is negative. */
+    public static final String LEAST_HASH = "polygenelubricants";
+
+    /** Texts that are empty, have equal hash codes, contain separators, or differ only in case or blanks. */
+    public static final List<String> AWKWARD_TEXTS =
+            List.of("b", "", "a b", "a", " a", "A", "Aa", "BB", "9", "10", "a\tb\n", "a,b:c=d", "ä");
+
+    /** A reduce that shows all of its values, whatever their order. */
+    public static String joined(List<String> values) {
+        return values.stream().sorted().collect(Collectors.joining("+"));
+    }
 
     /**
      * Counts words, and takes no time.

@@ -107,7 +107,11 @@ final class EdgeDriver implements Origin, SegmentCache {
                 burst.listeners().add(edge.get(path, signatures.cookie(resource, world.nowMillis() + 1)));
             } else {
                 Optional<String> etag = Optional.ofNullable(Draw.oneOf(random, null, path + "#1", path + "#2"));
-                burst.edges().put(neighbour.begin("fetch " + path, () -> edge.origin().fetch(path, etag)), etag);
+                burst.edges()
+                        .put(
+                                neighbour.begin(
+                                        "fetch " + path, () -> edge.origin().fetch(path, etag)),
+                                etag);
             }
         }
     }
@@ -118,13 +122,16 @@ final class EdgeDriver implements Origin, SegmentCache {
         boolean isHit = old != null && beganMs < old.expiresAtMs();
         boolean hasBody = old != null && old.body() != null;
         String story = "At " + beganMs + " ms the cache had " + old + " for " + path + ", with " + config + ". "
-                + (isHit ? "" : "After " + delayMs + " ms the origin's status was " + burst.status()
-                        + " (0: no answer). ");
+                + (isHit
+                        ? ""
+                        : "After " + delayMs + " ms the origin's status was " + burst.status() + " (0: no answer). ");
         Require.equal(
                 "coalesce",
                 "The list of fetches for concurrent requests of one path, by their etags,",
                 story + "The list of fetches, by their etags,",
-                isHit ? List.of() : List.of(Optional.ofNullable(hasBody ? old.body().etag() : null)),
+                isHit
+                        ? List.of()
+                        : List.of(Optional.ofNullable(hasBody ? old.body().etag() : null)),
                 burst.fetches());
         CacheStatus from = isHit ? CacheStatus.HIT : CacheStatus.MISS;
         if (!isHit && burst.status() == 200) {
@@ -141,23 +148,28 @@ final class EdgeDriver implements Origin, SegmentCache {
         int leaders = 0;
         for (Request<EdgeResponse> request : burst.listeners()) {
             EdgeResponse response = request.result();
-            boolean mayFollow = leaders > 0 || request != burst.listeners().getLast() || !burst.edges().isEmpty();
+            boolean mayFollow = leaders > 0
+                    || request != burst.listeners().getLast()
+                    || !burst.edges().isEmpty();
             boolean follows = !isHit
                     && (leaders > 0 || (mayFollow && response != null && response.cache() == CacheStatus.COALESCED));
             leaders += follows ? 0 : 1;
-            EdgeResponse expected = new EdgeResponse(entry.status(), entry.body(),
-                    follows ? CacheStatus.COALESCED : from);
+            EdgeResponse expected =
+                    new EdgeResponse(entry.status(), entry.body(), follows ? CacheStatus.COALESCED : from);
             Require.equal("edge", "The answer to a listener", story + "The answer to a listener", expected, response);
         }
-        for (Map.Entry<Request<OriginResponse>, Optional<String>> asked : burst.edges().entrySet()) {
+        for (Map.Entry<Request<OriginResponse>, Optional<String>> asked :
+                burst.edges().entrySet()) {
             long freshMs = Math.max(0, entry.expiresAtMs() - (isHit ? beganMs : now));
-            boolean hasIt = entry.body() != null && asked.getValue().equals(Optional.of(entry.body().etag()));
+            boolean hasIt = entry.body() != null
+                    && asked.getValue().equals(Optional.of(entry.body().etag()));
             Require.equal(
                     "shield",
                     "The answer to another edge",
                     story + "The answer to an edge with the etag " + asked.getValue(),
-                    hasIt ? new OriginResponse(304, null, freshMs) : new OriginResponse(entry.status(), entry.body(),
-                            freshMs),
+                    hasIt
+                            ? new OriginResponse(304, null, freshMs)
+                            : new OriginResponse(entry.status(), entry.body(), freshMs),
                     asked.getKey().result());
         }
     }
@@ -175,11 +187,12 @@ final class EdgeDriver implements Origin, SegmentCache {
                 signatures.cookie(path.equals(PATHS.getFirst()) ? "/hls/s10/*" : "/hls/s1/*", later),
                 new SignedCookie("/*", later + 1, good.signatureHex()),
                 new SignedCookie("/*", later, random.chance(200) ? null : signature));
-        String invalid = Draw.oneOf(random, null, "/hls", "/x/hls/a", "/hls/../a", "/hls//a", "/hls/\t",
-                "/hls/a\u007f");
+        String invalid =
+                Draw.oneOf(random, null, "/hls", "/x/hls/a", "/hls/../a", "/hls//a", "/hls/\t", "/hls/a\u007f");
         Request<EdgeResponse> forbidden = edge.get(path, bad);
         Request<EdgeResponse> malformed = edge.get(invalid, random.chance(500) ? good : bad);
-        Request<OriginResponse> passed = neighbour.begin("fetch", () -> edge.origin().fetch(invalid, Optional.empty()));
+        Request<OriginResponse> passed =
+                neighbour.begin("fetch", () -> edge.origin().fetch(invalid, Optional.empty()));
         world.runFor(0);
         Require.equal(
                 "cookie",
@@ -194,8 +207,14 @@ final class EdgeDriver implements Origin, SegmentCache {
     }
 
     void misuse() {
-        Require.refused("get of null", IllegalArgumentException.class, () -> edge.server().get(null));
-        Require.refused("fetch with null", IllegalArgumentException.class, () -> edge.server().fetch("/hls/a", null));
+        Require.refused(
+                "get of null",
+                IllegalArgumentException.class,
+                () -> edge.server().get(null));
+        Require.refused(
+                "fetch with null",
+                IllegalArgumentException.class,
+                () -> edge.server().fetch("/hls/a", null));
     }
 
     @Override

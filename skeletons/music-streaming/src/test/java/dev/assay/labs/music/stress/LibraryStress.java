@@ -58,12 +58,14 @@ final class LibraryStress {
                 return first;
             }
             Spelling rest = draw(random);
-            return new Spelling(first.text + Draw.oneOf(random, " ", "_", ", ") + rest.text, first.words + " "
-                    + rest.words);
+            return new Spelling(
+                    first.text + Draw.oneOf(random, " ", "_", ", ") + rest.text, first.words + " " + rest.words);
         }
 
         List<String> list() {
-            return Arrays.stream(words.split(" ")).filter(word -> !word.isEmpty()).toList();
+            return Arrays.stream(words.split(" "))
+                    .filter(word -> !word.isEmpty())
+                    .toList();
         }
     }
 
@@ -107,7 +109,8 @@ final class LibraryStress {
                         "durations",
                         "The sum of the durations up to a segment",
                         "Of " + input + ", the sum of the durations up to segment " + i,
-                        exact.divide(BigDecimal.valueOf(rate), RoundingMode.HALF_UP).longValue(),
+                        exact.divide(BigDecimal.valueOf(rate), RoundingMode.HALF_UP)
+                                .longValue(),
                         end);
             }
             long frames = Draw.oneOf(random, 0L, -1L, 10_000_001L);
@@ -139,7 +142,8 @@ final class LibraryStress {
             }
             StrictPlaylist.Media media = StrictPlaylist.media(writer.media(List.copyOf(segments)));
             Require.equal("media", "The list of segments in a media playlist", segments, media.segments());
-            long longest = segments.stream().mapToLong(Segment::durationMicros).max().orElseThrow();
+            long longest =
+                    segments.stream().mapToLong(Segment::durationMicros).max().orElseThrow();
             Require.equal(
                     "target",
                     "The target duration",
@@ -149,15 +153,19 @@ final class LibraryStress {
             Require.equal(
                     "master",
                     "The list of variants in a master playlist",
-                    variants.stream().sorted(Comparator.comparingInt(Variant::bandwidthBps)).toList(),
+                    variants.stream()
+                            .sorted(Comparator.comparingInt(Variant::bandwidthBps))
+                            .toList(),
                     StrictPlaylist.master(writer.master(List.copyOf(variants))));
 
-            String broken = new StringBuilder("ab").insert(random.nextInt(3), Draw.oneOf(random, "\n",
-                    "\r")).toString();
+            String broken = new StringBuilder("ab")
+                    .insert(random.nextInt(3), Draw.oneOf(random, "\n", "\r"))
+                    .toString();
             String uri = Draw.oneOf(random, null, "", " ", "#a", broken, broken);
             String codecs = Draw.oneOf(random, null, "\"", "a\"b", broken);
-            refused("A segment with an invalid URI", () -> writer.media(List.of(segments.getFirst(), new Segment(uri,
-                    1))));
+            refused(
+                    "A segment with an invalid URI",
+                    () -> writer.media(List.of(segments.getFirst(), new Segment(uri, 1))));
             refused("A segment of 0 us", () -> writer.media(List.of(new Segment("a", 0))));
             refused("A playlist of no segments", () -> writer.media(List.of()));
             refused("A variant with an invalid URI", () -> writer.master(List.of(new Variant(uri, 1, "c"))));
@@ -184,8 +192,8 @@ final class LibraryStress {
             refused("put without a path", () -> solution.cache(1).put(null, CacheRules.entry("e", 1)));
             requireSameCost("A request to a cache", CacheRules.work(solution, 100), CacheRules.work(solution, 1_000));
             int[] asked = Crowd.changing(random.nextBits(), 40_000);
-            double share = (double) Crowd.hits(solution.cache(Crowd.CAPACITY), asked,
-                    Crowd.paths()) / Crowd.bestHits(asked);
+            double share =
+                    (double) Crowd.hits(solution.cache(Crowd.CAPACITY), asked, Crowd.paths()) / Crowd.bestHits(asked);
             // The target is an average over crowds. A single crowd may be some hundredths worse.
             Require.that(
                     "crawler",
@@ -205,11 +213,17 @@ final class LibraryStress {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("input");
             Shuffle shuffle = solution.shuffle();
-            List<Integer> given = IntStream.range(0, Draw.scaled(random, 0, 60)).mapToObj(i -> i / 2).toList();
+            List<Integer> given = IntStream.range(0, Draw.scaled(random, 0, 60))
+                    .mapToObj(i -> i / 2)
+                    .toList();
             List<Integer> tracks = new ArrayList<>(given);
             List<Integer> order = List.copyOf(shuffle.of(tracks, schedule.stream("shuffle")));
             Require.equal("shuffle", "The list that was given", given, tracks);
-            Require.equal("shuffle", "The shuffled list, sorted,", given, order.stream().sorted().toList());
+            Require.equal(
+                    "shuffle",
+                    "The shuffled list, sorted,",
+                    given,
+                    order.stream().sorted().toList());
             Require.equal(
                     "shuffle",
                     "A second shuffle with the same random numbers",
@@ -222,7 +236,9 @@ final class LibraryStress {
                 counts.merge(String.join("", shuffle.of(List.of("A", "B", "C", "D"), random)), 1, Integer::sum);
             }
             // With 23 degrees of freedom, a fair shuffle exceeds 110 less than once in 10^11 runs.
-            double chiSquare = counts.values().stream().mapToDouble(count -> Math.pow(count - 250, 2) / 250).sum();
+            double chiSquare = counts.values().stream()
+                    .mapToDouble(count -> Math.pow(count - 250, 2) / 250)
+                    .sum();
             Require.that(
                     "fair",
                     counts.size() == 24 && chiSquare < 110,
@@ -255,11 +271,14 @@ final class LibraryStress {
                     Spelling artist = Spelling.draw(random);
                     long popularity = Draw.oneOf(random, 0L, 1L, 1L, -1L, 1L << 32, Long.MIN_VALUE, Long.MAX_VALUE);
                     songs.put(id, new Song(id, text.text(), artist.text(), popularity));
-                    words.put(id, Stream.concat(text.list().stream(), artist.list().stream()).toList());
+                    words.put(
+                            id,
+                            Stream.concat(text.list().stream(), artist.list().stream())
+                                    .toList());
                     search.upsert(songs.get(id));
                 } else if (kind > 3) {
-                    Spelling query = random.chance(200) ? new Spelling(text.text() + " Su", text.words()
-                            + " su") : text;
+                    Spelling query =
+                            random.chance(200) ? new Spelling(text.text() + " Su", text.words() + " su") : text;
                     int limit = Draw.oneOf(random, 1, 2, 10, Integer.MAX_VALUE);
                     int offset = Draw.oneOf(random, 0, 0, 0, 1, 2, Integer.MAX_VALUE);
                     List<Song> expected = songs.values().stream()
@@ -270,8 +289,11 @@ final class LibraryStress {
                             .toList();
                     String what = "The result of search(\"" + query.text() + "\", " + limit + ", " + offset + ")";
                     Require.equal(
-                            "search", "The result of a search", what, expected, search.search(query.text(), limit,
-                                    offset));
+                            "search",
+                            "The result of a search",
+                            what,
+                            expected,
+                            search.search(query.text(), limit, offset));
                 }
             }
             refused("A search for null", () -> search.search(null, 1, 0));

@@ -79,8 +79,9 @@ final class PlayerStress {
             refused("onDownload of a negative time", () -> abr.onDownload(1, -1));
             refused("choose with a negative buffer", () -> abr.choose(-1, 0));
             refused("choose after an unknown rendition", () -> abr.choose(0, Draw.oneOf(random, -2, kbps.size())));
-            refused("abandon of an unknown rendition", () -> abr.abandon(Draw.oneOf(random, -1, kbps.size()), 0, 1, 1,
-                    0));
+            refused(
+                    "abandon of an unknown rendition",
+                    () -> abr.abandon(Draw.oneOf(random, -1, kbps.size()), 0, 1, 1, 0));
             refused("abandon with bytesDone out of range", () -> abr.abandon(0, Draw.oneOf(random, -1, 2), 1, 1, 0));
             refused("abandon of a fetch of 0 bytes", () -> abr.abandon(0, 0, 0, 1, 0));
             refused("abandon after 0 ms", () -> abr.abandon(0, 0, 1, 0, 0));

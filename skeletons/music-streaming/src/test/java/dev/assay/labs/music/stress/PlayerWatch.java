@@ -81,8 +81,11 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
 
     @Override
     public Optional<Device.Trouble> of(int number, int rendition, int segment) {
-        Require.that("abandon", current == null, "A fetch was cancelled that had to go on: abandon had not said so, or"
-                + " it was the replacement of an abandoned fetch.");
+        Require.that(
+                "abandon",
+                current == null,
+                "A fetch was cancelled that had to go on: abandon had not said so, or"
+                        + " it was the replacement of an abandoned fetch.");
         if (owesReplacement) {
             Require.equal("abandon", "The rendition after an abandoned fetch", lowest(), rendition);
         } else if (!hasAbandoned && failures < 2 && !reportedMissing.contains(choice)) {
@@ -106,7 +109,10 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
     }
 
     private int lowest() {
-        return IntStream.iterate(0, i -> i + 1).filter(i -> !reportedMissing.contains(i)).findFirst().orElseThrow();
+        return IntStream.iterate(0, i -> i + 1)
+                .filter(i -> !reportedMissing.contains(i))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** A player need not ask about a fetch that it could not replace with a smaller one. */
@@ -134,8 +140,11 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
         Require.equal(
                 "abandon",
                 "The list of arguments given to abandon",
-                List.of((long) current.rendition(), device.received(current.id()),
-                        device.bytes(current.rendition(), current.segment()), device.nowMs() - current.beganMs(),
+                List.of(
+                        (long) current.rendition(),
+                        device.received(current.id()),
+                        device.bytes(current.rendition(), current.segment()),
+                        device.nowMs() - current.beganMs(),
                         device.bufferedMs()),
                 List.of((long) rendition, bytesDone, bytesTotal, elapsedMs, bufferedMs));
         requireAskedInTime(true);

@@ -89,7 +89,9 @@ final class ServiceStress {
             Faults naps = Faults.sometimes(schedule.part("naps"), 250, List.of(new Fault.Pause(400)));
             World world = world(solution, schedule, call -> {
                 Fault nap = call.port().equals("catalog") ? naps.at(call) : Faults.NONE;
-                return !call.instance().startsWith("worker") ? Faults.NONE : nap.equals(Faults.NONE) ? swarm.at(call) : nap;
+                return !call.instance().startsWith("worker")
+                        ? Faults.NONE
+                        : nap.equals(Faults.NONE) ? swarm.at(call) : nap;
             });
             Studio studio = new Studio(solution, solution.hlsWriter(), world);
             RandomStream random = schedule.stream("uploads");
@@ -104,8 +106,8 @@ final class ServiceStress {
                 if (revision == 1) {
                     studio.uploaded("s", 1, sound);
                 } else {
-                    world.runUntil(studio.upload("uploader" + revision, "s", revision, sound, false)::isAnswered,
-                            60_000);
+                    world.runUntil(
+                            studio.upload("uploader" + revision, "s", revision, sound, false)::isAnswered, 60_000);
                 }
                 jobs.add(job);
                 deliver(studio, world, job, attempts);
@@ -130,9 +132,13 @@ final class ServiceStress {
                     "All jobs are acknowledged, and the source of the latest revision is " + (isGood ? "good" : "bad")
                             + ", but the row is " + row + ".");
             requireIgnored(studio, world, new TranscodeJob("unknown", 1, "uploads/s/1"));
-            jobs.stream().filter(job -> job.revision() <= row.readyRevision()).forEach(job -> requireIgnored(studio,
-                    world, job));
-            Require.refused("A job that is null", IllegalArgumentException.class, () -> studio.worker().handle(null));
+            jobs.stream()
+                    .filter(job -> job.revision() <= row.readyRevision())
+                    .forEach(job -> requireIgnored(studio, world, job));
+            Require.refused(
+                    "A job that is null",
+                    IllegalArgumentException.class,
+                    () -> studio.worker().handle(null));
         });
     }
 
@@ -159,7 +165,8 @@ final class ServiceStress {
                         && Objects.equals(row, studio.song(job.songId()))
                         && world.calls().stream()
                                 .skip(before)
-                                .noneMatch(call -> call.port().equals("blobs") && call.operation().startsWith("put")),
+                                .noneMatch(call -> call.port().equals("blobs")
+                                        && call.operation().startsWith("put")),
                 "A job for an unknown song, or for a revision up to the ready one, was not simply acknowledged.",
                 job + " must be acknowledged without publishing anything: the song's row is " + row + ".");
     }
@@ -173,11 +180,10 @@ final class ServiceStress {
     void playlists(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             FaultSwarm primary = new FaultSwarm(schedule).on("primary", 200, FAULTS);
-            FaultSwarm replica =
-                    new FaultSwarm(schedule).on("replica0", 1_000, List.of(new Fault.Refused(),
-                            new Fault.LostRequest()));
-            World world = world(solution, schedule,
-                    call -> (call.port().equals("primary") ? primary : replica).at(call));
+            FaultSwarm replica = new FaultSwarm(schedule)
+                    .on("replica0", 1_000, List.of(new Fault.Refused(), new Fault.LostRequest()));
+            World world =
+                    world(solution, schedule, call -> (call.port().equals("primary") ? primary : replica).at(call));
             RandomStream lag = schedule.stream("lag");
             PlaylistSite site = new PlaylistSite(solution, world, 2, () -> Draw.scaled(lag, 0, 20_000));
             List<Session> sessions = List.of(new Session(), new Session(), new Session());
@@ -188,8 +194,8 @@ final class ServiceStress {
                     primary.start();
                     editConcurrently(site, "op" + step, sessions, random);
                     primary.stop();
-                    site.look(random.nextInt(2), random.chance(200) ? new Session() : Draw.from(random, sessions),
-                            2_500);
+                    site.look(
+                            random.nextInt(2), random.chance(200) ? new Session() : Draw.from(random, sessions), 2_500);
                 }
             }
             replica.stop();
@@ -198,7 +204,8 @@ final class ServiceStress {
             for (int i = 0; i < 10; i++) {
                 site.look(0, sessions.getFirst(), 100);
             }
-            List<String> ports = world.calls().stream().skip(before).map(PortCall::port).toList();
+            List<String> ports =
+                    world.calls().stream().skip(before).map(PortCall::port).toList();
             Require.that(
                     "turns",
                     Collections.frequency(ports, "primary") <= 1 && ports.containsAll(List.of("replica0", "replica1")),
@@ -217,12 +224,17 @@ final class ServiceStress {
         for (Session session : Draw.shuffled(random, sessions).subList(0, 1 + random.nextInt(3))) {
             if (op == null || random.chance(700)) {
                 op = name + "-" + asked.size();
-                edits = Stream.generate(() -> edit(random)).limit(1 + random.nextInt(3)).toList();
+                edits = Stream.generate(() -> edit(random))
+                        .limit(1 + random.nextInt(3))
+                        .toList();
             }
             asked.put(session, Map.entry(op, site.edit(client, new int[] {random.nextInt(2)}, session, op, edits)));
         }
-        site.world().runUntil(() -> asked.values().stream().allMatch(one -> one.getValue().answer().isPresent()),
-                120_000);
+        site.world()
+                .runUntil(
+                        () -> asked.values().stream()
+                                .allMatch(one -> one.getValue().answer().isPresent()),
+                        120_000);
         asked.forEach((session, one) -> {
             site.judge(Map.ofEntries(one));
             Require.that(
@@ -236,8 +248,11 @@ final class ServiceStress {
         String item = "i" + random.nextInt(6);
         String anchor = random.chance(200) ? null : "i" + random.nextInt(6);
         return Draw.<Edit>oneOf(
-                random, new Add(item, "s0", anchor), new Add(item, "s1", anchor), new Move(item, anchor),
-                        new Remove(item));
+                random,
+                new Add(item, "s0", anchor),
+                new Add(item, "s1", anchor),
+                new Move(item, anchor),
+                new Remove(item));
     }
 
     /** Invalid arguments, and another playlist that is empty or almost full. */
@@ -246,7 +261,8 @@ final class ServiceStress {
         Session session = new Session();
         List<Edit> add = List.of(new Add("new", "s", null));
         int size = random.chance(100) ? PlaylistService.MOST_ITEMS - 1 : 0;
-        List<Item> items = IntStream.range(0, size).mapToObj(i -> new Item("i" + i, "s")).toList();
+        List<Item> items =
+                IntStream.range(0, size).mapToObj(i -> new Item("i" + i, "s")).toList();
         if (size > 0) {
             site.primary().seed(Tables.PLAYLISTS, "q", new Playlist(0, items, List.of()));
         }
@@ -254,8 +270,9 @@ final class ServiceStress {
             refused("edit without a session", () -> service.edit(null, "q", "op", add));
             refused("edit without a playlist", () -> service.edit(session, null, "op", add));
             refused("edit with a blank opId", () -> service.edit(session, "q", Draw.oneOf(random, null, "", " "), add));
-            refused("edit without edits", () -> service.edit(session, "q", "op",
-                    random.chance(500) ? null : List.of()));
+            refused(
+                    "edit without edits",
+                    () -> service.edit(session, "q", "op", random.chance(500) ? null : List.of()));
             refused("read without a session", () -> service.read(null, "q"));
             refused("read without a playlist", () -> service.read(session, null));
             Playlist absent = new Playlist(0, List.of(), List.of());
@@ -268,7 +285,11 @@ final class ServiceStress {
             return service.read(session, "q").items();
         });
         site.world().runToRest();
-        Require.equal("items", "The number of items of a second playlist", size + 1, request.result().size());
+        Require.equal(
+                "items",
+                "The number of items of a second playlist",
+                size + 1,
+                request.result().size());
     }
 
     private static void refused(String call, Runnable action) {

@@ -30,19 +30,25 @@ public final class CacheRules {
             }
             CacheEntry entry = random.chance(100)
                     ? new CacheEntry(404, null, step)
-                    : entry("e" + step, random.chance(50) ? (int) capacity + random.nextInt(3)
-                    : random.nextInt(1 + (int) capacity / 3));
-            long before = cache.usedBytes() - (last.containsKey(path)
-                    ? cache.get(path).map(CacheEntry::weight).orElse(0L) : 0L);
+                    : entry(
+                            "e" + step,
+                            random.chance(50)
+                                    ? (int) capacity + random.nextInt(3)
+                                    : random.nextInt(1 + (int) capacity / 3));
+            long before = cache.usedBytes()
+                    - (last.containsKey(path)
+                            ? cache.get(path).map(CacheEntry::weight).orElse(0L)
+                            : 0L);
             cache.put(path, entry);
             last.put(path, entry);
             Optional<CacheEntry> kept = look(cache, last, path);
             if (kept.isEmpty() && before + entry.weight() <= capacity) {
-                throw Violation.of("admit",
+                throw Violation.of(
+                        "admit",
                         "The cache refused an entry although it had room for it.",
                         "An entry of " + entry.weight() + " bytes is refused although only "
-                        + before + " of " + capacity
-                        + " are used.");
+                                + before + " of " + capacity
+                                + " are used.");
             }
             weigh(cache, last, capacity);
         }
@@ -51,10 +57,11 @@ public final class CacheRules {
     private static Optional<CacheEntry> look(SegmentCache cache, Map<String, CacheEntry> last, String path) {
         Optional<CacheEntry> kept = cache.get(path);
         if (kept.isPresent() && !kept.get().equals(last.get(path))) {
-            throw Violation.of("last",
+            throw Violation.of(
+                    "last",
                     "The cache returned another entry than the one last put for the path.",
-                    "For a path the cache gives " + kept.get() + "; the last entry that was put is "
-                    + last.get(path) + ".");
+                    "For a path the cache gives " + kept.get() + "; the last entry that was put is " + last.get(path)
+                            + ".");
         }
         return kept;
     }
@@ -62,12 +69,16 @@ public final class CacheRules {
     private static void weigh(SegmentCache cache, Map<String, CacheEntry> last, long capacity) {
         long used = cache.usedBytes();
         if (used > capacity) {
-            throw Violation.of("capacity",
+            throw Violation.of(
+                    "capacity",
                     "The entries of the cache weighed more than its capacity.",
                     "The cache uses " + used + " bytes; its capacity is " + capacity + ".");
         }
         if (last.size() % 7 == 0) {
-            long sum = last.keySet().stream().map(cache::get).flatMap(Optional::stream).mapToLong(CacheEntry::weight)
+            long sum = last.keySet().stream()
+                    .map(cache::get)
+                    .flatMap(Optional::stream)
+                    .mapToLong(CacheEntry::weight)
                     .sum();
             Require.equal("used", "What a cache says it uses", sum, used);
         }

@@ -59,41 +59,45 @@ public final class PlaylistSite {
         if (!change.id().equals("p")) {
             return;
         }
-        Playlist before = change.before() == null ? history.getFirst() : (Playlist) change.before().value();
+        Playlist before = change.before() == null
+                ? history.getFirst()
+                : (Playlist) change.before().value();
         Playlist after = (Playlist) change.after().value();
         if (change.before() == null && after.equals(history.getFirst())) {
             isMadeEmpty = true; // a row that says what its absence says
             return;
         }
         if (after.revision() != before.revision() + 1) {
-            throw Violation.of("revision",
+            throw Violation.of(
+                    "revision",
                     "The revision of a playlist did not grow by exactly one.",
-                    "After revision " + before.revision() + " comes revision "
-                    + after.revision() + ".");
+                    "After revision " + before.revision() + " comes revision " + after.revision() + ".");
         }
         String op = after.recentOps().isEmpty() ? "" : after.recentOps().getLast();
         if (!edits.containsKey(op) || before.recentOps().contains(op)) {
-            throw Violation.of("ops",
+            throw Violation.of(
+                    "ops",
                     "The last id in recentOps of a new revision was not that of the edit just applied.",
                     "Revision " + after.revision() + " remembers the edits " + after.recentOps()
-                    + "; the last must be the one that "
-                    + "was applied.");
+                            + "; the last must be the one that "
+                            + "was applied.");
         }
         if (applied.putIfAbsent(op, after.revision()) != null) {
-            throw Violation.of("once",
-                    "An edit was applied twice.",
-                    "The edit " + op + " is applied twice.");
+            throw Violation.of("once", "An edit was applied twice.", "The edit " + op + " is applied twice.");
         }
         List<String> ops = new ArrayList<>(before.recentOps());
         ops.add(op);
-        Require.equal("ops",
+        Require.equal(
+                "ops",
                 "The list recentOps of a new revision",
                 "The edits that revision " + after.revision() + " remembers",
                 ops.subList(Math.max(0, ops.size() - PlaylistService.MOST_RECENT_OPS), ops.size()),
                 after.recentOps());
-        Require.equal("items",
+        Require.equal(
+                "items",
                 "The list of items after an edit",
-                "The items after " + edits.get(op), fold(before.items(), edits.get(op)),
+                "The items after " + edits.get(op),
+                fold(before.items(), edits.get(op)),
                 after.items());
         history.add(after);
     }
@@ -157,25 +161,28 @@ public final class PlaylistSite {
         int acknowledged = 0;
         for (Map.Entry<String, Client.Conversation<Long>> one : all.entrySet()) {
             if (one.getValue().answer().isEmpty()) {
-                throw Violation.of("answer",
+                throw Violation.of(
+                        "answer",
                         "An edit was never answered although the client kept retrying.",
                         "The edit " + one.getKey() + " was asked for "
-                        + one.getValue().tries().size() + " times and never answered.");
+                                + one.getValue().tries().size() + " times and never answered.");
             }
             acknowledged++;
             Long revision = applied.get(one.getKey());
             if (revision == null) {
-                throw Violation.of("lost",
+                throw Violation.of(
+                        "lost",
                         "An edit was acknowledged but never applied.",
                         acknowledged + " edits are acknowledged, among them " + one.getKey()
-                        + ", which was never applied.");
+                                + ", which was never applied.");
             }
             long said = one.getValue().answer().get();
             if (said < revision || said >= history.size()) {
-                throw Violation.of("revision",
+                throw Violation.of(
+                        "revision",
                         "edit returned a revision that does not contain the edit, or does not exist.",
-                        "The edit " + one.getKey() + " is said to be in revision " + said
-                        + "; it is in those from " + revision + " on.");
+                        "The edit " + one.getKey() + " is said to be in revision " + said + "; it is in those from "
+                                + revision + " on.");
             }
         }
     }
@@ -185,27 +192,35 @@ public final class PlaylistSite {
         long seen = session.seen("p");
         Request<Playlist> read = read(instance, session);
         world.runFor(waitMillis);
-        Require.that("answer", read.isAnswered(),
+        Require.that(
+                "answer",
+                read.isAnswered(),
                 "A read was not answered although the primary was working.",
                 "A read is not answered (" + read.state() + ").");
         Playlist playlist = read.result();
         if (playlist.revision() < seen) {
-            throw Violation.of("session",
+            throw Violation.of(
+                    "session",
                     "A session read an older revision than it had already seen.",
-                    "A session that has seen revision " + seen + " reads revision "
-                    + playlist.revision() + ".");
+                    "A session that has seen revision " + seen + " reads revision " + playlist.revision() + ".");
         }
-        Require.that("absent", playlist.revision() > 0 || isMadeEmpty,
+        Require.that(
+                "absent",
+                playlist.revision() > 0 || isMadeEmpty,
                 "A playlist that is not at a replica yet is said not to be there.");
-        Require.equal("items",
+        Require.equal(
+                "items",
                 "The list of items that a read returned for its revision",
                 "The items of revision " + playlist.revision() + " as they are read",
-                history.get((int) playlist.revision()).items(), playlist.items());
-        Require.that("session", session.seen("p") >= playlist.revision(),
+                history.get((int) playlist.revision()).items(),
+                playlist.items());
+        Require.that(
+                "session",
+                session.seen("p") >= playlist.revision(),
                 "After a read, its session had not seen the revision that was returned.",
                 "A session that reads revision "
-                + playlist.revision()
-                + " has seen only revision " + session.seen("p") + ".");
+                        + playlist.revision()
+                        + " has seen only revision " + session.seen("p") + ".");
     }
 
     /** What edits mean. */
@@ -242,6 +257,9 @@ public final class PlaylistSite {
     }
 
     private static int index(List<Item> items, String id) {
-        return IntStream.range(0, items.size()).filter(i -> items.get(i).itemId().equals(id)).findFirst().orElse(-1);
+        return IntStream.range(0, items.size())
+                .filter(i -> items.get(i).itemId().equals(id))
+                .findFirst()
+                .orElse(-1);
     }
 }

@@ -1,11 +1,12 @@
 package dev.assay.labs.payment.open;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Returned;
 import dev.assay.exam.Schedules;
 import dev.assay.kit.port.Money;
+import dev.assay.labs.payment.Estimates;
 import dev.assay.labs.payment.Finding;
 import dev.assay.labs.payment.JournalEntry;
 import dev.assay.labs.payment.Ledger;
@@ -27,6 +28,7 @@ import dev.assay.labs.payment.testbed.Shop;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Request;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -54,15 +56,19 @@ final class PaymentTest {
     void amounts(PaymentSolution solution) {
         MoneyCodec money = solution.money();
         new TreeMap<>(Map.of("12.34", 1_234L, "1.2", 120L, "0.05", 5L, "7", 700L)).forEach((text, minor) ->
-                Expect.equal(
-                        "parse", "parse(\"" + text + "\", USD)", new Money(minor, "USD"), money.parse(text, "USD")));
-        Expect.equal("parse", "parse(\"5\", JPY)", new Money(5, "JPY"), money.parse("5", "JPY"));
-        Expect.equal("parse", "parse(\"1.234\", KWD)", new Money(1_234, "KWD"), money.parse("1.234", "KWD"));
+                Require.equal(
+                        "parse",
+                        "The result of parse()",
+                        "parse(\"" + text + "\", USD)",
+                        new Money(minor, "USD"),
+                        money.parse(text, "USD")));
+        Require.equal("parse", "parse(\"5\", JPY)", new Money(5, "JPY"), money.parse("5", "JPY"));
+        Require.equal("parse", "parse(\"1.234\", KWD)", new Money(1_234, "KWD"), money.parse("1.234", "KWD"));
         for (String bad : List.of("1.230", "-1", "1e3", "", ".5", "1.")) {
-            Refusal.of("parse(\"" + bad + "\", USD)", () -> money.parse(bad, "USD"));
+            Refusal.of("A malformed amount", "parse(\"" + bad + "\", USD)", () -> money.parse(bad, "USD"));
         }
-        Expect.equal("format", "format of 5 minor units of USD", "0.05", money.format(new Money(5, "USD")));
-        Expect.equal("format", "format of 5 minor units of JPY", "5", money.format(new Money(5, "JPY")));
+        Require.equal("format", "format of 5 minor units of USD", "0.05", money.format(new Money(5, "USD")));
+        Require.equal("format", "format of 5 minor units of JPY", "5", money.format(new Money(5, "JPY")));
     }
 
     @Test
@@ -77,7 +83,7 @@ final class PaymentTest {
     private static void split(PaymentSolution solution, long total, List<Integer> weights, List<Long> expected) {
         List<Long> parts = Returned.list("A split", Money.class, solution.money().split(new Money(total, "USD"),
                 weights)).stream().map(Money::minor).toList();
-        Expect.equal("split", total + " minor units split by " + weights, expected, parts);
+        Require.equal("split", "The result of split()", total + " minor units split by " + weights, expected, parts);
     }
 
     @Test
@@ -85,9 +91,9 @@ final class PaymentTest {
             hint = "Each currency sums to zero for itself.")
     void unbalanced(PaymentSolution solution) {
         Ledger ledger = solution.ledger();
-        Refusal.of("an entry of 10 and -9", () -> ledger.post(new JournalEntry("e1",
+        Refusal.of("An entry of 10 and -9", () -> ledger.post(new JournalEntry("e1",
                 List.of(new Leg("buyer:b", 10, "USD"), new Leg("seller:s", -9, "USD")), 0)));
-        Expect.equal("ledger", "The number of entries after a refusal", 0, ledger.entries().size());
+        Require.equal("ledger", "The number of entries after a refusal", 0, ledger.entries().size());
     }
 
     @Test
@@ -117,7 +123,7 @@ final class PaymentTest {
             shop.pay(checkout("c1", Cards.GOOD, 2));
             shop.settle(60_000);
             shop.audit().requireStatus("c1_1", OrderStatus.SUCCESS);
-            Expect.equal("charges", "The number of payments", 2, shop.psp().payments().size());
+            Require.equal("charges", "The number of payments", 2, shop.psp().payments().size());
         });
     }
 
@@ -167,7 +173,7 @@ final class PaymentTest {
             String body = new WebhookEvent("evt", WebhookEvent.CAPTURED, "c1_0", "pay_0", 1_250, "USD").body();
             Request<WebhookReply> forged = shop.webhook(0, now, shop.signature(now, body + " "), body);
             shop.runFor(1_000);
-            Expect.equal("webhook", "The answer to a forged event", WebhookReply.BAD_SIGNATURE, Shop.answer(forged));
+            Require.equal("webhook", "The answer to a forged event", WebhookReply.BAD_SIGNATURE, Shop.answer(forged));
         });
     }
 
@@ -200,11 +206,14 @@ final class PaymentTest {
             var refused = shop.payout("p2", "s1", Cards.NO_ACCOUNT, new Money(400, "USD"));
             var tooMuch = shop.payout("p3", "s1", "bank", new Money(401, "USD"));
             shop.settle(60_000);
-            Expect.equal("payout", "The first payout", PayoutStatus.PAID, paid.answer().orElse(null));
-            Expect.equal("payout", "The payout that the bank refuses", PayoutStatus.FAILED, refused.answer()
+            Require.equal("payout", "The first payout", PayoutStatus.PAID, paid.answer().orElse(null));
+            Require.equal("payout", "The payout that the bank refuses", PayoutStatus.FAILED, refused.answer()
                     .orElse(null));
-            Expect.equal("payout", "The payout of more than there is", PayoutStatus.INSUFFICIENT_FUNDS, tooMuch.answer()
-                    .orElse(null));
+            Require.equal(
+                    "payout",
+                    "The payout of more than there is",
+                    PayoutStatus.INSUFFICIENT_FUNDS,
+                    tooMuch.answer().orElse(null));
         });
     }
 
@@ -217,14 +226,16 @@ final class PaymentTest {
                         charge("o3", OrderStatus.EXECUTING)),
                 List.of(line("l1", "pay_1", "o1"), line("l2", "pay_2", "o2"), line("l3", "pay_3", "o1"),
                         line("l4", "pay_4", "o9")), 100);
-        Expect.equal("findings", "The findings", List.of(
-                new Reconciliation.Item("o1", "pay_1", Finding.MATCHED, 0),
-                new Reconciliation.Item("o1", "pay_3", Finding.DUPLICATE_CHARGE, 0),
-                new Reconciliation.Item("o2", "pay_2", Finding.REFUND_DUE, 0),
-                new Reconciliation.Item("o3", "", Finding.CONFIRM_UNPAID, 0),
-                new Reconciliation.Item("o9", "pay_4", Finding.UNKNOWN_REFERENCE, 0)),
+        Require.equal(
+                "findings",
+                "The list of findings",
+                List.of(new Reconciliation.Item("o1", "pay_1", Finding.MATCHED, 0),
+                        new Reconciliation.Item("o1", "pay_3", Finding.DUPLICATE_CHARGE, 0),
+                        new Reconciliation.Item("o2", "pay_2", Finding.REFUND_DUE, 0),
+                        new Reconciliation.Item("o3", "", Finding.CONFIRM_UNPAID, 0),
+                        new Reconciliation.Item("o9", "pay_4", Finding.UNKNOWN_REFERENCE, 0)),
                 found == null ? null : found.items());
-        Expect.equal("net", "The net amounts", Map.of("USD", 3_880L), found.netByCurrency());
+        Require.equal("net", "The map netByCurrency", Map.of("USD", 3_880L), found.netByCurrency());
     }
 
     private static OurCharge charge(String order, OrderStatus status) {
@@ -234,5 +245,24 @@ final class PaymentTest {
     private static SettlementLine line(String line, String payment, String reference) {
         return new SettlementLine(line, payment, reference, SettlementLine.Type.CHARGE, TEN, new Money(30, "USD"),
                 new Money(970, "USD"), 10);
+    }
+
+    @Test
+    @Check(
+            id = "P12",
+            title = "Every capacity question has an answer",
+            hint = "Only the graded tests check whether the answers are right.")
+    void estimates(PaymentSolution solution) {
+        Estimates estimates = solution.estimates();
+        double[] answers = {
+            estimates.paymentsPerSecond(),
+            estimates.callsInFlightAtPeak(),
+            estimates.journalGigabytesPerYear(),
+            estimates.secondsBeforeGivingUp()
+        };
+        Require.that(
+                "estimate",
+                Arrays.stream(answers).allMatch(answer -> answer > 0),
+                "The answer to a capacity question is not a positive number.");
     }
 }

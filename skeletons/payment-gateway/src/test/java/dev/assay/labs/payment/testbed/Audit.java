@@ -1,6 +1,6 @@
 package dev.assay.labs.payment.testbed;
 
-import dev.assay.exam.Expect;
+import dev.assay.exam.Require;
 import dev.assay.exam.Returned;
 import dev.assay.kit.port.Money;
 import dev.assay.kit.port.PspPayment;
@@ -16,6 +16,7 @@ import dev.assay.labs.payment.PayReply;
 import dev.assay.labs.payment.PaymentRequest;
 import dev.assay.labs.payment.PayoutStatus;
 import dev.assay.labs.payment.Schema;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Client;
 import dev.assay.simulator.service.Request;
@@ -138,21 +139,28 @@ public final class Audit {
 
     private void heard(PaymentRequest request, Request<PayReply> answered) {
         switch (answered.result()) {
-            case null -> throw new Violation("API", "pay(" + request.checkoutId() + ") answers null.");
+            case null -> throw Violation.of(
+                    "API", "pay returned null.", "pay(" + request.checkoutId() + ") answers null.");
             case PayReply.Rejected rejected -> rejected(request, rejected.code());
             case PayReply.Accepted reply -> {
                 PaymentRequest other = accepted.put(request.checkoutId(), request);
                 if (other != null && !other.equals(request)) {
-                    throw new Violation("B", "The checkout " + request.checkoutId()
-                            + " was accepted for two different requests.");
+                    throw Violation.of(
+                            "B",
+                            "One checkout id was accepted for two different requests.",
+                            "The checkout " + request.checkoutId() + " was accepted for two different requests.");
                 }
                 List<String> names = request.orders().stream().map(OrderSpec::orderId).toList();
                 List<OrderView> views = Returned.list("The list of orders in the answer to pay(" + request.checkoutId()
                         + ")", OrderView.class, reply.orders());
                 if (!request.checkoutId().equals(reply.checkoutId()) || !views.stream().map(OrderView::orderId).toList()
                         .equals(names)) {
-                    throw new Violation("B", "pay(" + request.checkoutId() + ") answers " + reply
-                            + "; it asked for the orders " + names + ".");
+                    throw Violation.of(
+                            "B",
+                            "The answer to pay did not contain the request's checkout id and its orders, in the order"
+                                    + " of the request.",
+                            "pay(" + request.checkoutId() + ") answers " + reply + "; it asked for the orders " + names
+                                    + ".");
                 }
                 for (int i = 0; i < names.size(); i++) {
                     Order order = orders.get(names.get(i));
@@ -162,9 +170,11 @@ public final class Audit {
                 }
                 boolean isDone = views.stream().allMatch(view -> view.status() == OrderStatus.SUCCESS);
                 if (reply.done() != isDone) {
-                    throw new Violation("B", "pay(" + request.checkoutId() + ") answers done = " + reply.done()
-                            + " with the orders "
-                            + reply.orders() + ".");
+                    throw Violation.of(
+                            "B",
+                            "In the answer to pay, done did not say whether all orders are SUCCESS.",
+                            "pay(" + request.checkoutId() + ") answers done = " + reply.done() + " with the orders "
+                                    + reply.orders() + ".");
                 }
             }
         }
@@ -180,24 +190,37 @@ public final class Audit {
                 .anyMatch(other -> !other.checkoutId().equals(request.checkoutId()) && other.orders().stream()
                         .anyMatch(spec -> names.contains(spec.orderId())));
         if (!isOther && !isTaken) {
-            throw new Violation("B", "pay(" + request.checkoutId() + ") was rejected as " + code
-                    + ", and there is no other request for which that could be.");
+            throw Violation.of(
+                    "B",
+                    FixedText.of("A valid request was rejected as ", code == null ? "null" : code.name(),
+                            " although no other request gave a reason for that."),
+                    "pay(" + request.checkoutId() + ") was rejected as " + code + ", and there is no other request"
+                            + " for which that could be.");
         }
     }
 
     private static void seen(Order order, OrderView view, Request<?> answered) {
         String name = order.spec.orderId();
         if (!name.equals(view.orderId())) {
-            throw new Violation("API", "Asked for order " + name + ", the answer is " + view + ".");
+            throw Violation.of(
+                    "API",
+                    "An answer described a different order from the one that was asked for.",
+                    "Asked for order " + name + ", the answer is " + view + ".");
         }
         if (view.status() == null || view.reason() == null || view.redirectUrl() == null) {
-            throw new Violation("API", "The view of order " + name + " has a component that is null: " + view + ".");
+            throw Violation.of(
+                    "API",
+                    "An OrderView had a null component.",
+                    "The view of order " + name + " has a component that is null: " + view + ".");
         }
         boolean isFinal = view.status() == OrderStatus.SUCCESS || view.status() == OrderStatus.FAILED;
         if (order.finalStatus != null && order.finalStatus != view.status()
                 && (isFinal || answered.beganNanos() > order.finalSeenNanos)) {
-            throw new Violation("I4", "A client has seen order " + name + " as " + order.finalStatus
-                    + ", and later as " + view.status() + ".");
+            throw Violation.of(
+                    "I4",
+                    "A client saw an order as SUCCESS or FAILED, and later with another status.",
+                    "A client has seen order " + name + " as " + order.finalStatus + ", and later as " + view.status()
+                            + ".");
         }
         if (isFinal && order.finalStatus == null) {
             order.finalStatus = view.status();
@@ -221,8 +244,10 @@ public final class Audit {
             if (poll.isAnswered() && poll.result() != null) {
                 seen(order, poll.result(), poll);
             } else if (poll.isAnswered() && order.last != null) {
-                throw new Violation("B", "status(" + order.spec.orderId() + ") is null, and was " + order.last
-                        + " before.");
+                throw Violation.of(
+                        "B",
+                        "status() returned null for an order that a client had already seen.",
+                        "status(" + order.spec.orderId() + ") is null, and was " + order.last + " before.");
             }
         });
     }
@@ -238,15 +263,20 @@ public final class Audit {
                 List<String> keys = shop.psp().asked().stream()
                         .filter(call -> call.operation().equals("create") && call.reference().equals(name))
                         .map(SimulatedPsp.Asked::key).distinct().toList();
-                throw new Violation("I3", "Order " + name + " was charged " + captured(name).size()
-                        + " times, with the idempotency keys "
-                        + keys + ".");
+                throw Violation.of(
+                        "I3",
+                        "An order was charged more than once.",
+                        "Order " + name + " was charged " + captured(name).size() + " times, with the idempotency"
+                                + " keys " + keys + ".");
             }
         }
         for (String payout : payouts.keySet()) {
             if (transfers(payout, TransferStatus.PAID).size() > 1) {
-                throw new Violation("I6", "The payout " + payout + " was transferred " + transfers(payout,
-                        TransferStatus.PAID).size() + " times.");
+                throw Violation.of(
+                        "I6",
+                        "A payout was transferred more than once.",
+                        "The payout " + payout + " was transferred " + transfers(payout, TransferStatus.PAID).size()
+                                + " times.");
             }
         }
     }
@@ -263,13 +293,18 @@ public final class Audit {
         for (Client.Conversation<?> conversation : conversations) {
             boolean goesOn = conversation.tries().size() < mostTries || isRunning(conversation.tries().getLast());
             if (conversation.answer().isEmpty() && goesOn) {
-                return new Violation("answer", "The request '" + conversation.tries().getLast().what()
-                        + "' has no answer.");
+                return Violation.of(
+                        "answer",
+                        "A client that kept repeating its request had no answer long after the last fault.",
+                        "The request '" + conversation.tries().getLast().what() + "' has no answer.");
             }
         }
         for (Asked one : asked) {
             if (one.single() != null && isRunning(one.single())) {
-                return new Violation("answer", "The request '" + one.single().what() + "' has not ended.");
+                return Violation.of(
+                        "answer",
+                        "A request was still running long after the last fault.",
+                        "The request '" + one.single().what() + "' has not ended.");
             }
         }
         for (Order order : orders.values()) {
@@ -307,54 +342,85 @@ public final class Audit {
         List<PspPayment> captured = captured(name);
         boolean isBooked = books.has("pay:" + name);
         if (order.last == null && !order.isFound) {
-            return new Violation("answer", "status(" + name + ") has no answer.");
+            return Violation.of(
+                    "answer",
+                    "status() gave no answer long after the last fault.",
+                    "status(" + name + ") has no answer.");
         }
         if (order.last == null) {
             boolean isUnknown = all.isEmpty() && !isBooked && !accepted.containsValue(order.request);
-            return isUnknown ? null : new Violation("I5", "status(" + name
-                    + ") is null, but the order was accepted, charged or booked.");
+            return isUnknown ? null : Violation.of(
+                    "I5",
+                    "status() returned null for an order that had been accepted, charged or booked.",
+                    "status(" + name + ") is null, but the order was accepted, charged or booked.");
         }
         OrderStatus status = order.last.status();
         Money amount = amount(order.spec);
         if (status == OrderStatus.NOT_STARTED || status == OrderStatus.EXECUTING) {
-            return new Violation("I5", "Order " + name + " is still " + status + ", long after the last fault.");
+            return Violation.of(
+                    "I5",
+                    "An order was still NOT_STARTED or EXECUTING long after the last fault.",
+                    "Order " + name + " is still " + status + ", long after the last fault.");
         }
         boolean isMismatch = captured.stream().anyMatch(payment -> !payment.amount().equals(amount));
         if (isMismatch && status != OrderStatus.NEEDS_REVIEW) {
-            return new Violation("I5", "The provider captured " + text(captured.getFirst().amount()) + ", order "
-                    + name + " says " + text(amount)
-                    + ", and is " + status + ".");
+            return Violation.of(
+                    "I5",
+                    "The provider captured an amount or currency other than the order's, and the order is not"
+                            + " NEEDS_REVIEW.",
+                    "The provider captured " + text(captured.getFirst().amount()) + ", order " + name + " says "
+                            + text(amount) + ", and is " + status + ".");
         }
         if (!captured.isEmpty() && status != OrderStatus.SUCCESS && status != OrderStatus.NEEDS_REVIEW) {
-            return new Violation("I5", "Order " + name + " is " + status + " but the provider captured "
-                    + text(captured.getFirst().amount()) + ".");
+            return Violation.of(
+                    "I5",
+                    "The provider captured an order's money, but the order ended as FAILED or PENDING.",
+                    "Order " + name + " is " + status + " but the provider captured "
+                            + text(captured.getFirst().amount()) + ".");
         }
         if (captured.isEmpty() && status == OrderStatus.SUCCESS) {
-            return new Violation("I5", "Order " + name + " is SUCCESS but the provider captured nothing: "
-                    + statuses(all) + ".");
+            return Violation.of(
+                    "I5",
+                    "An order is SUCCESS although the provider captured nothing for it.",
+                    "Order " + name + " is SUCCESS but the provider captured nothing: " + statuses(all) + ".");
         }
         boolean isOpen = all.stream().anyMatch(payment -> payment.status() == PspStatus.PROCESSING
                 || payment.status() == PspStatus.REQUIRES_ACTION);
         if (isOpen && status == OrderStatus.FAILED) {
-            return new Violation("I5", "Order " + name + " is FAILED but its payment can still be captured: "
-                    + statuses(all) + ".");
+            return Violation.of(
+                    "I5",
+                    "An order is FAILED although its payment can still be captured.",
+                    "Order " + name + " is FAILED but its payment can still be captured: " + statuses(all) + ".");
         }
         if (!isOpen && status == OrderStatus.PENDING) {
-            return new Violation("I5", "Order " + name + " is PENDING and its payment is not: " + statuses(all) + ".");
+            return Violation.of(
+                    "I5",
+                    "An order is still PENDING although the provider has no open payment for it.",
+                    "Order " + name + " is PENDING and its payment is not: " + statuses(all) + ".");
         }
         if (all.isEmpty() && status == OrderStatus.FAILED) {
-            return new Violation("I5", "Order " + name + " is FAILED and the provider has never refused it.");
+            return Violation.of(
+                    "I5",
+                    "An order is FAILED although the provider never declined it.",
+                    "Order " + name + " is FAILED and the provider has never refused it.");
         }
         boolean hasLetter = shop.log().entries(Schema.DLQ, 0).stream().anyMatch(entry -> name.equals(entry.value()
                 .orderId()));
         if (status == OrderStatus.NEEDS_REVIEW && !isMismatch && !hasLetter) {
-            return new Violation("I5", "Order " + name + " is NEEDS_REVIEW and no dead letter tells of it.");
+            return Violation.of(
+                    "I5",
+                    "An order is NEEDS_REVIEW, but there is no dead letter for it.",
+                    "Order " + name + " is NEEDS_REVIEW and no dead letter tells of it.");
         }
         if (status == OrderStatus.SUCCESS && !isBooked) {
-            return new Violation("I5", "SUCCESS order " + name + " has no ledger entry.");
+            return Violation.of(
+                    "I5", "A SUCCESS order has no journal entry.", "SUCCESS order " + name + " has no ledger entry.");
         }
         if (status != OrderStatus.SUCCESS && isBooked) {
-            return new Violation("I5", "Order " + name + " is " + status + " and has a ledger entry.");
+            return Violation.of(
+                    "I5",
+                    "An order that is not SUCCESS has a journal entry.",
+                    "Order " + name + " is " + status + " and has a ledger entry.");
         }
         return isBooked ? books.sale(name, order.request.buyer(), order.spec.seller(), amount, shop.config().feeBps())
                 : null;
@@ -370,21 +436,33 @@ public final class Audit {
         boolean isTaken = books.has("payout:" + payout);
         boolean isSettled = books.has("settle:" + payout);
         if (!isTaken && (isPaid || isOpen || isSettled)) {
-            return new Violation("I6", "The payout " + payout
-                    + " was transferred or settled, and never taken from the wallet.");
+            return Violation.of(
+                    "I6",
+                    "A payout was transferred or settled without being taken from the wallet.",
+                    "The payout " + payout + " was transferred or settled, and never taken from the wallet.");
         }
         if (isTaken && !isSettled) {
-            return new Violation("I6", "The payout " + payout + " is still in transit, long after the last fault.");
+            return Violation.of(
+                    "I6",
+                    "A payout was still in transit long after the last fault.",
+                    "The payout " + payout + " is still in transit, long after the last fault.");
         }
         if (isSettled && isPaid != books.settlesToBank(payout)) {
-            return new Violation("I6", isPaid
-                    ? "The payout " + payout + " was reversed but the provider paid it."
-                    : "The payout " + payout + " was settled as paid but the provider did not pay it.");
+            return Violation.of(
+                    "I6",
+                    isPaid ? "A payout was returned to the wallet although the provider paid it."
+                            : "A payout was settled as paid although the provider did not pay it.",
+                    isPaid ? "The payout " + payout + " was reversed but the provider paid it."
+                            : "The payout " + payout + " was settled as paid but the provider did not pay it.");
         }
         PayoutStatus wrong = isPaid ? PayoutStatus.FAILED : PayoutStatus.PAID;
         if (payouts.get(payout).stream().anyMatch(one -> one.answer().orElse(null) == wrong)) {
-            return new Violation("I6", "The payout " + payout + " was answered " + wrong + ", but the provider "
-                    + (isPaid ? "paid it." : "did not pay it."));
+            return Violation.of(
+                    "I6",
+                    isPaid ? "A payout was answered FAILED although the provider paid it."
+                            : "A payout was answered PAID although the provider did not pay it.",
+                    "The payout " + payout + " was answered " + wrong + ", but the provider "
+                            + (isPaid ? "paid it." : "did not pay it."));
         }
         return isSettled ? books.payout(payout) : null;
     }
@@ -394,7 +472,12 @@ public final class Audit {
     /** Requires that an order was last seen in this state. */
     public void requireStatus(String orderId, OrderStatus status) {
         OrderView view = view(orderId);
-        Expect.equal("status", "The status of order " + orderId, status, view == null ? null : view.status());
+        Require.equal(
+                "status",
+                FixedText.of("The status of an order that had to be ", status.name()),
+                "The status of order " + orderId,
+                status,
+                view == null ? null : view.status());
     }
 
     /** An order as it was last seen; null if it was never. */
@@ -424,15 +507,19 @@ public final class Audit {
         orders.keySet().forEach(name -> counts.put(name, creates(name)));
         counts.forEach((name, count) -> {
             if (count > most) {
-                throw new Violation("D", "The provider was asked " + count + " times to create a payment for order "
-                        + name + "; the limit is " + most
-                        + ".");
+                throw Violation.of(
+                        "D",
+                        "The provider was asked to create a payment for one order more often than allowed.",
+                        "The provider was asked " + count + " times to create a payment for order " + name
+                                + "; the limit is " + most + ".");
             }
             OrderView last = orders.get(name).last;
             boolean isReviewed = last != null && last.status() == OrderStatus.NEEDS_REVIEW && captured(name).isEmpty();
             if (isReviewed && count < least && count + finds(name) < least) {
-                throw new Violation("D", "Order " + name + " was given up after " + count + " tries; agreed are "
-                        + least + ".");
+                throw Violation.of(
+                        "D",
+                        "An order was given up before it had been tried maxAttempts times.",
+                        "Order " + name + " was given up after " + count + " tries; agreed are " + least + ".");
             }
         });
     }

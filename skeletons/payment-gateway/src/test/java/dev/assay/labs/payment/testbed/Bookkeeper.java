@@ -8,6 +8,7 @@ import dev.assay.labs.payment.Schema;
 import dev.assay.labs.payment.WalletRow;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.SimulatedStore;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -63,37 +64,53 @@ final class Bookkeeper {
         for (String wallet : touched) {
             long holds = wallets.getOrDefault(wallet, 0L);
             if (holds < 0) {
-                throw new Violation("I2", "The wallet " + wallet + " went to " + text(wallet, holds) + ".");
+                throw Violation.of(
+                        "I2",
+                        "A commit made a wallet negative.",
+                        "The wallet " + wallet + " went to " + text(wallet, holds) + ".");
             }
             if (holds != owed.getOrDefault(wallet, 0L)) {
-                throw new Violation("I2", "The wallet " + wallet + " holds " + text(wallet, holds)
-                        + " after a commit; by the journal its seller has "
-                        + text(wallet, owed.getOrDefault(wallet, 0L)) + ".");
+                throw Violation.of(
+                        "I2",
+                        "After a commit, a wallet did not hold what the journal says its seller has.",
+                        "The wallet " + wallet + " holds " + text(wallet, holds) + " after a commit; by the journal"
+                                + " its seller has " + text(wallet, owed.getOrDefault(wallet, 0L)) + ".");
             }
         }
     }
 
     private void posted(SimulatedStore.Change change, Set<String> touched) {
         if (change.before() != null) {
-            throw new Violation("I1", "The journal entry " + change.id() + " was " + (change.after() == null
-                    ? "removed." : "changed."));
+            throw Violation.of(
+                    "I1",
+                    "A journal entry was changed or removed.",
+                    "The journal entry " + change.id() + " was " + (change.after() == null ? "removed." : "changed."));
         }
         JournalEntry entry = (JournalEntry) change.after().value();
         if (!change.id().equals(entry.id()) || entry.legs() == null || entry.legs().size() < 2
                 || entry.legs().stream().anyMatch(leg -> leg == null || leg.account() == null
                         || leg.currency() == null)) {
-            throw new Violation("I1", "The journal's row " + change.id()
-                    + " is no entry with that id and two legs or more: " + entry + ".");
+            throw Violation.of(
+                    "I1",
+                    "A journal row is not an entry with the row's id and at least two complete legs.",
+                    "The journal's row " + change.id() + " is no entry with that id and two legs or more: " + entry
+                            + ".");
         }
         long now = clock.getAsLong();
         if (entry.postedAt() < openedAt - SKEW_MILLIS || entry.postedAt() > now + SKEW_MILLIS) {
-            throw new Violation("I1", "The journal entry " + entry.id() + " is of the time " + entry.postedAt()
-                    + "; now it is " + now + ".");
+            throw Violation.of(
+                    "I1",
+                    "A journal entry's postedAt is not the time at which it was made.",
+                    "The journal entry " + entry.id() + " is of the time " + entry.postedAt() + "; now it is " + now
+                            + ".");
         }
         Map<String, Long> sums = new TreeMap<>();
         for (Leg leg : entry.legs()) {
             if (leg.minor() == 0) {
-                throw new Violation("I1", "The journal entry " + entry.id() + " has a leg of zero.");
+                throw Violation.of(
+                        "I1",
+                        "A journal entry has a leg of zero.",
+                        "The journal entry " + entry.id() + " has a leg of zero.");
             }
             sums.merge(leg.currency(), leg.minor(), Long::sum);
             if (leg.account().startsWith(SELLER)) {
@@ -104,9 +121,11 @@ final class Bookkeeper {
         }
         sums.forEach((currency, sum) -> {
             if (sum != 0) {
-                throw new Violation("I1", "The journal entry " + entry.id() + " is not balanced in " + currency
-                        + ": its legs sum to " + sum
-                        + " minor units.");
+                throw Violation.of(
+                        "I1",
+                        "A journal entry is not balanced in one of its currencies.",
+                        "The journal entry " + entry.id() + " is not balanced in " + currency + ": its legs sum to "
+                                + sum + " minor units.");
             }
         });
         entries.put(entry.id(), entry);
@@ -118,7 +137,10 @@ final class Bookkeeper {
 
     /** What is wrong with a sale's entry; null if nothing is. */
     Violation sale(String orderId, String buyer, String seller, Money amount, int feeBps) {
-        long fee = amount.minor() * feeBps / 10_000;
+        long fee = BigInteger.valueOf(amount.minor())
+                .multiply(BigInteger.valueOf(feeBps))
+                .divide(BigInteger.valueOf(10_000))
+                .longValueExact();
         List<Leg> legs = new ArrayList<>();
         legs.add(new Leg("buyer:" + buyer, amount.minor(), amount.currency()));
         if (fee != amount.minor()) {
@@ -142,8 +164,10 @@ final class Bookkeeper {
                 default -> false;
             };
             if (!isKnown) {
-                return new Violation("I5", "The journal has an entry " + id
-                        + ", which belongs to no order and no payout.");
+                return Violation.of(
+                        "I5",
+                        "The journal has an entry that belongs to no order and no payout.",
+                        "The journal has an entry " + id + ", which belongs to no order and no payout.");
             }
         }
         return null;
@@ -170,8 +194,12 @@ final class Bookkeeper {
         List<Leg> legs = entries.get(id).legs();
         return sorted(legs).equals(sorted(expected))
                 ? null
-                : new Violation("I5", "The journal entry " + id + " must have the legs " + expected + ", but has "
-                        + legs + ".");
+                : Violation.of(
+                        "I5",
+                        id.startsWith("pay:") ? "The journal entry of a sale does not have the legs that the contract"
+                                + " lists for buyer, seller and fee."
+                                : "A journal entry of a payout does not have the legs that the contract lists.",
+                        "The journal entry " + id + " must have the legs " + expected + ", but has " + legs + ".");
     }
 
     private static List<Leg> sorted(List<Leg> legs) {

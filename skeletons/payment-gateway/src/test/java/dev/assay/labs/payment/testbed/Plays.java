@@ -3,6 +3,7 @@ package dev.assay.labs.payment.testbed;
 import dev.assay.exam.play.ClientMoves;
 import dev.assay.exam.play.Playground;
 import dev.assay.exam.protocol.PreparedPlay;
+import dev.assay.kit.port.Money;
 import dev.assay.labs.payment.OrderSpec;
 import dev.assay.labs.payment.PaymentRequest;
 import dev.assay.labs.payment.PaymentSolution;
@@ -14,10 +15,17 @@ public final class Plays implements Playground<PaymentSolution> {
     @Override
     public void open(PaymentSolution solution, Schedule schedule, ClientMoves clients) {
         Shop shop = new Shop.Plan(solution, solution.money(), schedule).instances(2).open();
+        shop.fund("seller", new Money(1_500, "USD"));
         shop.runFor(500); // between two ticks
         clients.request("pay c1", () -> shop.pay(checkout("c1", Cards.GOOD)));
         clients.request("pay c2 with a slow card", () -> shop.pay(checkout("c2", Cards.SLOW)));
         clients.request("pay c3 with a declined card", () -> shop.pay(checkout("c3", Cards.DECLINED)));
+        clients.request("pay c4 on the page of the provider", () -> shop.pay(checkout("c4", Cards.PAGE)));
+        clients.request("pay c5 with a card that captures too much", () -> shop.pay(checkout("c5", Cards.TOO_MUCH)));
+        Money amount = new Money(1_000, "USD");
+        clients.request("payout p1", () -> shop.payout("p1", "seller", "bank", amount));
+        clients.request("payout p2 to a slow bank", () -> shop.payout("p2", "seller", Cards.SLOW_ACCOUNT, amount));
+        clients.request("payout p3 that the bank refuses", () -> shop.payout("p3", "seller", Cards.NO_ACCOUNT, amount));
         clients.check("charges and books are right", () -> shop.settle(600_000));
     }
 

@@ -1,8 +1,11 @@
 package dev.assay.labs.payment.testbed;
 
+import dev.assay.exam.Require;
 import dev.assay.kit.port.Money;
 import dev.assay.kit.port.PspPayment;
 import dev.assay.kit.port.Time;
+import dev.assay.labs.payment.JournalEntry;
+import dev.assay.labs.payment.Leg;
 import dev.assay.labs.payment.MoneyCodec;
 import dev.assay.labs.payment.OrderView;
 import dev.assay.labs.payment.PayReply;
@@ -15,8 +18,6 @@ import dev.assay.labs.payment.PayoutStatus;
 import dev.assay.labs.payment.Schema;
 import dev.assay.labs.payment.Signatures;
 import dev.assay.labs.payment.WalletRow;
-import dev.assay.labs.payment.JournalEntry;
-import dev.assay.labs.payment.Leg;
 import dev.assay.labs.payment.WebhookEvent;
 import dev.assay.labs.payment.WebhookReply;
 import dev.assay.simulator.RandomStream;
@@ -186,7 +187,8 @@ public final class Shop {
         PaymentService service = plan.solution.service(
                 new PaymentPorts(payments, ledger, psp, log, dated(instance.clock()), ids, config), plan.money);
         if (instance.calls() != before) {
-            throw new Violation("API", "Making a service has called a port; it must not before it starts.");
+            throw Violation.of(
+                    "API", "The service called a port while it was being constructed. It must wait for start().");
         }
         return service;
     }
@@ -232,8 +234,10 @@ public final class Shop {
     /** What a request was answered; a failure if it was not. */
     public static <R> R answer(Request<R> request) {
         if (!request.isAnswered()) {
-            throw new Violation("answer", "The request '" + request.what() + "' has no answer: it is "
-                    + request.state() + ".");
+            throw Violation.of(
+                    "answer",
+                    "A request that had to be answered failed, or did not return in time.",
+                    "The request '" + request.what() + "' has no answer: it is " + request.state() + ".");
         }
         return request.result();
     }
@@ -323,6 +327,38 @@ public final class Shop {
         audit.requireSettled();
         runFor(LOOK_MILLIS);
         audit.requireSettled();
+    }
+
+    /** Kills every instance. They start again after so many milliseconds. */
+    public void crashAll(long millis) {
+        servers.forEach(server -> server.downFor(millis));
+    }
+
+    /** Stops the ticks of all instances, and requires that one more tick is cheap. Nothing may be due. */
+    public void requireCheapTick() {
+        servers.forEach(server -> server.tickEvery(0));
+        world.runFor(20_000);
+        int calls = world.calls().size();
+        long rows = payments.rowsRead() + ledger.rowsRead();
+        Request<Object> tick = tick(0);
+        world.runFor(10_000);
+        calls = world.calls().size() - calls;
+        rows = payments.rowsRead() + ledger.rowsRead() - rows;
+        Require.that(
+                "answer",
+                tick.isAnswered(),
+                "A tick with nothing due failed or did not return.",
+                "A tick with nothing due is " + tick.state() + ".");
+        Require.that(
+                "cost",
+                calls <= 4,
+                "A tick with nothing due made more than four port calls.",
+                "An idle tick made " + calls + " port calls, limit 4.");
+        Require.that(
+                "cost",
+                rows <= 10,
+                "A tick with nothing due read more than ten rows.",
+                "An idle tick read " + rows + " rows, limit 10.");
     }
 
     /** Puts money into a seller's wallet, with an entry that says where it came from; before anything runs. */

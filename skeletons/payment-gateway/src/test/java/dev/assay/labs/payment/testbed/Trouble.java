@@ -2,6 +2,7 @@ package dev.assay.labs.payment.testbed;
 
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Fault;
+import dev.assay.simulator.service.FaultSwarm;
 import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.PortCall;
 import dev.assay.simulator.service.World;
@@ -50,6 +51,15 @@ public final class Trouble implements Faults {
         Faults drawn = Faults.sometimes(schedule, permille, kinds);
         rules.add(call -> {
             Fault fault = call.port().equals(port) && world.nowMillis() < untilMillis ? drawn.at(call) : NONE;
+            return fault instanceof Fault.None ? null : fault;
+        });
+        return this;
+    }
+
+    /** Adds the faults of a swarm. */
+    public Trouble from(FaultSwarm swarm) {
+        rules.add(call -> {
+            Fault fault = swarm.at(call);
             return fault instanceof Fault.None ? null : fault;
         });
         return this;

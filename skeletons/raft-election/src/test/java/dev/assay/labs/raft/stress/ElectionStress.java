@@ -56,7 +56,8 @@ final class ElectionStress {
     void anyOrder(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Swarm swarm = Swarm.draw(schedule);
-            RaftCluster cluster = cluster(solution, schedule).links(swarm.links()).boot();
+            RaftCluster cluster =
+                    cluster(solution, schedule).links(swarm.links()).boot();
             swarm.plan(schedule, cluster.size()).run(cluster.world());
             cluster.runFor(2_000);
         });
@@ -93,14 +94,20 @@ final class ElectionStress {
             switch (schedule.stream("event").nextInt(5)) {
                 case 0 -> ElectionTimeouts.requireRandom("an unanswered campaign", round -> bench);
                 case 1 -> ElectionTimeouts.requireRandom("its boot", round -> bench.restart());
-                case 2 -> ElectionTimeouts.requireRandom(
-                        "its leader's last heartbeat",
-                        round -> bench.deliver(1, new AppendEntries(bench.status().term())));
-                case 3 -> ElectionTimeouts.requireRandom(
-                        "its last vote", round -> bench.deliver(1, new RequestVote(bench.status().term() + 1, 0, 0)));
-                default -> ElectionTimeouts.requireRandom(
-                        "stepping down as leader",
-                        round -> bench.deliver(1, new AppendEntriesReply(bench.elect() + 1, false)));
+                case 2 ->
+                    ElectionTimeouts.requireRandom(
+                            "its leader's last heartbeat",
+                            round -> bench.deliver(
+                                    1, new AppendEntries(bench.status().term())));
+                case 3 ->
+                    ElectionTimeouts.requireRandom(
+                            "its last vote",
+                            round -> bench.deliver(
+                                    1, new RequestVote(bench.status().term() + 1, 0, 0)));
+                default ->
+                    ElectionTimeouts.requireRandom(
+                            "stepping down as leader",
+                            round -> bench.deliver(1, new AppendEntriesReply(bench.elect() + 1, false)));
             }
         });
     }
@@ -125,11 +132,14 @@ final class ElectionStress {
         if (swarm.links().duplicatePermille() == 0) { // Duplicated requests need additional answers.
             cluster.limitMessages(40);
         }
-        swarm.plan(schedule, cluster.size()).run(cluster.links(swarm.links()).boot().world());
+        swarm.plan(schedule, cluster.size())
+                .run(cluster.links(swarm.links()).boot().world());
         cluster.runFor(Draw.oneOf(random, 0, 2_000, 15_000));
 
         cluster.links(LinkOptions.LAN).world().calm();
-        int[] minority = Draw.shuffled(random, IntStream.of(cluster.everybody()).boxed().toList()).stream()
+        int[] minority = Draw.shuffled(
+                        random, IntStream.of(cluster.everybody()).boxed().toList())
+                .stream()
                 .limit((cluster.size() - 1) / 2)
                 .mapToInt(Integer::intValue)
                 .toArray();

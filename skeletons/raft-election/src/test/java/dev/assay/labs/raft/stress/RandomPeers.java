@@ -157,7 +157,8 @@ final class RandomPeers {
                     "A server granted a pre-vote to a server whose log is older.",
                     "S0 granted S" + peer + "'s " + request + ", although its own log is newer.");
         }
-        if (bench.cluster().world().isAlive(0) && request.term() > bench.status().term() + 1) {
+        if (bench.cluster().world().isAlive(0)
+                && request.term() > bench.status().term() + 1) {
             bench.deliver(peer, new PreVoteReply(request.term(), true));
         }
     }

@@ -57,6 +57,8 @@ public final class SteadyState {
     }
 
     private static int[] writes(RaftCluster cluster) {
-        return Arrays.stream(cluster.everybody()).map(id -> cluster.disk(id).writes()).toArray();
+        return Arrays.stream(cluster.everybody())
+                .map(id -> cluster.disk(id).writes())
+                .toArray();
     }
 }

@@ -89,7 +89,9 @@ final class KeyValueStress {
             group.boot();
             group.network().options(swarm.links());
             Plan plan = swarm.plan(schedule, group.size());
-            long millis = Math.max(2_000, plan.steps().stream().mapToLong(Plan.Step::afterMillis).sum());
+            long millis = Math.max(
+                    2_000,
+                    plan.steps().stream().mapToLong(Plan.Step::afterMillis).sum());
             for (int number = 0; number < 200; number++) {
                 RandomStream request = schedule.stream("request", number);
                 if (schedule.choose(10, "request", number) > 0) {
@@ -110,7 +112,8 @@ final class KeyValueStress {
             hint = "Submit one entry for each command, and keep nothing of a request once it is answered.")
     void costs(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            Costs.requireSpeed(totals(solution, schedule), 2 + schedule.stream("delay").nextInt(8), Plus::new);
+            Costs.requireSpeed(
+                    totals(solution, schedule), 2 + schedule.stream("delay").nextInt(8), Plus::new);
             Costs.requireBoundedMemory(totals(solution, schedule), Plus::new);
             Costs.requireBoundedMemory(solution.keyValues());
         });

@@ -54,7 +54,9 @@ public final class Costs {
         for (int number = 1; number <= 100; number++) {
             group.execute(leader, commands.apply(number));
         }
-        long[] before = IntStream.range(0, group.size()).mapToLong(id -> slots(group, id)).toArray();
+        long[] before = IntStream.range(0, group.size())
+                .mapToLong(id -> slots(group, id))
+                .toArray();
         for (int number = 1; number <= REQUESTS; number++) {
             group.ask((leader + 1) % group.size(), 0, commands.apply(number));
             group.execute(leader, commands.apply(number));
@@ -94,10 +96,13 @@ public final class Costs {
 
     private static long slots(ReplicaGroup<?, ?> group, int id) {
         return Footprint.slots(group.replica(id)).orElse(0)
-                + group.snapshot(id).map(snapshot -> Footprint.slots(snapshot).orElse(0)).orElse(0L);
+                + group.snapshot(id)
+                        .map(snapshot -> Footprint.slots(snapshot).orElse(0))
+                        .orElse(0L);
     }
 
     private static long slots(StateMachine<KeyCommand, KeyAnswer> machine) {
-        return Footprint.slots(machine).orElse(0) + Footprint.slots(Snapshots.of(machine)).orElse(0);
+        return Footprint.slots(machine).orElse(0)
+                + Footprint.slots(Snapshots.of(machine)).orElse(0);
     }
 }

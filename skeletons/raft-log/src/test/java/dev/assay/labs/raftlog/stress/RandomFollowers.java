@@ -109,9 +109,10 @@ final class RandomFollowers {
             case NONE -> {}
             case SUBMIT -> bench.submit(bench.cluster().command());
             case SERVE_ONE -> serve(1 + random.nextInt(size - 1), DELAYED_PERMILLE);
-            case SERVE_SOME -> IntStream.range(1, size)
-                    .filter(follower -> random.chance(500))
-                    .forEach(follower -> serve(follower, DELAYED_PERMILLE));
+            case SERVE_SOME ->
+                IntStream.range(1, size)
+                        .filter(follower -> random.chance(500))
+                        .forEach(follower -> serve(follower, DELAYED_PERMILLE));
             case OLD_ANSWER -> {
                 if (!answers.isEmpty()) {
                     deliver(answers.get(answers.size() - 1 - Draw.scaled(random, 0, answers.size() - 1)));
@@ -167,12 +168,15 @@ final class RandomFollowers {
         long index = bench.status().commitIndex();
         long majority = majorityIndex();
         boolean isEverywhere = Arrays.stream(stored).skip(1).allMatch(has -> has >= index);
-        if (index > committed && !isEverywhere && (index > majority || bench.disk().termAt(majority) != term)) {
+        if (index > committed
+                && !isEverywhere
+                && (index > majority || bench.disk().termAt(majority) != term)) {
             throw Violation.of(
                     "commit",
                     "A leader committed an entry before a majority had it together with an entry of the leader's term.",
                     "S0 leads term " + term + " and has committed entry " + index + ", but a majority has its log only"
-                            + " up to entry " + majority + ", which is of term " + bench.disk().termAt(majority) + ".");
+                            + " up to entry " + majority + ", which is of term "
+                            + bench.disk().termAt(majority) + ".");
         }
         committed = index;
     }

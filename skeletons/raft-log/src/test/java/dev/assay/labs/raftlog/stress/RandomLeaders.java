@@ -78,15 +78,18 @@ final class RandomLeaders {
             case NONE -> {}
             case NEW_LEADER -> electLeader();
             case NEXT_ENTRIES -> sendEntries(bench.disk().lastLogIndex() - random.nextInt(3));
-            case ANY_ENTRIES -> sendEntries(
-                    random.chance(500) ? bench.disk().snapshot().index() - random.nextInt(4) : upTo(log.size()));
+            case ANY_ENTRIES ->
+                sendEntries(
+                        random.chance(500) ? bench.disk().snapshot().index() - random.nextInt(4) : upTo(log.size()));
             case SNAPSHOT -> sendSnapshot();
             case OLD_REQUEST -> repeatOldRequest();
             case VOTE -> askForVote();
             case COMPACT -> {
                 long index = bench.cluster().applied(0) - random.nextInt(3);
                 // A state machine only moves forward, but a leader's snapshot may have overtaken it.
-                if (index > 0 && (index >= compacted || index <= bench.disk().snapshot().index())) {
+                if (index > 0
+                        && (index >= compacted
+                                || index <= bench.disk().snapshot().index())) {
                     compacted = Math.max(compacted, index);
                     follower.compact(index, stateAfter(index));
                 }

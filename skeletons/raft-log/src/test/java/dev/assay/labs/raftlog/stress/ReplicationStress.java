@@ -65,7 +65,9 @@ final class ReplicationStress {
             ClientMoves moves = ClientMoves.unattended();
             Plays.offer(cluster.checkEachServer().boot(), moves);
             Plan plan = swarm.plan(schedule, cluster.size());
-            long millis = Math.max(3_000, plan.steps().stream().mapToLong(Plan.Step::afterMillis).sum());
+            long millis = Math.max(
+                    3_000,
+                    plan.steps().stream().mapToLong(Plan.Step::afterMillis).sum());
             planClients(cluster, moves, schedule, millis);
             plan.run(cluster.world());
             cluster.runFor(millis + 1 - cluster.world().nowMillis());
@@ -92,7 +94,10 @@ final class ReplicationStress {
                     int leader = cluster.leaderAmong(cluster.everybody());
                     if (choice == 1 && leader != RaftNode.NONE) {
                         cluster.network().isolate(leader);
-                        cluster.world().after(random.nextLong(0, 1_500), () -> cluster.network().reconnect(leader));
+                        cluster.world()
+                                .after(
+                                        random.nextLong(0, 1_500),
+                                        () -> cluster.network().reconnect(leader));
                     }
                 });
             }
@@ -102,7 +107,8 @@ final class ReplicationStress {
     /** Each server's log is a part of an earlier server's log, followed by entries of a term of its own. */
     private static void divergeLogs(RaftCluster cluster, RandomStream random) {
         List<long[]> logs = new ArrayList<>(List.of(new long[0]));
-        for (int id : Draw.shuffled(random, IntStream.of(cluster.everybody()).boxed().toList())) {
+        for (int id :
+                Draw.shuffled(random, IntStream.of(cluster.everybody()).boxed().toList())) {
             long[] earlier = Draw.from(random, logs);
             int shared = Draw.scaled(random, 0, earlier.length);
             long[] log = Arrays.copyOf(earlier, shared + Draw.scaled(random, 0, 40));
@@ -120,7 +126,8 @@ final class ReplicationStress {
     void limits(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("commands");
-            RaftCluster cluster = new RaftCluster(solution, 3, schedule).checkEachServer().boot();
+            RaftCluster cluster =
+                    new RaftCluster(solution, 3, schedule).checkEachServer().boot();
             cluster.agree("three servers booted");
             int leader = cluster.runFor(500).awaitLeader("a command was applied");
             Traffic traffic = new Traffic(cluster);

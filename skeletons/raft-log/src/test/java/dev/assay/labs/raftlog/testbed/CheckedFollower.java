@@ -60,8 +60,9 @@ public final class CheckedFollower {
         bench.ask(leader, request, AppendEntriesReply.class);
         bench.runFor(APPLIED_WITHIN_MILLIS);
         requireState(request, log, last, committed);
-        List<String> commands =
-                LongStream.rangeClosed(before + 1, committed).mapToObj(index -> log.get(index).command()).toList();
+        List<String> commands = LongStream.rangeClosed(before + 1, committed)
+                .mapToObj(index -> log.get(index).command())
+                .toList();
         List<String> applied = bench.applied();
         Require.equal(
                 "apply",
@@ -133,8 +134,8 @@ public final class CheckedFollower {
             throw Violation.of(
                     "apply",
                     "A follower's state machine did not have exactly the committed entries after 20 ms.",
-                    "After " + event + ", S0's state machine knows " + bench.cluster().applied(0) + " entries, and "
-                            + committed + " are committed.");
+                    "After " + event + ", S0's state machine knows "
+                            + bench.cluster().applied(0) + " entries, and " + committed + " are committed.");
         }
     }
 }

@@ -66,7 +66,8 @@ final class FollowerAnswer implements ServerView.AnswerCheck<RaftMessage> {
         if (install.term() < term || install.offset() != 0 || !install.done()) {
             return Optional.empty();
         }
-        if (reply.lastIncludedIndex() != install.lastIncludedIndex() || reply.received() != install.data().length()) {
+        if (reply.lastIncludedIndex() != install.lastIncludedIndex()
+                || reply.received() != install.data().length()) {
             return Optional.of("A snapshot in one piece must be answered with its index and the length of its data.");
         }
         return isMissing(install.lastIncludedIndex(), install.lastIncludedTerm())

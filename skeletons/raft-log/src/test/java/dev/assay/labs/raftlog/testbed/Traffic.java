@@ -26,7 +26,8 @@ public final class Traffic {
             public void sent(int from, int to, RaftMessage message) {
                 messages++;
                 if (message instanceof AppendEntries request) {
-                    request.entries().forEach(entry -> characters += entry.command().length());
+                    request.entries()
+                            .forEach(entry -> characters += entry.command().length());
                 } else if (message instanceof AppendEntriesReply reply && !reply.success()) {
                     refusals++;
                 }
@@ -88,6 +89,8 @@ public final class Traffic {
     }
 
     private int writes() {
-        return IntStream.of(cluster.everybody()).map(id -> cluster.disk(id).writes()).sum();
+        return IntStream.of(cluster.everybody())
+                .map(id -> cluster.disk(id).writes())
+                .sum();
     }
 }

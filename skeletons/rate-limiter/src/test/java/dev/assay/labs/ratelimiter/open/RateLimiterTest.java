@@ -1,8 +1,8 @@
 package dev.assay.labs.ratelimiter.open;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.Expect;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.kit.RandomSource;
 import dev.assay.labs.ratelimiter.Algorithm;
@@ -10,6 +10,7 @@ import dev.assay.labs.ratelimiter.Allowed;
 import dev.assay.labs.ratelimiter.Decision;
 import dev.assay.labs.ratelimiter.Descriptor;
 import dev.assay.labs.ratelimiter.Dropped;
+import dev.assay.labs.ratelimiter.KeyedLimiter;
 import dev.assay.labs.ratelimiter.LeakingBucket;
 import dev.assay.labs.ratelimiter.Limiter;
 import dev.assay.labs.ratelimiter.RateLimiterSolution;
@@ -20,7 +21,12 @@ import dev.assay.labs.ratelimiter.RetryPolicy;
 import dev.assay.labs.ratelimiter.Rule;
 import dev.assay.labs.ratelimiter.Scheduled;
 import dev.assay.labs.ratelimiter.Verdict;
+import dev.assay.labs.ratelimiter.testbed.Definition;
+import dev.assay.labs.ratelimiter.testbed.EdgeMonitor;
 import dev.assay.labs.ratelimiter.testbed.Fleet;
+import dev.assay.labs.ratelimiter.testbed.RunningCache;
+import dev.assay.simulator.FixedText;
+import dev.assay.simulator.LinkOptions;
 import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.World;
 import java.util.List;
@@ -29,14 +35,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/** Ten examples to work with. The hidden tests ask the same questions with other numbers, and a few more. */
+/** Examples to work with. The hidden tests ask the same questions with other numbers, and a few more. */
 @Part(id = "P", title = "Public tests")
 final class RateLimiterTest {
     private static void says(String what, Limiter limiter, long now, long permits, Decision expected) {
-        Expect.equal(
-                "decision",
-                what + ", asked for " + permits + " at " + now + " ms, its answer",
-                expected,
+        Require.equal("decision", "The limiter's answer",
+                what + ", asked for " + permits + " at " + now + " ms, its answer", expected,
                 limiter.tryAcquire(now, permits));
     }
 
@@ -61,12 +65,12 @@ final class RateLimiterTest {
             hint = "One leaves at once, three wait, two are dropped.")
     void leakingBucket(RateLimiterSolution solution) {
         LeakingBucket bucket = solution.leakingBucket(3, 100);
-        Expect.equal("decision", "The first answer", new Scheduled(0, 0), bucket.offer(0));
-        Expect.equal("decision", "The second answer", new Scheduled(100, 1), bucket.offer(0));
-        Expect.equal("decision", "The third answer", new Scheduled(200, 2), bucket.offer(0));
-        Expect.equal("decision", "The fourth answer", new Scheduled(300, 3), bucket.offer(0));
-        Expect.equal("decision", "The fifth answer", new Dropped(100), bucket.offer(0));
-        Expect.equal("decision", "The sixth answer", new Dropped(100), bucket.offer(0));
+        Require.equal("decision", "The first answer", new Scheduled(0, 0), bucket.offer(0));
+        Require.equal("decision", "The second answer", new Scheduled(100, 1), bucket.offer(0));
+        Require.equal("decision", "The third answer", new Scheduled(200, 2), bucket.offer(0));
+        Require.equal("decision", "The fourth answer", new Scheduled(300, 3), bucket.offer(0));
+        Require.equal("decision", "The fifth answer", new Dropped(100), bucket.offer(0));
+        Require.equal("decision", "The sixth answer", new Dropped(100), bucket.offer(0));
     }
 
     @Test
@@ -126,11 +130,11 @@ final class RateLimiterTest {
         Rule each = new Rule("messaging", List.of(new Descriptor("type", "marketing"), new Descriptor("to", null)),
                 Algorithm.FIXED_WINDOW, 1, 86_400_000);
         List<Rule> rules = List.of(all, each);
-        Expect.equal("rule", "The rule of a marketing message to 7", Optional.of(each),
+        Require.equal("rule", "The rule of a marketing message to 7", Optional.of(each),
                 solution.rules().match(rules, new Request("messaging", Map.of("type", "marketing", "to", "7"), 1)));
-        Expect.equal("rule", "The rule of a marketing message to nobody", Optional.of(all),
+        Require.equal("rule", "The rule of a marketing message to nobody", Optional.of(all),
                 solution.rules().match(rules, new Request("messaging", Map.of("type", "marketing"), 1)));
-        Expect.equal("rule", "The rule of a login", Optional.empty(),
+        Require.equal("rule", "The rule of a login", Optional.empty(),
                 solution.rules().match(rules, new Request("auth", Map.of("type", "marketing"), 1)));
     }
 
@@ -139,7 +143,7 @@ final class RateLimiterTest {
     void tooManyRequests(RateLimiterSolution solution) {
         Rule rule = new Rule("api", List.of(), Algorithm.FIXED_WINDOW, 10, 60_000);
         Response response = solution.httpGate().respond(Optional.of(rule), new Verdict(false, 0, 29_001, false));
-        Expect.equal("http", "The answer to a rejected request", new Response(429, Map.of("X-RateLimit-Limit", "10",
+        Require.equal("http", "The answer to a rejected request", new Response(429, Map.of("X-RateLimit-Limit", "10",
                 "X-RateLimit-Remaining", "0", "Retry-After", "30", "X-RateLimit-Retry-After", "30")), response);
     }
 
@@ -159,11 +163,11 @@ final class RateLimiterTest {
             var one = fleet.check(0, List.of(rule), rule, new Request("api", Map.of(), 1));
             var other = fleet.check(1, List.of(rule), rule, new Request("api", Map.of(), 1));
             world.runToRest();
-            Expect.that(
+            Require.that(
                     "limit",
                     one.result().allowed() != other.result().allowed(),
-                    "Of two requests at the same time, with one permit, "
-                            + (one.result().allowed() ? "both pass." : "none passes."));
+                    FixedText.of("Of two requests at the same time, with one permit, ",
+                            one.result().allowed() ? "both pass." : "none passes."));
         });
     }
 
@@ -178,11 +182,52 @@ final class RateLimiterTest {
             RandomSource random = schedule.stream("client");
             for (int attempt = 0; attempt < 4; attempt++) {
                 long delay = policy.nextDelayMs(attempt, OptionalLong.of(50), random).orElse(-1);
-                Expect.that("retry", delay >= 50 && delay <= 50 + Math.min(1_000, 100L << attempt),
+                Require.that("retry", delay >= 50 && delay <= 50 + Math.min(1_000, 100L << attempt),
+                        "A delay was missing or outside its range.",
                         "The delay after " + attempt + " failed tries is " + delay + " ms.");
             }
-            Expect.equal("retry", "The delay after the fourth failed try", OptionalLong.empty(),
+            Require.equal("retry", "The delay after the fourth failed try", OptionalLong.empty(),
                     policy.nextDelayMs(4, OptionalLong.empty(), random));
+        });
+    }
+
+    @Test
+    @Check(id = "P11", title = "Each key has its own limiter, until it has been idle",
+            hint = "A key is forgotten when nothing of it was admitted for the idle time.")
+    void keyed(RateLimiterSolution solution) {
+        KeyedLimiter keyed = solution.keyed(() -> Definition.fixedWindow(2, 60_000), 1_000);
+        Require.equal("keys", "With 2 permits a minute, the answer to a", new Allowed(1), keyed.tryAcquire("a", 0, 1));
+        Require.equal("keys", "The first answer to b", new Allowed(1), keyed.tryAcquire("b", 0, 1));
+        Require.equal("keys", "The answer to a at 999 ms", new Allowed(0), keyed.tryAcquire("a", 999, 1));
+        Require.equal("keys", "The answer to b after its idle time", new Allowed(1), keyed.tryAcquire("b", 1_000, 1));
+    }
+
+    @Test
+    @Check(id = "P12", title = "The rule cache loads the rules, and sees a change",
+            hint = "Load at once, then sleep for the refresh interval, and so on for ever.")
+    void ruleCache(RateLimiterSolution solution, Schedules schedules) {
+        List<Rule> first = List.of(new Rule("api", List.of(), Algorithm.FIXED_WINDOW, 5, 1_000));
+        List<Rule> second = List.of(new Rule("api", List.of(), Algorithm.FIXED_WINDOW, 8, 1_000));
+        schedules.forEach(schedule -> {
+            RunningCache cache = new RunningCache(solution, solution.rules(), schedule, first, 1_000);
+            cache.world().runFor(120);
+            Require.equal("rules", "current() after the first load", first, cache.current());
+            cache.source().change(second);
+            cache.world().runFor(1_200);
+            Require.equal("rules", "The limit in force after a refresh", Optional.of(8L), cache.limit());
+        });
+    }
+
+    @Test
+    @Check(id = "P13", title = "One region uses up the limit, and the other learns of it",
+            hint = "Count for each region, tell the others your own count at each interval, and add up all counts.")
+    void edge(RateLimiterSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            EdgeMonitor edge = new EdgeMonitor(solution, 2, 2, 10_000, 100, 10, LinkOptions.LAN, schedule);
+            edge.request(0, "k");
+            edge.request(0, "k");
+            edge.runFor(200);
+            edge.request(1, "k");
         });
     }
 }

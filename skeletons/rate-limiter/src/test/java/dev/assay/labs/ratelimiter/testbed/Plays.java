@@ -1,43 +1,34 @@
 package dev.assay.labs.ratelimiter.testbed;
 
-import dev.assay.exam.Expect;
 import dev.assay.exam.play.ClientMoves;
 import dev.assay.exam.play.Playground;
 import dev.assay.exam.protocol.PreparedPlay;
 import dev.assay.labs.ratelimiter.Algorithm;
 import dev.assay.labs.ratelimiter.RateLimiterSolution;
-import dev.assay.labs.ratelimiter.Request;
 import dev.assay.labs.ratelimiter.Rule;
-import dev.assay.labs.ratelimiter.Verdict;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.World;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 
-/** For {@code assay explore}: two machines that share a limit of one request a day. */
+/** For {@code assay explore}: two machines that share a fixed window of one permit a day, and a log of three. */
 public final class Plays implements Playground<RateLimiterSolution> {
     private static final long DAY_MILLIS = 86_400_000;
     private static final Rule RULE = new Rule("api", List.of(), Algorithm.FIXED_WINDOW, 1, DAY_MILLIS);
+    private static final Rule LOG = new Rule("web", List.of(), Algorithm.SLIDING_LOG, 3, DAY_MILLIS);
 
     @Override
     public void open(RateLimiterSolution solution, Schedule schedule, ClientMoves clients) {
         World world = new World(
                 World.Setup.quiet(schedule, solution.getClass().getPackageName()).withLatency(Latency.millis(1, 5)));
         Fleet fleet = new Fleet(solution, solution.rules(), world, 2);
-        AtomicInteger passed = new AtomicInteger();
+        SharedRequests requests = new SharedRequests(fleet, List.of(RULE, LOG));
         for (int machine : List.of(0, 1)) {
-            clients.request("request at n" + machine, () -> world.nowMillis() < DAY_MILLIS / 2, () -> {
-                var check = fleet.check(machine, List.of(RULE), RULE, new Request("api", Map.of(), 1));
-                check.whenEnded(() -> {
-                    if (check.isAnswered() && check.result() instanceof Verdict verdict && !verdict.degraded()) {
-                        passed.addAndGet(verdict.allowed() ? 1 : 0);
-                    }
-                });
-            });
+            requests.offer(clients, "request at n" + machine, machine, RULE, "u", 1);
+            requests.offer(clients, "request of the log at n" + machine, machine, LOG, "u", 1);
+            requests.offer(clients, "2 permits of the log at n" + machine, machine, LOG, "u", 2);
         }
-        world.checkInPlays(() -> Expect.that("limit", passed.get() <= 1, "With one permit, two requests pass."));
+        world.checkInPlays(() -> requests.requireRules(DAY_MILLIS));
     }
 
     @Override

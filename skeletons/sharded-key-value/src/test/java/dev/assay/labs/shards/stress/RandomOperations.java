@@ -78,10 +78,13 @@ final class RandomOperations {
             case 2, 3 -> new Put(key, value, version + Draw.oneOf(random, -1L, 0L, 0L, 0L, 0L, 1L, 1L << 32));
             case 4 -> new Freeze(shard, number);
             case 5 -> new Delete(shard, number);
-            default -> new Install(
-                    shard,
-                    number,
-                    random.chance(500) ? Map.of() : Map.of(key, new Versioned<>(Draw.scaled(random, 1, 999), value)));
+            default ->
+                new Install(
+                        shard,
+                        number,
+                        random.chance(500)
+                                ? Map.of()
+                                : Map.of(key, new Versioned<>(Draw.scaled(random, 1, 999), value)));
         };
     }
 
@@ -106,12 +109,15 @@ final class RandomOperations {
         return switch (operation) {
             case Get _, Put _ when !(last instanceof Install) -> new NotHere();
             case Get get -> new Found(data.getOrDefault(get.key(), UNWRITTEN));
-            case Put put -> appliedIf(put.version() == data.getOrDefault(put.key(), UNWRITTEN).version());
+            case Put put ->
+                appliedIf(
+                        put.version() == data.getOrDefault(put.key(), UNWRITTEN).version());
             case Install install -> appliedIf(install.number() > number(shard));
             case Delete delete -> appliedIf(new Freeze(shard, delete.number()).equals(last));
-            case Freeze freeze -> freeze.equals(last) || (last instanceof Install && freeze.number() > number(shard))
-                    ? new Frozen(data)
-                    : new Refused();
+            case Freeze freeze ->
+                freeze.equals(last) || (last instanceof Install && freeze.number() > number(shard))
+                        ? new Frozen(data)
+                        : new Refused();
         };
     }
 

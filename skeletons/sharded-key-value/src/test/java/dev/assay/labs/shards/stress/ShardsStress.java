@@ -61,8 +61,8 @@ final class ShardsStress {
             schedules = 30,
             hint = "Anything can happen between two of your calls. Check the result of every write to the store.")
     void controllers(ShardsSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> ShardedSystem.run(
-                schedule, own(solution), system -> new RandomControllers(system, schedule).run()));
+        schedules.forEach(schedule ->
+                ShardedSystem.run(schedule, own(solution), system -> new RandomControllers(system, schedule).run()));
     }
 
     @Test

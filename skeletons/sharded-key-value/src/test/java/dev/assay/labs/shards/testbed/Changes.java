@@ -15,7 +15,9 @@ public final class Changes {
 
     /** How many shards have different owners in two configurations. */
     public static long moves(Configuration from, Configuration to) {
-        return IntStream.range(0, Configuration.SHARDS).filter(shard -> from.owner(shard) != to.owner(shard)).count();
+        return IntStream.range(0, Configuration.SHARDS)
+                .filter(shard -> from.owner(shard) != to.owner(shard))
+                .count();
     }
 
     /** A change while no other controller makes calls: it has to succeed and to leave the service settled. */

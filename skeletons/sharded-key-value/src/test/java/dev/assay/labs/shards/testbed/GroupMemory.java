@@ -37,7 +37,9 @@ public final class GroupMemory {
         machine.apply(new Install(1, 1, data));
         data.keySet().forEach(key -> machine.apply(new Put(key, key + "!", 1)));
         data.replaceAll((key, old) -> new Versioned<>(2, key + "!"));
-        Require.that("group", new Frozen(data).equals(PlainData.copy(machine.apply(new Freeze(1, 2)))),
+        Require.that(
+                "group",
+                new Frozen(data).equals(PlainData.copy(machine.apply(new Freeze(1, 2)))),
                 "A Freeze does not give what was written to the shard.");
         machine.apply(new Delete(1, 2));
         long left = Footprint.slots(machine).orElse(0) - empty;

@@ -15,7 +15,11 @@ public final class PlanRules {
 
     /** Requires the next number, and an even share for each of the groups. */
     public static void requireBalanced(ShardsSolution solution, Configuration now, List<Integer> groups) {
-        Require.equal("plan", "The number of the plan", now.number() + 1, balancedPlan(solution, now, groups).number());
+        Require.equal(
+                "plan",
+                "The number of the plan",
+                now.number() + 1,
+                balancedPlan(solution, now, groups).number());
     }
 
     /** Requires a balanced plan that moves as few shards as possible. */
@@ -25,8 +29,8 @@ public final class PlanRules {
             throw Violation.of(
                     "moves",
                     "A plan moved more shards than a balanced plan has to.",
-                    "From " + now.text() + " the plan for the groups " + groups + " moves " + moves
-                            + " shards, where " + fewestMoves(now, groups) + " are enough.");
+                    "From " + now.text() + " the plan for the groups " + groups + " moves " + moves + " shards, where "
+                            + fewestMoves(now, groups) + " are enough.");
         }
     }
 
@@ -65,7 +69,9 @@ public final class PlanRules {
     }
 
     private static List<Integer> sizes(Configuration configuration, List<Integer> groups) {
-        return groups.stream().map(group -> Collections.frequency(configuration.owners(), group)).toList();
+        return groups.stream()
+                .map(group -> Collections.frequency(configuration.owners(), group))
+                .toList();
     }
 
     /** Each group keeps up to the even share, and each shard of the remainder lets one that has more keep one more. */

@@ -1,0 +1,253 @@
+package dev.assay.labs.hashing.stress;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Part;
+import dev.assay.exam.Require;
+import dev.assay.exam.Returned;
+import dev.assay.exam.Schedules;
+import dev.assay.labs.hashing.Hasher;
+import dev.assay.labs.hashing.HashingSolution;
+import dev.assay.labs.hashing.Jump;
+import dev.assay.labs.hashing.Maglev;
+import dev.assay.labs.hashing.Partitioner;
+import dev.assay.labs.hashing.Rendezvous;
+import dev.assay.labs.hashing.testbed.Costs;
+import dev.assay.labs.hashing.testbed.Counting;
+import dev.assay.labs.hashing.testbed.Inputs;
+import dev.assay.simulator.Draw;
+import dev.assay.simulator.RandomStream;
+import dev.assay.simulator.Violation;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Modulo, rendezvous hashing, Maglev and jump hash on random inputs. */
+@Part(id = Part.STRESS, title = "Stress")
+final class PartitionerStress {
+    /** The buckets of the keys -3 to 4 among 2^31 - 1, where any other arithmetic shows. */
+    private static final List<Integer> KNOWN_BUCKETS =
+            List.of(234280382, 1696996329, 699554662, 0, 262355607, 736532115, 1315363102, 1713570006);
+
+    /** Makes a partitioner of a list that its caller changes afterwards, and tries invalid arguments. */
+    private static <P extends Partitioner> P made(
+            BiFunction<Hasher, List<String>, P> make, Hasher hasher, List<String> nodes) {
+        List<String> passed = new ArrayList<>(nodes);
+        P made = make.apply(hasher, passed);
+        Require.equal("list", "The caller's list of nodes after the call", nodes, passed);
+        passed.replaceAll(_ -> "changed by the caller");
+        Require.refused("An empty list of nodes", IllegalArgumentException.class, () -> make.apply(hasher, List.of()));
+        Require.refused("A null list of nodes", NullPointerException.class, () -> make.apply(hasher, null));
+        Require.refused("A null hasher", NullPointerException.class, () -> make.apply(null, nodes));
+        Require.refused("owner(null)", NullPointerException.class, () -> made.owner(null));
+        return made;
+    }
+
+    private static void requireOwners(Partitioner partitioner, List<String> table, Hasher hasher, List<String> keys) {
+        for (String key : keys) {
+            BigInteger position = new BigInteger(Long.toUnsignedString(hasher.hash(key)));
+            int index = position.mod(BigInteger.valueOf(table.size())).intValue();
+            Require.equal(
+                    "owner",
+                    "The owner of a key",
+                    "The owner of the key at " + position + ", which is entry " + index + " of " + table.size() + ",",
+                    table.get(index),
+                    partitioner.owner(key));
+        }
+    }
+
+    @Test
+    @Check(
+            id = "X5",
+            title = "Modulo on random nodes and keys",
+            schedules = 8,
+            hint = "Read the hash as unsigned, copy the list as it is, and compare names with equals.")
+    void modulo(HashingSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("nodes");
+            Hasher hasher = Hashers.draw(schedule);
+            List<String> names = Inputs.nodes(schedule, 9);
+            List<String> nodes = Stream.generate(() -> Draw.from(random, names))
+                    .limit(1 + random.nextInt(9))
+                    .toList();
+            List<String> keys = Inputs.keys(schedule, random.nextInt(30));
+            Partitioner modulo = made(solution::modulo, hasher, nodes);
+            requireOwners(modulo, nodes, hasher, keys);
+            Set<String> moving = keys.stream().filter(_ -> random.chance(300)).collect(Collectors.toSet());
+            Partitioner after = key -> moving.contains(key) ? "newcomer" : Inputs.copy(modulo.owner(key));
+            Require.equal(
+                    "moved",
+                    "The result of moved()",
+                    "moved() for " + keys.size() + " keys",
+                    moving.size(),
+                    solution.moved(modulo, after, keys));
+        });
+    }
+
+    @Test
+    @Check(
+            id = "X6",
+            title = "Rendezvous hashing on random nodes and keys",
+            schedules = 8,
+            hint = "A bid is hash(node + \"/\" + key), unsigned, and is computed once. The smaller name wins a tie.")
+    void rendezvous(HashingSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("nodes");
+            Counting hasher = new Counting(Hashers.draw(schedule));
+            List<String> nodes = Inputs.nodes(schedule, 1 + random.nextInt(9));
+            Rendezvous rendezvous = made(solution::rendezvous, hasher, nodes);
+            for (String key : Inputs.keys(schedule, 10)) {
+                int count = Draw.oneOf(random, 1, 2, 3, nodes.size(), Integer.MAX_VALUE);
+                Require.that(
+                        "hashes",
+                        hasher.callsOf(() -> rendezvous.owner(key)) <= nodes.size()
+                                && hasher.callsOf(() -> rendezvous.top(key, count)) <= nodes.size(),
+                        "A lookup hashed more than one text for each node.");
+                Map<String, BigInteger> bids = new TreeMap<>();
+                nodes.forEach(
+                        node -> bids.put(node, new BigInteger(Long.toUnsignedString(hasher.hash(node + "/" + key)))));
+                List<String> top = Returned.list("top()", String.class, rendezvous.top(key, count));
+                boolean isRight = top.size() == Math.min(count, nodes.size())
+                        && IntStream.range(0, top.size()).allMatch(rank -> hasRank(top.get(rank), rank, bids));
+                Require.that(
+                        "rendezvous",
+                        isRight,
+                        "The winners were not the highest bidders, best first.",
+                        "With the bids " + bids + ", top(key, " + count + ") must not be " + top + ".");
+                Require.equal(
+                        "rendezvous",
+                        "The owner of a key",
+                        "With the bids " + bids + ", the owner",
+                        top.getFirst(),
+                        rendezvous.owner(key));
+            }
+            Require.refused("top(key, 0)", IllegalArgumentException.class, () -> rendezvous.top("key", 0));
+            Require.refused("top(key, -1)", IllegalArgumentException.class, () -> rendezvous.top("key", -1));
+            Require.refused("top(null, 1)", NullPointerException.class, () -> rendezvous.top(null, 1));
+        });
+    }
+
+    /** Whether exactly so many nodes beat this one. */
+    private static boolean hasRank(String node, int rank, Map<String, BigInteger> bids) {
+        return bids.containsKey(node)
+                && rank
+                        == bids.keySet().stream()
+                                .filter(other -> {
+                                    int order = bids.get(other).compareTo(bids.get(node));
+                                    return order > 0 || (order == 0 && other.compareTo(node) < 0);
+                                })
+                                .count();
+    }
+
+    @Test
+    @Check(
+            id = "X7",
+            title = "Maglev tables of random sizes",
+            schedules = 6,
+            hint = "Backends take turns in ascending order. Offset and skip are unsigned remainders, and an index "
+                    + "times a skip does not fit an int.")
+    void maglev(HashingSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("table");
+            Hasher hasher = Inputs.hasher(schedule);
+            int size = random.chance(40) ? 100_003 : Draw.oneOf(random, 2, 3, 5, 7, 13, 251);
+            List<String> backends = Inputs.nodes(schedule, size > 251 ? 2 : Draw.scaled(random, 1, Math.min(size, 9)));
+            Maglev maglev = made((one, nodes) -> solution.maglev(one, nodes, size), hasher, backends);
+            List<String> table = Returned.list("table()", String.class, maglev.table());
+            Require.equal("maglev", "The size of the table", size, table.size());
+            requireTurns(table, backends.stream().sorted().toList(), hasher);
+            requireOwners(maglev, table, hasher, Inputs.keys(schedule, 10));
+            int composite = Draw.oneOf(random, -7, 0, 1, size * 2, 9, 25, 49, 91, 121);
+            Require.refused(
+                    "A size that is not a prime",
+                    "A table size of " + composite,
+                    IllegalArgumentException.class,
+                    () -> solution.maglev(hasher, List.of("a"), composite));
+            Require.refused(
+                    "A table with fewer entries than backends",
+                    IllegalArgumentException.class,
+                    () -> solution.maglev(hasher, List.of("a", "b", "c"), 2));
+        });
+    }
+
+    /** Reads from a finished table in which turn each entry was taken; nobody may have passed over a free entry. */
+    private static void requireTurns(List<String> table, List<String> backends, Hasher hasher) {
+        int size = table.size();
+        int[] takenIn = new int[size];
+        int[] firstPassedIn = new int[size];
+        Arrays.fill(takenIn, size);
+        Arrays.fill(firstPassedIn, size);
+        for (int rank = 0; rank < backends.size(); rank++) {
+            String backend = backends.get(rank);
+            int entry = (int) Long.remainderUnsigned(hasher.hash(backend + "#offset"), size);
+            int skip = (int) Long.remainderUnsigned(hasher.hash(backend + "#skip"), size - 1) + 1;
+            for (int step = 0, turn = rank; step < size && turn < size; step++, entry = (entry + skip) % size) {
+                if (table.get(entry).equals(backend)) {
+                    takenIn[entry] = turn;
+                    turn += backends.size();
+                } else {
+                    firstPassedIn[entry] = Math.min(firstPassedIn[entry], turn);
+                }
+            }
+        }
+        Optional<Integer> wrong = IntStream.range(0, size)
+                .filter(entry -> takenIn[entry] >= firstPassedIn[entry])
+                .boxed()
+                .min(Comparator.comparingInt(entry -> firstPassedIn[entry]));
+        wrong.ifPresent(entry -> {
+            throw Violation.of(
+                    "maglev",
+                    "A backend did not get the next free entry of its permutation in its turn.",
+                    "In a table of " + size + " for " + backends + ", entry " + entry + " is \"" + table.get(entry)
+                            + "\", but it is the next free entry of \""
+                            + backends.get(firstPassedIn[entry] % backends.size())
+                            + "\" in turn " + firstPassedIn[entry] + ", counted from 0.");
+        });
+    }
+
+    @Test
+    @Check(
+            id = "X8",
+            title = "Jump hash on random keys and numbers of buckets",
+            hint = "Follow the generator in the contract exactly: an unsigned shift, doubles, and the division first.")
+    void jump(HashingSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("keys");
+            Jump jump = solution.jump();
+            Require.refused("bucket(1, 0)", IllegalArgumentException.class, () -> jump.bucket(1, 0));
+            Require.refused("bucket(1, -1)", IllegalArgumentException.class, () -> jump.bucket(1, -1));
+            for (int round = 1; round <= 500; round++) {
+                long key = random.chance(100) ? Draw.oneOf(random, 0L, -1L, Long.MIN_VALUE) : random.nextBits();
+                int fewer = Draw.scaled(random, 1, round < 400 ? round : Integer.MAX_VALUE - 1);
+                int more = Draw.scaled(random, fewer + 1, (int) Math.min(Integer.MAX_VALUE, 2L * fewer));
+                int before = jump.bucket(key, fewer);
+                int after = jump.bucket(key, more);
+                Require.that(
+                        "jump",
+                        before >= 0 && before < fewer && (after == before || (after >= fewer && after < more)),
+                        "A bucket was out of range, or a key moved to a bucket that is not new.",
+                        "Key " + key + " is in bucket " + before + " of " + fewer + ", and in bucket " + after + " of "
+                                + more + ". Its bucket must exist, and it may only move to a new one.");
+            }
+            Require.equal(
+                    "jump",
+                    "The list of buckets for the keys -3 to 4 among 2^31 - 1",
+                    KNOWN_BUCKETS,
+                    LongStream.rangeClosed(-3, 4)
+                            .mapToObj(key -> jump.bucket(key, Integer.MAX_VALUE))
+                            .toList());
+            Costs.ofJumps(jump);
+        });
+    }
+}

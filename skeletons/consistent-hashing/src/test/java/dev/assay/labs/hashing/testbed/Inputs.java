@@ -1,0 +1,57 @@
+package dev.assay.labs.hashing.testbed;
+
+import dev.assay.labs.hashing.Hash64;
+import dev.assay.labs.hashing.Hasher;
+import dev.assay.simulator.Draw;
+import dev.assay.simulator.Mix;
+import dev.assay.simulator.RandomStream;
+import dev.assay.simulator.Schedule;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Names, keys and hashers that are drawn. */
+public final class Inputs {
+    private static final Hasher GOOD = new Hash64();
+
+    private Inputs() {}
+
+    /** A hasher of this schedule's own with so many bits: few bits make many collisions. */
+    public static Hasher hasher(Schedule schedule, int bits) {
+        long salt = schedule.seed();
+        return text -> Mix.mix(GOOD.hash(text) ^ salt) >>> (64 - bits);
+    }
+
+    /** A hasher of this schedule's own over the whole circle. */
+    public static Hasher hasher(Schedule schedule) {
+        long salt = schedule.seed();
+        return text -> Mix.mix(GOOD.hash(text) ^ salt);
+    }
+
+    /** So many different keys. */
+    public static List<String> keys(Schedule schedule, int count) {
+        RandomStream random = schedule.stream("keys");
+        List<String> keys = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            keys.add("user:" + Long.toString(random.nextBits() & Long.MAX_VALUE, 36) + ":" + i);
+        }
+        return keys;
+    }
+
+    /**
+     * So many different nodes, at most 52, in no order. Some names begin with others, contain separators or are empty,
+     * and not all are lower case.
+     */
+    public static List<String> nodes(Schedule schedule, int count) {
+        List<String> nodes = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            String prefix = List.of("cache-", "Cache-", "cache#", "db/").get(i / 2 % 4);
+            nodes.add(i == 6 ? "" : prefix + (char) ('a' + i / 2) + (i % 2 == 0 ? "" : "2"));
+        }
+        return Draw.shuffled(schedule.stream("nodes"), nodes);
+    }
+
+    /** An equal name that is another object, as one that comes over a network is. */
+    public static String copy(String name) {
+        return new String(name);
+    }
+}

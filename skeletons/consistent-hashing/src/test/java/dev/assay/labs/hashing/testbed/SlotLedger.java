@@ -1,0 +1,104 @@
+package dev.assay.labs.hashing.testbed;
+
+import dev.assay.exam.Require;
+import dev.assay.exam.Returned;
+import dev.assay.labs.hashing.SlotMove;
+import dev.assay.labs.hashing.Slots;
+import dev.assay.simulator.FixedText;
+import dev.assay.simulator.Violation;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** Adds and removes nodes of hash slots, books the reported moves, and checks all slots after each change. */
+public final class SlotLedger {
+    private final Slots slots;
+    private final String[] owners = new String[Slots.COUNT];
+    private final List<String> nodes = new ArrayList<>();
+    private String change = "";
+
+    /** A ledger of slots that have no node yet. */
+    public SlotLedger(Slots slots) {
+        this.slots = slots;
+    }
+
+    /** The present nodes, in the order in which they joined. */
+    public List<String> nodes() {
+        return List.copyOf(nodes);
+    }
+
+    /** Adds a node that is not there, and then tries to add it again. */
+    public void add(String node) {
+        change = "When a node joined, ";
+        nodes.add(node);
+        List<SlotMove> moves = Returned.list("The list of moves", SlotMove.class, slots.add(node));
+        Require.refused("Adding a node twice", IllegalArgumentException.class, () -> slots.add(Inputs.copy(node)));
+        if (nodes.size() == 1) {
+            require(moves.isEmpty(), "moves were reported although it was the first.", moves.size() + " moves");
+            Arrays.fill(owners, node);
+        }
+        book(moves, move -> node.equals(move.target()));
+        require(
+                moves.size() <= Slots.COUNT / nodes.size(),
+                "it got more slots than its share, rounded down.",
+                moves.size() + " moves");
+    }
+
+    /** Removes a node that is there, and then tries to remove it again. */
+    public void remove(String node) {
+        change = "When a node left, ";
+        nodes.remove(node);
+        List<SlotMove> moves = Returned.list("The list of moves", SlotMove.class, slots.remove(Inputs.copy(node)));
+        Require.refused("Removing a node twice", NoSuchElementException.class, () -> slots.remove(node));
+        if (nodes.isEmpty()) {
+            require(moves.isEmpty(), "moves were reported although it was the last.", moves.size() + " moves");
+            Require.refused("node() after the last node has left", IllegalStateException.class, () -> slots.node(0));
+            Require.equal("slots", "The result of sizes() after the last node had left", Map.of(), sizes());
+        } else {
+            book(moves, move -> node.equals(move.source()));
+        }
+    }
+
+    private void book(List<SlotMove> moves, Predicate<SlotMove> involvesNode) {
+        for (SlotMove move : moves) {
+            require(move.slot() >= 0 && move.slot() < Slots.COUNT, "a move named a slot that does not exist.", move);
+            require(owners[move.slot()].equals(move.source()), "the source of a move did not have that slot.", move);
+            require(involvesNode.test(move), "a slot moved between two other nodes.", move);
+            require(nodes.contains(move.target()), "a slot moved to a node that was not there.", move);
+            owners[move.slot()] = move.target();
+        }
+        Map<String, Integer> counts = new TreeMap<>();
+        for (int slot = 0; slot < Slots.COUNT; slot++) {
+            require(owners[slot].equals(slots.node(slot)), "the node of a slot contradicted the reported moves.", slot);
+            counts.merge(owners[slot], 1, Integer::sum);
+        }
+        require(
+                counts.keySet().equals(Set.copyOf(nodes)),
+                "the reported moves left slots with a node that had left, or a node without slots.",
+                counts);
+        require(
+                Collections.max(counts.values()) - Collections.min(counts.values()) <= 1,
+                "one node ended up with at least two slots more than another.",
+                counts);
+        Require.equal("slots", FixedText.of(change, "the result of sizes()"), counts, sizes());
+    }
+
+    private Map<String, Integer> sizes() {
+        return Returned.map("sizes()", String.class, Integer.class, slots.sizes());
+    }
+
+    private void require(boolean holds, String problem, Object evidence) {
+        if (!holds) {
+            throw Violation.of(
+                    "slots",
+                    FixedText.of(change, problem),
+                    change + problem + " Found: " + evidence + ". The nodes are now " + nodes + ".");
+        }
+    }
+}

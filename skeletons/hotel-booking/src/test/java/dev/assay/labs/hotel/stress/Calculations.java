@@ -1,0 +1,330 @@
+package dev.assay.labs.hotel.stress;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Part;
+import dev.assay.exam.Require;
+import dev.assay.exam.Returned;
+import dev.assay.exam.Schedules;
+import dev.assay.exam.Work;
+import dev.assay.labs.hotel.HotelSolution;
+import dev.assay.labs.hotel.NightChanged;
+import dev.assay.labs.hotel.NightRow;
+import dev.assay.labs.hotel.Offer;
+import dev.assay.labs.hotel.SearchView;
+import dev.assay.labs.hotel.Stays;
+import dev.assay.labs.hotel.testbed.Hotel;
+import dev.assay.simulator.Draw;
+import dev.assay.simulator.RandomStream;
+import dev.assay.simulator.Violation;
+import java.math.BigInteger;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Generated inputs for {@link Stays} and {@link SearchView}, checked against the properties in their contracts. */
+@Part(id = Part.STRESS, title = "Stress")
+final class Calculations {
+    private static final int MAX_TOTAL = 1_000_000_000;
+    private static final int MAX_BP = 5_000;
+    private static final int DAYS = 8;
+
+    @Test
+    @Check(
+            id = "X1",
+            title = "Capacity, nights and prices of random stays",
+            schedules = 4,
+            hint = "Compute in whole numbers, and check every argument against its range.")
+    void stays(HotelSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("stays");
+            Stays stays = solution.stays();
+            for (int size = 1; size <= 60; size++) {
+                capacity(stays, Draw.scaled(random, 0, MAX_TOTAL), Draw.scaled(random, 0, MAX_BP));
+                capacity(stays, 20 * random.nextInt(100), 50 * random.nextInt(101));
+                nights(stays, LocalDate.of(2027, 1, 1).plusDays(random.nextInt(730)), Draw.scaled(random, 1, 7 * size));
+                rows(stays, random, 1 + size / 8);
+            }
+            refusals(stays, random);
+        });
+    }
+
+    private static void capacity(Stays stays, int total, int overbookBp) {
+        long capacity = stays.capacity(total, overbookBp);
+        long excess = (long) total * (10_000 + overbookBp) - capacity * 10_000;
+        Require.that(
+                "capacity",
+                excess >= 0 && excess < 10_000,
+                "capacity() was not the exact product, rounded down.",
+                "capacity(" + total + ", " + overbookBp + ") is " + capacity + ", which is not the exact product,"
+                        + " rounded down.");
+    }
+
+    private static void nights(Stays stays, LocalDate checkIn, int count) {
+        LocalDate checkOut = checkIn.plusDays(count);
+        List<LocalDate> nights = Returned.list("The list of nights", LocalDate.class, stays.nights(checkIn, checkOut));
+        String call = "nights(" + checkIn + ", " + checkOut + ")";
+        Require.equal("nights", "The number of nights of a stay", "The size of " + call, count, nights.size());
+        for (int i = 0; i < count; i++) {
+            if (!nights.get(i).equals(checkIn.plusDays(i))) {
+                throw Violation.of(
+                        "nights",
+                        "The nights of a stay were not consecutive dates from check-in.",
+                        "Element " + i + " of " + call + " is " + nights.get(i) + ".");
+            }
+        }
+    }
+
+    private static void rows(Stays stays, RandomStream random, int count) {
+        int overbookBp = Draw.scaled(random, 0, MAX_BP);
+        int maxTotal = Draw.oneOf(random, 10, 100, MAX_TOTAL);
+        long maxRate = Draw.oneOf(random, 50_000L, Long.MAX_VALUE / count, Long.MAX_VALUE / 2);
+        List<NightRow> nights = Stream.generate(() -> {
+                    int total = random.nextInt(maxTotal + 1);
+                    return new NightRow(total, Draw.scaled(random, 0, 2 * total), Draw.scaled(random, 1, maxRate));
+                })
+                .limit(count)
+                .toList();
+        int left = stays.roomsLeft(nights, overbookBp);
+        Require.that(
+                "rooms",
+                left >= 0 && (left == 0 || fits(nights, overbookBp, left)) && !fits(nights, overbookBp, left + 1L),
+                "roomsLeft() was not the largest number of rooms that fits into every night.",
+                "roomsLeft(" + nights + ", " + overbookBp + ") is " + left + ", which is not the largest number of"
+                        + " rooms that fits into every night.");
+        int walks = stays.overCapacityWalks(nights);
+        Require.that(
+                "walks",
+                walks >= 0 && fits(nights, 0, -walks) && (walks == 0 || !fits(nights, 0, 1L - walks)),
+                "overCapacityWalks() was not the smallest number of guests who must leave so that every night fits.",
+                "overCapacityWalks(" + nights + ") is " + walks + ", which is not the smallest number of guests who"
+                        + " must leave so that every night fits.");
+        int rooms = Draw.scaled(random, 1, 20);
+        BigInteger price = nights.stream()
+                .map(night -> BigInteger.valueOf(night.rateCents()))
+                .reduce(BigInteger.ZERO, BigInteger::add)
+                .multiply(BigInteger.valueOf(rooms));
+        String call = "price(" + nights + ", " + rooms + ")";
+        if (price.bitLength() < Long.SIZE) {
+            Require.equal("price", "The price of a stay", call, price.longValue(), stays.price(nights, rooms));
+        } else {
+            Require.refused(
+                    "A price that overflows a long", call, ArithmeticException.class, () -> stays.price(nights, rooms));
+        }
+    }
+
+    /** Whether every night can take so many more rooms. */
+    private static boolean fits(List<NightRow> nights, int overbookBp, long rooms) {
+        return nights.stream()
+                .allMatch(night -> (night.reserved() + rooms) * 10_000 <= (long) night.total() * (10_000 + overbookBp));
+    }
+
+    private static void refusals(Stays stays, RandomStream random) {
+        int total = outside(random, MAX_TOTAL);
+        int points = outside(random, MAX_BP);
+        int rooms = -Draw.scaled(random, 0, 100);
+        List<NightRow> one = List.of(new NightRow(5, 1, 100));
+        refused("capacity(" + total + ", 0)", () -> stays.capacity(total, 0));
+        refused("capacity(5, " + points + ")", () -> stays.capacity(5, points));
+        refused("roomsLeft(" + one + ", " + points + ")", () -> stays.roomsLeft(one, points));
+        refused("price(" + one + ", " + rooms + ")", () -> stays.price(one, rooms));
+        for (List<NightRow> none : Arrays.asList(null, List.<NightRow>of())) {
+            refused("roomsLeft(" + none + ", 0)", () -> stays.roomsLeft(none, 0));
+            refused("price(" + none + ", 1)", () -> stays.price(none, 1));
+            refused("overCapacityWalks(" + none + ")", () -> stays.overCapacityWalks(none));
+        }
+        invalidDates(random, (in, out) -> refused("nights(" + in + ", " + out + ")", () -> stays.nights(in, out)));
+    }
+
+    /** A number outside the range from 0 to max. */
+    static int outside(RandomStream random, int max) {
+        int distance = Draw.scaled(random, 1, 1_000);
+        return Draw.oneOf(random, -1, -distance, max + 1, max + distance);
+    }
+
+    /** Passes on pairs of check-in and check-out that are not a stay. */
+    static void invalidDates(RandomStream random, BiConsumer<LocalDate, LocalDate> use) {
+        LocalDate day = Hotel.TODAY.plusDays(1 + random.nextInt(DAYS));
+        use.accept(null, day);
+        use.accept(day, null);
+        use.accept(day, day);
+        use.accept(day, day.minusDays(Draw.scaled(random, 1, 400)));
+    }
+
+    static void refused(String call, Runnable run) {
+        Require.refused("A call with an invalid argument", call, IllegalArgumentException.class, run);
+    }
+
+    @Test
+    @Check(
+            id = "X2",
+            title = "A search view fed with changes in any order",
+            schedules = 4,
+            hint = "Keep the highest version of each night, by hotel, room type and date.")
+    void search(HotelSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("changes");
+            int overbookBp = Draw.oneOf(random, 0, 1_500, random.nextInt(MAX_BP + 1));
+            List<Long> hotels = ids(random, 4);
+            List<Long> types = ids(random, 2);
+            SearchView view = solution.search(overbookBp, solution.stays());
+            List<NightChanged> applied = new ArrayList<>();
+            for (NightChanged change : changes(random, hotels, types)) {
+                view.apply(change);
+                applied.add(change);
+                if (random.chance(120)) {
+                    LocalDate checkIn = Hotel.TODAY.plusDays(random.nextInt(DAYS));
+                    Query query = new Query(applied, overbookBp, checkIn, checkIn.plusDays(1 + random.nextInt(3)));
+                    query.check(view, hotels, types, 1 + random.nextInt(8));
+                }
+            }
+            refused("apply(null)", () -> view.apply(null));
+            refused("apply() with a null night", () -> view.apply(new NightChanged(1, 1, null, 1, 0, 1, 1)));
+            refused("hotelsWith() for 0 rooms", () -> view.hotelsWith(Hotel.TODAY, Hotel.TODAY.plusDays(1), 0));
+            SearchView any = random.chance(500) ? view : solution.search(overbookBp, solution.stays());
+            invalidDates(random, (in, out) -> {
+                refused("offer() from " + in + " to " + out, () -> any.offer(1, 1, in, out));
+                refused("hotelsWith() from " + in + " to " + out, () -> any.hotelsWith(in, out, 1));
+            });
+        });
+    }
+
+    /** Distinct ids of any size, ascending. */
+    private static List<Long> ids(RandomStream random, int count) {
+        return Stream.generate(() -> Draw.scaled(random, 0, Long.MAX_VALUE))
+                .distinct()
+                .limit(count)
+                .sorted()
+                .toList();
+    }
+
+    /** A few versions of most nights, some of them twice, shuffled. */
+    private static List<NightChanged> changes(RandomStream random, List<Long> hotels, List<Long> types) {
+        List<NightChanged> changes = new ArrayList<>();
+        for (long hotel : hotels) {
+            for (long type : types) {
+                for (int day = 0; day < DAYS; day++) {
+                    long first = random.chance(700) ? 1 : Draw.scaled(random, 1, Long.MAX_VALUE - 4);
+                    for (int newer = Draw.oneOf(random, -1, 0, 1, 1, 2, 2, 3); newer >= 0; newer--) {
+                        int total = random.nextInt(14);
+                        long rate = Draw.scaled(random, 1, 1_000_000_000_000L);
+                        NightChanged change = new NightChanged(
+                                hotel,
+                                type,
+                                Hotel.TODAY.plusDays(day),
+                                total,
+                                Draw.scaled(random, 0, total + 3),
+                                rate,
+                                first + newer);
+                        changes.addAll(Collections.nCopies(random.chance(200) ? 2 : 1, change));
+                    }
+                }
+            }
+        }
+        return Draw.shuffled(random, changes);
+    }
+
+    /** A stay, answered by reading the whole stream again. That is far too slow for a real view. */
+    private record Query(List<NightChanged> applied, int overbookBp, LocalDate checkIn, LocalDate checkOut) {
+        void check(SearchView view, List<Long> hotels, List<Long> types, int rooms) {
+            Set<Long> withRooms = new TreeSet<>();
+            for (long hotel : hotels) {
+                for (long type : types) {
+                    List<NightChanged> newest = checkIn.datesUntil(checkOut)
+                            .flatMap(date -> newest(hotel, type, date).stream())
+                            .toList();
+                    Optional<Offer> expected = offer(newest);
+                    Optional<Offer> actual = view.offer(hotel, type, checkIn, checkOut);
+                    if (!expected.equals(actual)) {
+                        String what = "The newest changes of these nights are " + newest + ". With " + overbookBp
+                                + " basis points, the offer from " + checkIn + " to " + checkOut;
+                        Require.equal("offer", "The offer for a stay", what, expected, actual);
+                    }
+                    expected.filter(offer -> offer.roomsLeft() >= rooms).ifPresent(offer -> withRooms.add(hotel));
+                }
+            }
+            Require.equal(
+                    "search",
+                    "The list that hotelsWith returned",
+                    "hotelsWith(" + checkIn + ", " + checkOut + ", " + rooms + ")",
+                    List.copyOf(withRooms),
+                    Returned.list("The list of hotels", Long.class, view.hotelsWith(checkIn, checkOut, rooms)));
+        }
+
+        private Optional<NightChanged> newest(long hotel, long type, LocalDate night) {
+            return applied.stream()
+                    .filter(change -> change.hotelId() == hotel
+                            && change.roomTypeId() == type
+                            && change.night().equals(night))
+                    .max(Comparator.comparingLong(NightChanged::version));
+        }
+
+        private Optional<Offer> offer(List<NightChanged> newest) {
+            if (newest.size() < ChronoUnit.DAYS.between(checkIn, checkOut)) {
+                return Optional.empty();
+            }
+            List<NightRow> rows = newest.stream()
+                    .map(night -> new NightRow(night.total(), night.reserved(), night.rateCents()))
+                    .toList();
+            int left = 0;
+            while (fits(rows, overbookBp, left + 1)) {
+                left++;
+            }
+            var rates = rows.stream().mapToLong(NightRow::rateCents).summaryStatistics();
+            return Optional.of(new Offer(left, rates.getMin(), rates.getMax(), rates.getSum(), rows.size()));
+        }
+    }
+
+    @Test
+    @Check(
+            id = "X3",
+            title = "The cost of a change and an offer in a growing view",
+            schedules = 2,
+            hint = "Find a night by its key, without looking at other nights.")
+    void costs(HotelSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("sizes");
+            int factor = 30 + random.nextInt(20);
+            boolean ofOffers = random.chance(500);
+            Work small = cost(solution, ofOffers, 1, 40);
+            for (int hotels : new int[] {1, factor}) {
+                double ratio =
+                        cost(solution, ofOffers, hotels, 40 * factor / hotels).stepsPerStepOf(small);
+                Require.that(
+                        "cost",
+                        !small.isCounted() || ratio <= 3,
+                        "A change or an offer became much more expensive when the view contained more nights.",
+                        (ofOffers ? "An offer costs " : "A change costs ") + Math.round(ratio) + " times as much with "
+                                + 40 * factor
+                                + " nights in " + hotels + " hotels as with 40 nights in one.");
+            }
+        });
+    }
+
+    private static Work cost(HotelSolution solution, boolean ofOffers, int hotels, int nights) {
+        SearchView view = solution.search(0, solution.stays());
+        for (int i = 0; i < hotels * nights; i++) {
+            view.apply(new NightChanged(i / nights, 1, Hotel.TODAY.plusDays(i % nights), 9, 2, 9_000, 1));
+        }
+        return Work.of(() -> {
+            for (int day = 10; day < 40; day++) {
+                LocalDate night = Hotel.TODAY.plusDays(day);
+                if (ofOffers) {
+                    view.offer(hotels / 2, 1, night.minusDays(5), night);
+                } else {
+                    view.apply(new NightChanged(hotels / 2, 1, night, 9, 3, 9_000, 2));
+                    view.apply(new NightChanged(hotels / 2, 1, night.minusYears(1), 9, 3, 9_000, 1));
+                }
+            }
+        });
+    }
+}

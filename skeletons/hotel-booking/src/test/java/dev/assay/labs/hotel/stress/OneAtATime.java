@@ -1,0 +1,264 @@
+package dev.assay.labs.hotel.stress;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Part;
+import dev.assay.exam.Require;
+import dev.assay.exam.Schedules;
+import dev.assay.kit.port.PspPayment;
+import dev.assay.kit.port.PspStatus;
+import dev.assay.labs.hotel.CancelReply;
+import dev.assay.labs.hotel.HoldReply;
+import dev.assay.labs.hotel.HoldRequest;
+import dev.assay.labs.hotel.HotelConfig;
+import dev.assay.labs.hotel.HotelSolution;
+import dev.assay.labs.hotel.PayReply;
+import dev.assay.labs.hotel.ReservationRow;
+import dev.assay.labs.hotel.RoomTypeRow;
+import dev.assay.labs.hotel.Schema;
+import dev.assay.labs.hotel.Status;
+import dev.assay.labs.hotel.testbed.CardBank;
+import dev.assay.labs.hotel.testbed.FrontDesk;
+import dev.assay.labs.hotel.testbed.Hotel;
+import dev.assay.simulator.Draw;
+import dev.assay.simulator.RandomStream;
+import dev.assay.simulator.service.World;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Requests one after another, without faults or latency, so that costs and deadlines can be checked exactly. */
+@Part(id = Part.STRESS, title = "Stress")
+final class OneAtATime {
+    private static final int STEPS = 70;
+    private static final int ROOMS = 40;
+
+    @Test
+    @Check(
+            id = "X4",
+            title = "Random requests, one at a time",
+            schedules = 4,
+            hint = "Nothing runs concurrently and nothing fails here. Compare the answer with BookingService.")
+    void requests(HotelSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomChain chain =
+                    new RandomChain(solution, RandomChain.setup(solution, schedule), new CardBank(), 43, ROOMS);
+            chain.hotel.tick(false).runFor(2_001);
+            invalid(chain, schedule.stream("invalid"));
+            for (int step = 0; step < STEPS; step++) {
+                if (schedule.choose(8, "step", step) > 0) {
+                    // Each guest is active for a few steps, so that requests about one reservation follow closely.
+                    RandomStream random = schedule.stream("step", step);
+                    int guest = random.chance(750) ? step / 5 : random.nextInt(step / 5 + 1);
+                    step(chain, random, chain.stay(schedule.stream("guest", guest), guest, HoldRequest.MOST_ROOMS));
+                }
+            }
+            chain.hotel.tick(true);
+            chain.finish();
+        });
+    }
+
+    private static void step(RandomChain chain, RandomStream random, HoldRequest stay) {
+        Hotel hotel = chain.hotel;
+        String id = stay.reservationId();
+        ReservationRow row = chain.desk.reservation(id);
+        int server = random.nextInt(2);
+        if (row != null && random.chance(150)) {
+            chain.desk.raiseRate(row);
+        }
+        if (row != null && random.chance(200)) {
+            approachDeadline(hotel, random, row);
+        }
+        switch (row == null && random.chance(800) ? 0 : random.nextInt(14)) {
+            case 0, 1 -> hold(chain, server, stay);
+            case 2, 3, 4, 5 -> pay(chain, server, id, RandomChain.card(random));
+            case 6, 7, 8 -> hotel.answer(chain.desk.cancel(server, id));
+            case 9 -> hotel.answer(chain.desk.hold(server, RandomChain.namesake(random, stay)));
+            case 10, 11 -> hotel.answer(chain.adjust(random, server, ROOMS));
+            case 12 -> hotel.answer(chain.tick(server));
+            default -> chain.rollAlone(server, Hotel.TODAY.plusDays(Draw.oneOf(random, 0, 1, 38, 50)));
+        }
+        hotel.answer(chain.desk.status(random.nextInt(2), id));
+        hotel.runFor(0);
+    }
+
+    /** Goes to within a millisecond of the end of a hold, or of the end of free cancellation. */
+    private static void approachDeadline(Hotel hotel, RandomStream random, ReservationRow row) {
+        long checkIn =
+                row.request().checkIn().atStartOfDay(ZoneOffset.UTC).toInstant().toEpochMilli();
+        long deadline = row.status() == Status.PENDING_HOLD
+                ? row.expiresAt()
+                : checkIn - hotel.config().freeCancelMillis();
+        hotel.runFor(Math.max(0, deadline + random.nextInt(3) - 1 - hotel.now()));
+    }
+
+    private static void hold(RandomChain chain, int server, HoldRequest stay) {
+        int before = chain.hotel.world().calls().size();
+        chain.hotel.answer(chain.desk.hold(server, stay));
+        long nights = ChronoUnit.DAYS.between(stay.checkIn(), stay.checkOut());
+        requireCost(chain.hotel, before, "store", 3 * nights + 8, "A hold of " + nights + " nights");
+    }
+
+    private static void pay(RandomChain chain, int server, String id, String card) {
+        Hotel hotel = chain.hotel;
+        ReservationRow row = chain.desk.reservation(id);
+        boolean begins = row != null && row.status() == Status.PENDING_HOLD && hotel.now() < row.expiresAt();
+        int before = hotel.world().calls().size();
+        PayReply reply = hotel.answer(chain.desk.pay(server, id, card));
+        Require.that(
+                "pay",
+                reply != PayReply.IN_PROGRESS,
+                "A payment was answered IN_PROGRESS although every call was answered at once.");
+        if (begins) {
+            PayReply expected = switch (card) {
+                case CardBank.DECLINED -> PayReply.DECLINED;
+                case CardBank.REFUSED -> PayReply.CANCELED;
+                default -> PayReply.CONFIRMED;
+            };
+            Require.equal(
+                    "pay",
+                    "The answer to a payment",
+                    "The answer to paying for " + id + " in time with the card '" + card + "'",
+                    expected,
+                    reply);
+        }
+        if (begins && reply == PayReply.CONFIRMED) {
+            requireCost(hotel, before, "store", 24, "A payment");
+            requireCost(hotel, before, "psp", 2, "A payment");
+            Require.equal(
+                    "pay",
+                    "The status of the payment at the provider when pay returns",
+                    List.of(PspStatus.CAPTURED),
+                    hotel.psp().payments(id).stream().map(PspPayment::status).toList());
+        }
+    }
+
+    private static void requireCost(Hotel hotel, int before, String port, long limit, String what) {
+        long calls = hotel.world().calls().stream()
+                .skip(before)
+                .filter(call -> call.port().equals(port))
+                .count();
+        Require.that(
+                "cost",
+                calls <= limit,
+                "A request made more calls than the contract allows.",
+                what + " made " + calls + " calls of the " + port + "; " + limit + " are allowed.");
+    }
+
+    private static void invalid(RandomChain chain, RandomStream random) {
+        Hotel hotel = chain.hotel;
+        HoldRequest stay = chain.stay(random, STEPS, 1);
+        LocalDate in = stay.checkIn();
+        LocalDate out = stay.checkOut();
+        List<HoldRequest> requests = new ArrayList<>();
+        requests.add(null);
+        for (String id : Arrays.asList(
+                null,
+                "",
+                "x".repeat(HoldRequest.MOST_ID + 1),
+                "x".repeat(300),
+                "r" + Draw.text(random, " /.:|", 1),
+                "r_1")) {
+            requests.add(new HoldRequest(id, "g", 1, 1, in, out, 1));
+            Require.equal(
+                    "refusal",
+                    "The answer to a payment for a malformed id",
+                    "pay(" + id + ")",
+                    PayReply.NOT_FOUND,
+                    hotel.answer(hotel.pay(0, id, "visa")));
+            Require.equal(
+                    "refusal",
+                    "The answer to a cancellation for a malformed id",
+                    "cancel(" + id + ")",
+                    new CancelReply.NotFound(),
+                    hotel.answer(hotel.cancel(0, id)));
+            if (id != null) {
+                hotel.answer(chain.desk.status(0, id));
+            }
+        }
+        hotel.answer(chain.desk.hold(0, stay));
+        for (String blank : Arrays.asList(null, "", " \t")) {
+            requests.add(new HoldRequest("bad", blank, 1, 1, in, out, 1));
+            Require.equal(
+                    "refusal",
+                    "The answer to a payment with a null or blank card",
+                    PayReply.INVALID,
+                    hotel.answer(hotel.pay(0, stay.reservationId(), blank)));
+        }
+        long negative = -Draw.scaled(random, 1, Long.MAX_VALUE);
+        requests.add(new HoldRequest("bad", "g", negative, 1, in, out, 1));
+        requests.add(new HoldRequest("bad", "g", 1, negative, in, out, 1));
+        for (int rooms : new int[] {0, Calculations.outside(random, HoldRequest.MOST_ROOMS)}) {
+            requests.add(new HoldRequest("bad", "g", 1, 1, in, out, rooms));
+        }
+        for (int excess : new int[] {1, 1 + random.nextInt(60)}) {
+            requests.add(new HoldRequest(
+                    "bad", "g", 1, 1, in, in.plusDays(hotel.config().maxNights() + (long) excess), 1));
+        }
+        Calculations.invalidDates(random, (from, to) -> requests.add(new HoldRequest("bad", "g", 1, 1, from, to, 1)));
+        for (HoldRequest request : requests) {
+            Require.equal(
+                    "refusal",
+                    "The answer to an invalid hold request",
+                    "With at most " + hotel.config().maxNights() + " nights, the answer to " + request,
+                    new HoldReply.Rejected(HoldReply.Code.INVALID),
+                    hotel.answer(hotel.server(0).request("hold", service -> service.hold(request))));
+        }
+        int total = Calculations.outside(random, 1_000_000_000);
+        hotel.answer(hotel.server(0).request("invalid arguments", service -> {
+            for (LocalDate night : List.of(in, in.minusYears(1))) {
+                Calculations.refused(
+                        "adjust of " + night + " to " + total,
+                        () -> service.adjust(stay.hotelId(), stay.roomTypeId(), night, total));
+            }
+            Calculations.refused("adjust of the hotel " + negative, () -> service.adjust(negative, 1, in, 1));
+            Calculations.refused("adjust of the room type " + negative, () -> service.adjust(1, negative, in, 1));
+            Calculations.refused("adjust of a null night", () -> service.adjust(1, 1, null, 1));
+            Calculations.refused("roll(null)", () -> service.roll(null));
+            return true;
+        }));
+    }
+
+    @Test
+    @Check(
+            id = "X5",
+            title = "Many room types and many reservations",
+            hint = "A scan returns one page. Read every page of what is due, and nothing that is not.")
+    void many(HotelSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("sizes");
+            int holds = random.chance(100) ? 700 : 20 + random.nextInt(100);
+            HotelConfig config = new HotelConfig(0, 60_000, 0, 30, 2);
+            World world = new World(RandomChain.setup(solution, schedule));
+            Hotel hotel = new Hotel(solution, solution.stays(), world, schedule, config, new CardBank())
+                    .sell(1, 1, Hotel.TODAY.plusDays(9), 1, holds, 100)
+                    .open();
+            FrontDesk desk = new FrontDesk(hotel);
+            int types = 0;
+            for (int more : new int[] {0, Draw.oneOf(random, 100, 101 + random.nextInt(160)), 1}) {
+                for (int end = types + more; types < end; types++) {
+                    hotel.store()
+                            .seed(
+                                    Schema.ROOM_TYPES,
+                                    Schema.roomTypeId(types / 4, types % 4),
+                                    new RoomTypeRow(types % 3, 100));
+                }
+                hotel.answer(desk.roll(0, Hotel.TODAY));
+            }
+            for (int i = 0; i < holds; i++) {
+                hotel.answer(desk.hold(i % 2, Hotel.stay("r" + i, Hotel.TODAY.plusDays(9), 1, 1)));
+                if (i < 15) {
+                    hotel.answer(desk.pay(i % 2, "r" + i, "visa"));
+                }
+            }
+            long end = hotel.now() + config.holdMillis();
+            hotel.runFor(1_000);
+            hotel.requireCheapTicks();
+            hotel.runFor(end + 10_001 - hotel.now());
+            hotel.requireRest();
+        });
+    }
+}

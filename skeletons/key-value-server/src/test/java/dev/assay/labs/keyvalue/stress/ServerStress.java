@@ -1,0 +1,151 @@
+package dev.assay.labs.keyvalue.stress;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Part;
+import dev.assay.exam.Require;
+import dev.assay.exam.Schedules;
+import dev.assay.kit.port.Versioned;
+import dev.assay.labs.keyvalue.Command;
+import dev.assay.labs.keyvalue.CommandServer;
+import dev.assay.labs.keyvalue.KeyValueServer;
+import dev.assay.labs.keyvalue.KeyValueSolution;
+import dev.assay.labs.keyvalue.testbed.Inputs;
+import dev.assay.labs.keyvalue.testbed.MemoryGrowth;
+import dev.assay.simulator.Draw;
+import dev.assay.simulator.RandomStream;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Random calls of the two servers, without a network. Each answer is checked against the list of earlier calls. */
+@Part(id = Part.STRESS, title = "Stress")
+final class ServerStress {
+    private static final List<Long> VERSION_OFFSETS = List.of(0L, 0L, 0L, 0L, -1L, 1L, -2L, 1L << 32, Long.MIN_VALUE);
+    private static final List<Long> NUMBER_GAPS = List.of(1L, 1L, 1L, 2L, 10L, 1L << 32);
+
+    private record Answered(Command command, String answer) {}
+
+    private static List<String> someTexts(RandomStream random) {
+        return Stream.generate(() -> Draw.from(random, Inputs.TEXTS))
+                .limit(1 + random.nextInt(4))
+                .toList();
+    }
+
+    private static String quoted(String text) {
+        return '"' + text.replace("\n", "\\n") + '"';
+    }
+
+    @Test
+    @Check(
+            id = "X1",
+            title = "The store answers random reads and writes",
+            schedules = 30,
+            hint = "A write succeeds only over the key's current version, and then adds 1 to that key's version.")
+    void store(KeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("calls");
+            KeyValueServer server = solution.server();
+            List<String> keys = someTexts(random);
+            Map<String, List<String>> written = new HashMap<>();
+            String previous = "at the start";
+            for (int step = 0; step < 40; step++) {
+                String key = Draw.from(random, keys);
+                List<String> values = written.computeIfAbsent(key, _ -> new ArrayList<>());
+                Require.equal(
+                        "get",
+                        "The result of get",
+                        "get(" + quoted(key) + ") " + previous,
+                        new Versioned<>(values.size(), values.isEmpty() ? "" : values.getLast()),
+                        server.get(key));
+                String value = Draw.from(random, Inputs.TEXTS);
+                long version = values.size() + Draw.from(random, VERSION_OFFSETS);
+                String call = "put(" + quoted(key) + ", " + quoted(value) + ", " + version + ")";
+                Require.equal(
+                        "put",
+                        "The result of put",
+                        call + " on a key with version " + values.size(),
+                        version == values.size(),
+                        server.put(key, value, version));
+                if (version == values.size()) {
+                    values.add(value);
+                }
+                previous = "after " + call;
+            }
+        });
+    }
+
+    @Test
+    @Check(
+            id = "X2",
+            title = "The command server gets new, repeated and old commands",
+            schedules = 30,
+            hint = "Each client has its own numbers. They grow, can have gaps, and can begin with any long.")
+    void commands(KeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("commands");
+            List<String> executed = new ArrayList<>();
+            Function<String, String> answerTo = text -> text.isEmpty() ? "" : text + " #" + executed.size();
+            CommandServer server = solution.onceOnly(text -> {
+                executed.add(text);
+                return answerTo.apply(text);
+            });
+            List<String> clients = someTexts(random);
+            Map<String, List<Answered>> sent = new HashMap<>();
+            for (int step = 0; step < 40; step++) {
+                String client = Draw.from(random, clients);
+                List<Answered> earlier = sent.computeIfAbsent(client, _ -> new ArrayList<>());
+                boolean isNew = earlier.isEmpty() || random.chance(500);
+                Command command = isNew ? next(client, earlier, random) : arrivingAgain(earlier, random);
+                String what = "command " + command.number() + " of client " + quoted(client) + ", after its commands "
+                        + earlier.stream().map(one -> one.command().number()).toList() + ",";
+                int before = executed.size();
+                String answer = server.execute(command);
+                Require.equal(
+                        "once",
+                        "What the server executed",
+                        "What the server executes for " + what,
+                        isNew ? List.of(command.text()) : List.of(),
+                        executed.subList(before, executed.size()));
+                if (isNew) {
+                    earlier.add(new Answered(command, answerTo.apply(command.text())));
+                }
+                if (command.equals(earlier.getLast().command())) {
+                    Require.equal(
+                            "answer",
+                            "The answer to a client's latest command",
+                            "The answer to " + what,
+                            earlier.getLast().answer(),
+                            answer);
+                }
+            }
+        });
+    }
+
+    private static Command next(String client, List<Answered> earlier, RandomStream random) {
+        long number = earlier.isEmpty()
+                ? Draw.from(random, Inputs.FIRST_NUMBERS)
+                : earlier.getLast().command().number() + Draw.from(random, NUMBER_GAPS);
+        return new Command(client, number, Draw.from(random, Inputs.TEXTS));
+    }
+
+    private static Command arrivingAgain(List<Answered> earlier, RandomStream random) {
+        return (random.chance(500) ? earlier.getLast() : Draw.from(random, earlier)).command();
+    }
+
+    @Test
+    @Check(
+            id = "X3",
+            title = "The servers' memory does not grow with the number of calls",
+            hint = "Keep one value and version per key, and one number and answer per client.")
+    void memory(KeyValueSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            int calls = 200 + schedule.stream("calls").nextInt(1_000);
+            MemoryGrowth.requireBounded(solution.server(), calls);
+            MemoryGrowth.requireBounded(solution.onceOnly(text -> "done: " + text), calls);
+        });
+    }
+}

@@ -1,0 +1,15 @@
+package dev.assay.labs.keyvalue.testbed;
+
+import java.util.List;
+
+/** Legal inputs that are easy to mishandle. */
+public final class Inputs {
+    /** Texts that are empty, have equal hash codes, or differ only in case, blanks or a suffix. */
+    public static final List<String> TEXTS = List.of("a", "A", "a ", "a1", "a:1", "", "Aa", "BB", "null", "\u00e4\n");
+
+    /** Numbers that look like "no command yet", or lie at the limits of a type. Each leaves room for 2^40 more. */
+    public static final List<Long> FIRST_NUMBERS =
+            List.of(1L, 0L, -1L, 127L, (long) Integer.MAX_VALUE, 1L << 62, Long.MIN_VALUE);
+
+    private Inputs() {}
+}

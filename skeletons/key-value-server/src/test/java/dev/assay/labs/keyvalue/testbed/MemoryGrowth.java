@@ -1,0 +1,56 @@
+package dev.assay.labs.keyvalue.testbed;
+
+import dev.assay.exam.Footprint;
+import dev.assay.exam.Require;
+import dev.assay.labs.keyvalue.Command;
+import dev.assay.labs.keyvalue.CommandServer;
+import dev.assay.labs.keyvalue.KeyValueServer;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+
+/** Checks that a server's memory does not grow with the number of calls. */
+public final class MemoryGrowth {
+    /** Far more than one entry needs, however it is stored. */
+    private static final long MAX_NEW_SLOTS = 200;
+
+    private MemoryGrowth() {}
+
+    /** Writes one key so many more times after the first ten, and has as many writes refused. */
+    public static void requireBounded(KeyValueServer server, int writes) {
+        requireBounded(server, writes, "The server's memory grew with the number of writes to a single key.", at -> {
+            Require.equal(
+                    "put",
+                    "The result of a write over the current version",
+                    "The result of a write over the current version, " + at + ",",
+                    true,
+                    server.put("k", "value " + at, at));
+            Require.equal(
+                    "put",
+                    "The result of a write over an old version",
+                    "The result of a second write over version " + at,
+                    false,
+                    server.put("k", "late " + at, at));
+        });
+    }
+
+    /** Sends so many more commands of one client after the first ten. */
+    public static void requireBounded(CommandServer server, int commands) {
+        requireBounded(
+                server,
+                commands,
+                "The server's memory grew with the number of commands of a single client.",
+                at -> server.execute(new Command("a", at + 1, "text " + at)));
+    }
+
+    private static void requireBounded(Object server, int rounds, String statement, IntConsumer round) {
+        IntStream.range(0, 10).forEach(round);
+        long before = Footprint.slots(server).orElse(0);
+        IntStream.range(10, 10 + rounds).forEach(round);
+        long growth = Footprint.slots(server).orElse(0) - before;
+        Require.that(
+                "memory",
+                growth <= MAX_NEW_SLOTS,
+                statement,
+                statement + " After " + rounds + " more of them it keeps " + growth + " more values.");
+    }
+}

@@ -1,0 +1,286 @@
+package dev.assay.labs.leaderboard.stress;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Footprint;
+import dev.assay.exam.Part;
+import dev.assay.exam.Require;
+import dev.assay.exam.Schedules;
+import dev.assay.labs.leaderboard.LeaderboardSolution;
+import dev.assay.labs.leaderboard.RankedSet;
+import dev.assay.labs.leaderboard.ScoreCodec;
+import dev.assay.labs.leaderboard.testbed.Arena;
+import dev.assay.labs.leaderboard.testbed.Costs;
+import dev.assay.labs.leaderboard.testbed.SortedList;
+import dev.assay.simulator.Draw;
+import dev.assay.simulator.RandomStream;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Generated inputs for the parts that need no ports: the ranked set and the codec. */
+@Part(id = Part.STRESS, title = "Stress")
+final class Libraries {
+    private static final double EXACT_END = 0x1p53;
+
+    /** Distinct valid names, short and long. */
+    static List<String> names(RandomStream random, int count) {
+        return Stream.generate(() -> Draw.text(random, "abzAZ09_-", Draw.scaled(random, 1, 64)))
+                .distinct()
+                .limit(count)
+                .toList();
+    }
+
+    private static void refused(String call, Runnable run) {
+        Require.refused("A call with an invalid argument", call, IllegalArgumentException.class, run);
+    }
+
+    @Test
+    @Check(
+            id = "X1",
+            title = "Random operations on a ranked set",
+            schedules = 4,
+            hint = "The set is compared with SortedList. The message names the last change.")
+    void rankedSet(LeaderboardSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("operations");
+            List<String> names = names(random, Draw.oneOf(random, 4, 30, 120));
+            long spread = Draw.oneOf(random, 2L, 40L, 1L << 40, Long.MAX_VALUE);
+            LongSupplier scores =
+                    () -> random.chance(500) ? Draw.scaled(random, 0, spread) : -1 - Draw.scaled(random, 0, spread);
+            RankedSet set = solution.rankedSet();
+            SortedList list = new SortedList();
+            for (int step = 1; step <= 250; step++) {
+                String after = "After step " + step + ", "
+                        + change(set, list, random, Draw.from(random, names), scores.getAsLong()) + ": ";
+                compare(set, list, random, after, Draw.from(random, names), scores.getAsLong());
+            }
+            Require.equal("order", "The whole set", list.range(0, 200), set.range(0, 200));
+        });
+    }
+
+    private static String change(RankedSet set, SortedList list, RandomStream random, String name, long score) {
+        int kind = random.nextInt(10);
+        if (kind < 4) {
+            set.set(name, score);
+            list.set(name, score);
+            return "set(" + name + ", " + score + ")";
+        }
+        if (kind < 6) {
+            Require.equal(
+                    "remove", "The result of remove()", "remove(" + name + ")", list.remove(name), set.remove(name));
+            return "remove(" + name + ")";
+        }
+        if (kind < 7) {
+            misuse(set, random, name);
+            return "which had invalid arguments";
+        }
+        String call = "add(" + name + ", " + score + ")";
+        BigInteger old = BigInteger.valueOf(Objects.requireNonNullElse(list.score(name), 0L));
+        if (old.add(BigInteger.valueOf(score)).bitLength() < Long.SIZE) {
+            Require.equal("add", "The result of add()", call, list.add(name, score), set.add(name, score));
+        } else {
+            Require.refused(
+                    "A sum that overflows", call + " to " + old, ArithmeticException.class, () -> set.add(name, score));
+        }
+        return call;
+    }
+
+    private static void misuse(RankedSet set, RandomStream random, String valid) {
+        String name =
+                Draw.oneOf(random, null, "", "x".repeat(65), "a" + Draw.text(random, " .:/@[`{\u00e4\u0661\0", 1));
+        refused("set('" + name + "', 1)", () -> set.set(name, 1));
+        refused("add('" + name + "', 1)", () -> set.add(name, 1));
+        refused("remove('" + name + "')", () -> set.remove(name));
+        refused("score('" + name + "')", () -> set.score(name));
+        refused("rank('" + name + "')", () -> set.rank(name));
+        refused("around('" + name + "', 1, 1)", () -> set.around(name, 1, 1));
+        int negative = -Draw.scaled(random, 1, Integer.MAX_VALUE);
+        refused("range(" + negative + ", 1)", () -> set.range(negative, 1));
+        refused("range(0, " + negative + ")", () -> set.range(0, negative));
+        refused("around(" + valid + ", " + negative + ", 1)", () -> set.around(valid, negative, 1));
+        refused("around(" + valid + ", 1, " + negative + ")", () -> set.around(valid, 1, negative));
+    }
+
+    /** Mostly small, sometimes the largest. */
+    static int count(RandomStream random) {
+        return random.chance(60) ? Integer.MAX_VALUE : random.nextInt(6);
+    }
+
+    private static void compare(
+            RankedSet set, SortedList list, RandomStream random, String after, String name, long score) {
+        Require.equal("size", "The size", after + "size()", list.size(), set.size());
+        Require.equal("score", "A score", after + "score(" + name + ")", list.score(name), set.score(name));
+        Require.equal("rank", "A rank", after + "rank(" + name + ")", list.rank(name), set.rank(name));
+        Require.equal(
+                "above",
+                "The result of countAbove()",
+                after + "countAbove(" + score + ")",
+                list.countAbove(score),
+                set.countAbove(score));
+        long from = random.chance(50) ? Draw.scaled(random, 0, Long.MAX_VALUE) : random.nextInt(list.size() + 2);
+        int count = count(random);
+        Require.equal(
+                "range",
+                "The result of range()",
+                after + "range(" + from + ", " + count + ")",
+                list.range(Math.min(from, list.size()), count),
+                set.range(from, count));
+        int above = count(random);
+        Require.equal(
+                "around",
+                "The result of around()",
+                after + "around(" + name + ", " + above + ", " + count + ")",
+                list.around(name, above, Math.min(count, list.size())),
+                set.around(name, above, count));
+    }
+
+    @Test
+    @Check(
+            id = "X2",
+            title = "Time and memory of a growing ranked set",
+            hint = "Every link must know how many members it skips, and what is removed or replaced must be dropped.")
+    void costs(LeaderboardSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("sizes");
+            int few = 1_024;
+            int factor = random.chance(60) ? 128 : 16;
+            int gap = Draw.oneOf(random, 0, 10, -10);
+            Costs small = Costs.of(loaded(solution, few, gap), few, Math.max(1, gap * few));
+            Costs.of(loaded(solution, factor * few, gap), factor * few, Math.max(1, gap * factor * few))
+                    .requireGrowth(small, factor, gap == 0 ? " and all scores equal" : "");
+            RankedSet set = loaded(solution, 64, 1);
+            long before = Footprint.slots(set).orElse(0);
+            for (int i = 0; i < 2_000; i++) {
+                set.set("n" + random.nextInt(64), random.nextInt(1_000));
+                set.add("guest" + i, i);
+                set.remove("guest" + i);
+            }
+            long after = Footprint.slots(set).orElse(0);
+            Require.that(
+                    "memory",
+                    after <= 3 * before + 200,
+                    "The set's memory grew with updates and removals.",
+                    "After 2,000 updates and removals, a set of 64 members takes " + after + " slots instead of "
+                            + before + ".");
+        });
+    }
+
+    private static RankedSet loaded(LeaderboardSolution solution, int members, int gap) {
+        RankedSet set = solution.rankedSet();
+        for (int i = 0; i < members; i++) {
+            set.set("n" + i, gap >= 0 ? (long) gap * i : (long) gap * (i - members));
+        }
+        return set;
+    }
+
+    @Test
+    @Check(
+            id = "X3",
+            title = "Random periods, scores and times in a codec",
+            schedules = 2,
+            hint = "Count the ticks without overflow, rounding up, and give the score the remaining bits of 53.")
+    void codec(LeaderboardSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("periods");
+            for (int bits = 0; bits <= 53; bits++) {
+                // The last tick's number has exactly this many bits, and the last tick may be incomplete.
+                long lastTick = bits == 0 ? 0 : Draw.scaled(random, 1L << (bits - 1), (1L << bits) - 1);
+                long resolution = Draw.scaled(random, 1, Long.MAX_VALUE / (lastTick + 1));
+                long length = lastTick * resolution + Draw.scaled(random, 1, resolution);
+                long start = Math.min(Draw.oneOf(random, 0L, -5L, Arena.MID_JANUARY), Long.MAX_VALUE - length);
+                Period period = new Period(start, start + length, resolution);
+                if (bits == 53) {
+                    period.requireRefused(solution);
+                } else {
+                    period.check(solution, random, (1L << (53 - bits)) - 1);
+                }
+            }
+            long time = Draw.scaled(random, 1, Long.MAX_VALUE);
+            for (Period invalid : List.of(
+                    new Period(time, time, 1),
+                    new Period(time, -time, Long.MAX_VALUE),
+                    new Period(Long.MAX_VALUE, Long.MIN_VALUE + random.nextInt(9), 1),
+                    new Period(Long.MIN_VALUE, time, 1),
+                    new Period(0, 9, 1 - time))) {
+                invalid.requireRefused(solution);
+            }
+        });
+    }
+
+    private record Period(long start, long end, long resolution) {
+        void requireRefused(LeaderboardSolution solution) {
+            refused("A codec for " + this, () -> solution.codec(start, end, resolution));
+        }
+
+        void check(LeaderboardSolution solution, RandomStream random, long maxScore) {
+            ScoreCodec codec = solution.codec(start, end, resolution);
+            Require.equal("limit", "The result of maxScore()", "maxScore() for " + this, maxScore, codec.maxScore());
+            for (int i = 0; i < 4; i++) {
+                long score = Draw.scaled(random, 0, maxScore);
+                long other = Math.max(0, score - random.nextInt(2));
+                long time = Draw.scaled(random, start, end - 1);
+                long then = Draw.scaled(random, start, end - 1);
+                int expected = score != other ? 1 : Long.compare(tickStart(then), tickStart(time));
+                Require.equal(
+                        "order",
+                        "The order of two packed numbers",
+                        "For " + this + ", the sign of pack(" + score + ", " + time + ") - pack(" + other + ", " + then
+                                + ")",
+                        expected,
+                        Integer.signum(Double.compare(pack(codec, score, time), pack(codec, other, then))));
+            }
+            for (long score : new long[] {-1, maxScore + 1}) {
+                refused("For " + this + ", the score " + score, () -> codec.pack(score, start));
+            }
+            for (long time : new long[] {start - 1, end}) {
+                refused("For " + this + ", the time " + time, () -> codec.pack(0, time));
+            }
+            double invalid = Draw.oneOf(random, -1.0, 0.5, EXACT_END, Double.NaN, Double.POSITIVE_INFINITY);
+            refused("score(" + invalid + ")", () -> codec.score(invalid));
+            refused("reachedAt(" + invalid + ")", () -> codec.reachedAt(invalid));
+            requireInPeriod(codec, random.nextLong(0, 1L << 53));
+        }
+
+        private long tickStart(long time) {
+            return time - (time - start) % resolution;
+        }
+
+        private double pack(ScoreCodec codec, long score, long time) {
+            double packed = codec.pack(score, time);
+            String call = "pack(" + score + ", " + time + ") for " + this;
+            Require.that(
+                    "exact",
+                    packed >= 0 && packed < EXACT_END && packed == Math.rint(packed),
+                    "pack() returned something other than a whole number from 0 to 2^53 - 1.",
+                    call + " is " + packed + ", which is not a whole number from 0 to 2^53 - 1.");
+            Require.equal(
+                    "round trip", "The score in a packed number", "The score in " + call, score, codec.score(packed));
+            Require.equal(
+                    "round trip",
+                    "The time in a packed number",
+                    "The time in " + call,
+                    tickStart(time),
+                    codec.reachedAt(packed));
+            return packed;
+        }
+
+        /** Any whole number is either refused or holds a time of the period. */
+        private void requireInPeriod(ScoreCodec codec, long packed) {
+            long time;
+            try {
+                time = codec.reachedAt((double) packed);
+            } catch (IllegalArgumentException refused) {
+                return;
+            }
+            Require.that(
+                    "refusal",
+                    time >= start && time < end,
+                    "reachedAt() returned a time outside the period instead of refusing the number.",
+                    "For " + this + ", reachedAt(" + packed + ") is " + time + ". A time outside the period must be"
+                            + " refused.");
+        }
+    }
+}

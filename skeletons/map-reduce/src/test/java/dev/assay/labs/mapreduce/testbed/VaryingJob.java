@@ -1,0 +1,48 @@
+package dev.assay.labs.mapreduce.testbed;
+
+import dev.assay.exam.Require;
+import dev.assay.labs.mapreduce.Pair;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** A job of one input line whose map gives all keys the same value, and a different one on every call. */
+public final class VaryingJob {
+    private final int keys;
+    private final Set<String> answers = new HashSet<>();
+
+    /** A job whose map gives so many keys, at least 1. Use it for one run only. */
+    public VaryingJob(int keys) {
+        this.keys = keys;
+    }
+
+    /** The job with so many partitions. */
+    public Workload workload(int partitions) {
+        return Workload.wordCount(partitions, Workload.words(keys))
+                .withFunctions(this::map, (_, values) -> Workload.joined(values));
+    }
+
+    private List<Pair> map(String key, String line) {
+        String answer = "call " + answers.size();
+        answers.add(answer);
+        return Workload.eachWord(line, answer);
+    }
+
+    /** Lets the job end; its outputs must then come from a single call of map. */
+    public void awaitResult(MapReduceSystem system) {
+        Collection<String> values = system.awaitOutputs().values();
+        Require.that(
+                "result",
+                values.size() == keys,
+                "The outputs do not hold exactly the keys that map produced.",
+                "The outputs hold " + values.size() + " keys; map gives " + keys + ".");
+        Set<String> different = new TreeSet<>(values);
+        Require.that(
+                "mixed",
+                different.size() == 1 && answers.containsAll(different),
+                "The outputs do not come from a single attempt of a map whose results vary from call to call.",
+                "The outputs must hold what one call of map has given for a line, but hold " + different + ".");
+    }
+}

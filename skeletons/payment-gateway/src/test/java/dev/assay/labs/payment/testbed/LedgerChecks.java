@@ -1,0 +1,72 @@
+package dev.assay.labs.payment.testbed;
+
+import dev.assay.exam.Returned;
+import dev.assay.labs.payment.JournalEntry;
+import dev.assay.labs.payment.Ledger;
+import dev.assay.simulator.Blame;
+import dev.assay.simulator.FixedText;
+import dev.assay.simulator.Violation;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Checks single calls of a {@link Ledger}. */
+public final class LedgerChecks {
+    private LedgerChecks() {}
+
+    /** A copy of the entries. */
+    public static List<JournalEntry> entries(Ledger ledger) {
+        return Returned.list("entries()", JournalEntry.class, ledger.entries());
+    }
+
+    /** A sorted copy of a trial balance. */
+    public static Map<String, Long> trial(Ledger ledger, String currency) {
+        return new TreeMap<>(Returned.map(
+                "trialBalance(" + currency + ")", String.class, Long.class, ledger.trialBalance(currency)));
+    }
+
+    /** Requires that an entry, described by the fixed text {@code what}, is refused and changes nothing. */
+    public static void refused(Ledger ledger, String what, Class<? extends RuntimeException> type, JournalEntry entry) {
+        List<JournalEntry> before = entries(ledger);
+        Map<String, Long> balances = trial(ledger, "USD");
+        try {
+            ledger.post(entry);
+        } catch (RuntimeException thrown) {
+            if (type.isInstance(thrown)) {
+                if (!before.equals(entries(ledger)) || !balances.equals(trial(ledger, "USD"))) {
+                    throw Violation.of(
+                            "ledger",
+                            FixedText.of("post() refused ", what, ", but changed the books all the same."),
+                            what + " was refused, and has changed the books all the same.");
+                }
+                return;
+            }
+            throw Violation.of(
+                    "ledger",
+                    FixedText.of(
+                            "post() must refuse ",
+                            what,
+                            " with ",
+                            FixedText.nameOf(type),
+                            ", but threw ",
+                            Blame.kind(thrown),
+                            "."),
+                    what + " must be refused with " + type.getSimpleName() + ", but threw "
+                            + thrown.getClass().getSimpleName() + ".");
+        }
+        throw Violation.of("ledger", FixedText.of("post() accepted ", what, "."), what + " was accepted.");
+    }
+
+    /** Requires that a change to a collection, described by the fixed text {@code what}, is refused. */
+    public static void cannotChange(String what, Runnable change) {
+        try {
+            change.run();
+        } catch (UnsupportedOperationException expected) {
+            return;
+        }
+        throw Violation.of(
+                "ledger",
+                FixedText.of("A caller can modify ", what, ". It must be unmodifiable."),
+                what + " can be changed by whoever asks for it.");
+    }
+}

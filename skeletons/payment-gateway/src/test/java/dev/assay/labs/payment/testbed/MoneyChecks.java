@@ -1,0 +1,135 @@
+package dev.assay.labs.payment.testbed;
+
+import dev.assay.exam.Require;
+import dev.assay.exam.Returned;
+import dev.assay.kit.port.Money;
+import dev.assay.labs.payment.Currencies;
+import dev.assay.labs.payment.MoneyCodec;
+import dev.assay.simulator.Violation;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.Collections;
+import java.util.List;
+
+/** Checks single calls of a {@link MoneyCodec} against arithmetic of arbitrary precision. */
+public final class MoneyChecks {
+    private MoneyChecks() {}
+
+    /** Requires that a valid amount is read exactly. */
+    public static void parses(MoneyCodec money, String text, String currency) {
+        long minor = new BigDecimal(text)
+                .movePointRight(Currencies.DECIMALS.get(currency))
+                .longValueExact();
+        Money read;
+        try {
+            read = money.parse(text, currency);
+        } catch (IllegalArgumentException e) {
+            throw Violation.of(
+                    "parse",
+                    "parse() refused a valid amount.",
+                    "parse(\"" + text + "\", \"" + currency + "\") must be " + minor + " minor units, but was"
+                            + " refused.");
+        }
+        Require.equal(
+                "parse",
+                "The result of parse() for a valid amount",
+                "parse(\"" + text + "\", \"" + currency + "\")",
+                "Money[minor=" + minor + ", currency=" + currency + "]",
+                String.valueOf(read));
+    }
+
+    /** Requires that an invalid amount or currency is refused. */
+    public static void refuses(MoneyCodec money, String text, String currency) {
+        String call = "parse(" + (text == null ? "null" : "\"" + text + "\"") + ", "
+                + (currency == null ? "null" : "\"" + currency + "\"") + ")";
+        Money read;
+        try {
+            read = money.parse(text, currency);
+        } catch (IllegalArgumentException expected) {
+            return;
+        }
+        throw Violation.of(
+                "parse",
+                "parse() accepted a malformed amount or an unknown currency. It must throw IllegalArgumentException.",
+                call + ": expected IllegalArgumentException, got " + read + ".");
+    }
+
+    /** Requires that an amount is written as expected. */
+    public static void writes(MoneyCodec money, long minor, String currency, String expected) {
+        Require.equal(
+                "format",
+                "The result of format()",
+                "format of " + minor + " minor units of " + currency,
+                expected,
+                money.format(new Money(minor, currency)));
+    }
+
+    /** Requires that the fee of a valid amount is exact. */
+    public static void fee(MoneyCodec money, long minor, int bps) {
+        BigInteger expected =
+                BigInteger.valueOf(minor).multiply(BigInteger.valueOf(bps)).divide(BigInteger.valueOf(10_000));
+        Require.equal(
+                "fee",
+                "The result of fee()",
+                "fee of " + minor + " minor units at " + bps + " bps",
+                "Money[minor=" + expected + ", currency=USD]",
+                String.valueOf(money.fee(new Money(minor, "USD"), bps)));
+    }
+
+    /** Requires that a valid split loses nothing and rounds as the contract says. */
+    public static void split(MoneyCodec money, long total, List<Integer> weights) {
+        List<Money> parts = Returned.list(
+                "A split", Money.class, money.split(new Money(total, "USD"), Collections.unmodifiableList(weights)));
+        BigInteger sum = BigInteger.ZERO;
+        for (Money part : parts) {
+            sum = sum.add(BigInteger.valueOf(part.minor()));
+            Require.equal("split", "The currency of a part", "USD", part.currency());
+        }
+        String what = "split of " + total + " minor units over "
+                + (weights.size() > 8 ? weights.size() + " weights" : weights);
+        Require.equal(
+                "split",
+                "The number of parts of a split",
+                "The number of parts of the " + what,
+                weights.size(),
+                parts.size());
+        if (!sum.equals(BigInteger.valueOf(total))) {
+            throw Violation.of(
+                    "split",
+                    "The parts of a split did not add up to the total.",
+                    "The " + what + ": parts sum to " + sum + ".");
+        }
+        requireLargestRemainders(total, weights, parts, what);
+    }
+
+    /** Every part is its share rounded down or up, and none is rounded up in place of one with a better claim. */
+    private static void requireLargestRemainders(long total, List<Integer> weights, List<Money> parts, String what) {
+        long sum = weights.stream().mapToLong(Integer::longValue).sum();
+        long weakestUp = Long.MAX_VALUE;
+        long strongestDown = Long.MIN_VALUE;
+        for (int i = 0; i < parts.size(); i++) {
+            BigInteger[] share = BigInteger.valueOf(total)
+                    .multiply(BigInteger.valueOf(weights.get(i)))
+                    .divideAndRemainder(BigInteger.valueOf(sum));
+            long extra = parts.get(i).minor() - share[0].longValue();
+            if (extra != 0 && extra != 1) {
+                throw Violation.of(
+                        "split",
+                        "A part of a split was not its exact share, rounded down or up.",
+                        "Part " + i + " of the " + what + " is " + parts.get(i).minor() + "; its share, rounded down,"
+                                + " is " + share[0] + ".");
+            }
+            long claim = share[1].longValue() * parts.size() - i;
+            weakestUp = extra == 1 ? Math.min(weakestUp, claim) : weakestUp;
+            strongestDown = extra == 0 ? Math.max(strongestDown, claim) : strongestDown;
+        }
+        if (weakestUp < strongestDown) {
+            throw Violation.of(
+                    "split",
+                    "The leftover units of a split did not go to the largest fractions, with ties"
+                            + " going to the first.",
+                    "The " + what + " is " + parts.stream().map(Money::minor).toList()
+                            + ": a leftover unit went to a smaller fraction, or to a later one of equal fractions.");
+        }
+    }
+}

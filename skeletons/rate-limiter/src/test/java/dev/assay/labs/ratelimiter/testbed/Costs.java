@@ -1,0 +1,100 @@
+package dev.assay.labs.ratelimiter.testbed;
+
+import dev.assay.exam.Footprint;
+import dev.assay.exam.Require;
+import dev.assay.exam.Work;
+import dev.assay.labs.ratelimiter.Allowed;
+import dev.assay.labs.ratelimiter.KeyedLimiter;
+import dev.assay.labs.ratelimiter.Limiter;
+import dev.assay.labs.ratelimiter.RateLimiterSolution;
+import java.util.OptionalLong;
+import java.util.function.LongConsumer;
+
+/** The limits on cost and memory. Only {@code assay} counts steps and memory; in an IDE these checks pass. */
+public final class Costs {
+    private Costs() {}
+
+    /** Neither the gap since the last call nor the number of calls before it matters, in time or in memory. */
+    public static void ofCalls(Object limiter, LongConsumer call) {
+        call.accept(0);
+        Work afterShortGap = Work.of(() -> call.accept(1));
+        Work afterLongGap = Work.of(() -> call.accept(1_000_001));
+        Require.that(
+                "cost",
+                !afterShortGap.isCounted() || afterLongGap.stepsPerStepOf(afterShortGap) <= 100,
+                "A call after 1,000,000 ms costs more than 100 times as much as one after 1 ms.");
+        for (long now = 2_000_000; now < 1_000_000_000; now += 1_000_000) {
+            call.accept(now);
+        }
+        Footprint.slots(limiter)
+                .ifPresent(slots -> Require.that(
+                        "memory",
+                        slots <= 500,
+                        "After 1,000 calls, a long time from each other, more than a few numbers are kept."));
+    }
+
+    /** GCRA keeps its parameters and two numbers. */
+    public static void ofGcra(Limiter gcra) {
+        Require.that(
+                "memory",
+                Footprint.slots(gcra).orElse(0) <= 20,
+                "GCRA needs two numbers besides its parameters, but this one kept more than 20 values.");
+    }
+
+    /** A sliding log pays only for what is in its window. */
+    public static void ofSlidingLog(RateLimiterSolution solution) {
+        Limiter log = solution.slidingLog(50, 1_000);
+        calls(log, 0, 50);
+        OptionalLong full = Footprint.slots(log);
+        Work early = Work.of(() -> calls(log, 50, 10_000));
+        Work late = Work.of(() -> calls(log, 10_000, 40_000));
+        Require.that(
+                "cost",
+                !early.isCounted() || late.stepsPerStepOf(early) <= 6,
+                "The second 30,000 calls of a sliding log cost more than 6 times as much as the first 10,000.");
+        Footprint.slots(log)
+                .ifPresent(slots -> Require.that(
+                        "memory",
+                        slots <= 2 * full.orElse(0) + 100,
+                        "A sliding log of at most 50 entries holds more than twice as much after 40,000 calls as when"
+                                + " it was full for the first time: what has left the window must go."));
+    }
+
+    private static void calls(Limiter limiter, int from, int to) {
+        for (int i = from; i < to; i++) {
+            limiter.tryAcquire(i * 7L);
+        }
+    }
+
+    /** A keyed limiter forgets idle keys, and the cost of a call does not grow with their number. */
+    public static void ofKeys(RateLimiterSolution solution) {
+        KeyedLimiter few = solution.keyed(() -> (now, permits) -> new Allowed(1), 100);
+        KeyedLimiter many = solution.keyed(() -> (now, permits) -> new Allowed(1), 10_000);
+        keys(few, 0, 1_500);
+        keys(many, 0, 1_500);
+        Require.that(
+                "memory",
+                few.trackedKeys() <= 11,
+                "A keyed limiter kept keys after their idle time had passed.",
+                "With a new key every 10 ms that is idle after 100 ms, more than" + " 11 keys are kept: "
+                        + few.trackedKeys() + ".");
+        Require.that(
+                "keys",
+                few.trackedKeys() >= 10,
+                "trackedKeys() was less than the number of keys admitted within the idle time.",
+                "Of 10 keys something was admitted within their idle time of" + " 100 ms; only " + few.trackedKeys()
+                        + " are kept.");
+        Work withFew = Work.of(() -> keys(few, 1_500, 2_500));
+        Work withMany = Work.of(() -> keys(many, 1_500, 2_500));
+        Require.that(
+                "cost",
+                !withFew.isCounted() || withMany.stepsPerStepOf(withFew) <= 4,
+                "With a thousand keys a call costs more than 4 times as much as with ten: it looks at all of them.");
+    }
+
+    private static void keys(KeyedLimiter keyed, int from, int to) {
+        for (int i = from; i < to; i++) {
+            keyed.tryAcquire("key" + i, i * 10L, 1);
+        }
+    }
+}

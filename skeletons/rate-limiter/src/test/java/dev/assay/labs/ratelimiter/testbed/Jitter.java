@@ -1,0 +1,51 @@
+package dev.assay.labs.ratelimiter.testbed;
+
+import dev.assay.exam.Require;
+import dev.assay.labs.ratelimiter.RateLimiterSolution;
+import dev.assay.labs.ratelimiter.RetryPolicy;
+import dev.assay.simulator.RandomStream;
+import java.math.BigInteger;
+import java.util.OptionalLong;
+
+/** What the delays of a retry policy must satisfy. */
+public final class Jitter {
+    private Jitter() {}
+
+    /** Draws many delays for one attempt below 1,000; they must be uniform over its span. Times are milliseconds. */
+    public static void requireUniform(
+            RateLimiterSolution solution, RandomStream random, long base, long cap, int attempt) {
+        RetryPolicy policy = solution.retryPolicy(base, cap, 1_000);
+        long span = BigInteger.valueOf(base)
+                .shiftLeft(attempt)
+                .min(BigInteger.valueOf(cap))
+                .longValueExact();
+        String what = "After " + attempt + " failed tries, from " + base + " ms up to " + cap + " ms";
+        int tries = attempt == 5 || span < 10 ? 2_000 : 400;
+        double sum = 0;
+        long least = Long.MAX_VALUE;
+        long most = 0;
+        for (int i = 0; i < tries; i++) {
+            long asked = i % 2 == 0 ? 0 : 30_000;
+            OptionalLong retryAfter = asked == 0 ? OptionalLong.empty() : OptionalLong.of(asked);
+            long delay = policy.nextDelayMs(attempt, retryAfter, random).orElse(-1);
+            Require.that(
+                    "retry",
+                    delay >= asked && delay <= asked + span,
+                    "A delay was missing, or was outside the range from the server's wait to that wait plus the span.",
+                    what + (asked == 0 ? "" : ", and asked to wait 30 s") + ", the delay is " + delay
+                            + " ms; it must be between " + asked + " and " + (asked + span) + ".");
+            sum += delay - asked;
+            least = Math.min(least, delay - asked);
+            most = Math.max(most, delay - asked);
+        }
+        // Either tolerance is more than seven standard deviations of the mean.
+        double mean = sum / tries / span;
+        Require.that(
+                "retry",
+                Math.abs(mean - 0.5) <= (tries == 2_000 && span >= 10 ? 0.06 : 0.12)
+                        && least <= span / 10
+                        && most >= span - span / 10,
+                "The delays were not spread evenly from 0 to the span, both ends included.",
+                what + ", delays are not spread evenly from 0 to " + span + " ms, both included.");
+    }
+}

@@ -1,0 +1,70 @@
+package dev.assay.labs.ratelimiter.testbed;
+
+import dev.assay.exam.Require;
+import dev.assay.exam.Returned;
+import dev.assay.labs.ratelimiter.RateLimiterSolution;
+import dev.assay.labs.ratelimiter.Request;
+import dev.assay.labs.ratelimiter.Rule;
+import dev.assay.labs.ratelimiter.RuleCache;
+import dev.assay.labs.ratelimiter.RuleMatcher;
+import dev.assay.simulator.Schedule;
+import dev.assay.simulator.service.Instance;
+import dev.assay.simulator.service.Latency;
+import dev.assay.simulator.service.World;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A rule cache that runs in a world of its own, with a source that answers in 2 to 40 ms. */
+public final class RunningCache {
+    private final World world;
+    private final SimulatedRules source;
+    private final RuleCache cache;
+    private final long refreshMs;
+
+    /** Starts a cache, whose source has the given rules at first. */
+    public RunningCache(
+            RateLimiterSolution solution, RuleMatcher matcher, Schedule schedule, List<Rule> first, long refreshMs) {
+        this.world = new World(World.Setup.quiet(schedule, solution.getClass().getPackageName())
+                .withLatency(Latency.millis(1, 20)));
+        this.source = new SimulatedRules(world, first);
+        this.refreshMs = refreshMs;
+        Instance instance = world.instance("gate");
+        this.cache = solution.ruleCache(source, instance.time(), refreshMs, matcher);
+        instance.begin("run", () -> {
+            cache.run();
+            return null;
+        });
+    }
+
+    /** The world that all this is in. */
+    public World world() {
+        return world;
+    }
+
+    /** Where the rules come from. */
+    public SimulatedRules source() {
+        return source;
+    }
+
+    /** The rules that the cache says are in force. */
+    public List<Rule> current() {
+        return Returned.list("current()", Rule.class, cache.current());
+    }
+
+    /** The limit in force for a user of the domain "api". Asked outside of any fiber, so calling a port fails. */
+    public Optional<Long> limit() {
+        return cache.match(new Request("api", Map.of("user", "u"), 1)).map(Rule::limit);
+    }
+
+    /** Requires at most one load per refresh interval. */
+    public void requireFewLoads() {
+        int loads = world.calls().size();
+        Require.that(
+                "calls",
+                loads <= world.nowMillis() / refreshMs + 2,
+                "The rules were loaded more often than once per refresh interval.",
+                "In " + world.nowMillis() + " ms, with a refresh interval of " + refreshMs
+                        + " ms, the rules were loaded " + loads + " times.");
+    }
+}

@@ -1,0 +1,205 @@
+package dev.assay.labs.ratelimiter.testbed;
+
+import dev.assay.exam.Require;
+import dev.assay.labs.ratelimiter.Algorithm;
+import dev.assay.labs.ratelimiter.Allowed;
+import dev.assay.labs.ratelimiter.Descriptor;
+import dev.assay.labs.ratelimiter.Limiter;
+import dev.assay.labs.ratelimiter.RateLimiterSolution;
+import dev.assay.labs.ratelimiter.Rejected;
+import dev.assay.labs.ratelimiter.Request;
+import dev.assay.labs.ratelimiter.Rule;
+import dev.assay.labs.ratelimiter.RuleMatcher;
+import dev.assay.labs.ratelimiter.Verdict;
+import dev.assay.simulator.Draw;
+import dev.assay.simulator.RandomStream;
+import dev.assay.simulator.Schedule;
+import dev.assay.simulator.Violation;
+import dev.assay.simulator.service.World;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The rules for machines that share limits. A check takes effect at some moment between its call and its return. So
+ * only what surely happened inside a window counts against the limit, and everything that may have come before a
+ * rejection justifies it.
+ */
+public final class SharedRules {
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
+    private SharedRules() {}
+
+    /** Requires that a check has ended with a verdict. */
+    public static void requireAnswered(Asked asked) {
+        if (!asked.check().isAnswered()) {
+            throw Violation.of(
+                    "answer",
+                    "A check ended with an exception, or did not end. Its caller must always get a verdict.",
+                    "A check ends without an answer (" + asked.check().state() + "): its caller must get a verdict.");
+        }
+        if (asked.check().result() == null) {
+            throw Violation.of("API", "A check answers null.");
+        }
+    }
+
+    /** Never more than the limit, and no rejection that is not justified. */
+    public static void requireLimit(Rule rule, List<Asked> all) {
+        requireLimit(rule, all, 0);
+    }
+
+    /** The same where a call that timed out can still reach the store up to so many milliseconds later. */
+    public static void requireLimit(Rule rule, List<Asked> all, long lateMillis) {
+        long length = rule.windowMs();
+        boolean isFixed = rule.algorithm() == Algorithm.FIXED_WINDOW;
+        for (Asked one : all) {
+            if (one.passed()) {
+                // All that surely passed in the window that begins with this one.
+                long from = isFixed ? one.began() / length * length : one.began();
+                long sum = 0;
+                for (Asked other : all) {
+                    if (other.caller().equals(one.caller())
+                            && other.passed()
+                            && other.began() >= from
+                            && other.ended() < from + length) {
+                        sum += other.cost();
+                    }
+                }
+                Require.that(
+                        "limit",
+                        sum <= rule.limit(),
+                        "More permits passed for one caller in one window than the limit.",
+                        "In one window of " + length + " ms, " + sum + " permits passed for one caller; the limit is "
+                                + rule.limit() + ".");
+            }
+            if (one.rejected()) {
+                long most = 0;
+                // The count only grows when another check begins, so no other moment needs a look.
+                for (Asked beginning : all) {
+                    long at = Math.clamp(beginning.began(), one.began(), one.ended());
+                    long from = isFixed ? at / length * length : at - length + 1;
+                    long sum = 0;
+                    for (Asked other : all) {
+                        if (other != one
+                                && other.caller().equals(one.caller())
+                                && other.mayCount()
+                                && other.began() <= at
+                                && other.ended() + (other.passed() ? 0 : lateMillis) >= from) {
+                            sum += other.cost();
+                        }
+                    }
+                    most = Math.max(most, sum);
+                }
+                Require.that(
+                        "justified",
+                        most + one.cost() > rule.limit(),
+                        "A request was rejected although its permits were still available.",
+                        "A request for " + one.cost() + " was rejected although at most " + most + " of " + rule.limit()
+                                + " permits were taken.");
+            }
+        }
+    }
+
+    /** Requires that a rejection under a fixed window points to the end of that window. */
+    public static void requireHonest(Rule rule, Asked asked) {
+        if (asked.rejected() && asked.cost() <= rule.limit()) {
+            long retry = asked.check().result().retryAfterMs();
+            boolean fits = false;
+            for (long at = asked.began(); at <= asked.ended(); at++) {
+                fits |= retry == (at / rule.windowMs() + 1) * rule.windowMs() - at;
+            }
+            Require.that(
+                    "retry-after",
+                    fits,
+                    "The retry time of a rejected request did not lead to the end of the store's window.",
+                    "A request was rejected " + asked.began() % rule.windowMs() + " ms into a window of "
+                            + rule.windowMs() + " ms and told to come again after " + retry + " ms.");
+        }
+    }
+
+    /** Requires a degraded pass if and only if the store timed out; for answers within 20 ms, and without pauses. */
+    public static void requireFailsOpen(Asked asked) {
+        Verdict verdict = asked.check().result();
+        long took = asked.check().endedNanos() - asked.check().beganNanos();
+        Require.that(
+                "slow",
+                took <= 60 * NANOS_PER_MILLI,
+                "A check took longer than one timeout of the store.",
+                "A check took " + took / NANOS_PER_MILLI + " ms, while an answer of the store takes 50 ms at most.");
+        // An answer takes at most 20 ms; a check of 50 ms had none.
+        boolean hadNoAnswer = took >= 50 * NANOS_PER_MILLI;
+        Require.that(
+                "degraded",
+                !hadNoAnswer || verdict.allowed(),
+                "The store did not answer, and the request was rejected: fail open.");
+        Require.that(
+                "degraded",
+                verdict.degraded() == hadNoAnswer,
+                hadNoAnswer
+                        ? "The store did not answer, and the verdict does not say that it is degraded."
+                        : "The store answered, and the verdict says that it is degraded.");
+        if (hadNoAnswer) {
+            Require.equal(
+                    "degraded",
+                    "The verdict on a request of which the store said nothing",
+                    new Verdict(true, 0, 0, true),
+                    verdict);
+        }
+    }
+
+    /** Requires that so many checks have made at most as many calls. */
+    public static void requireOneRoundTrip(World world, int checks) {
+        Require.that(
+                "calls",
+                world.calls().size() <= checks,
+                "A check made more than one round trip to the store.",
+                checks + " checks made " + world.calls().size() + " calls of the store.");
+    }
+
+    /** Requires an empty store; call it two windows after the last request. */
+    public static void requireNothingLeft(Fleet fleet) {
+        Require.that(
+                "left",
+                fleet.store().size() == 0,
+                "Two windows after the last request, the store still had keys.",
+                "Two windows after the last request, the store still has "
+                        + fleet.store().size() + " keys.");
+    }
+
+    /**
+     * One request after another, and no time on the way: then what machines say together is what the algorithm says, to
+     * the millisecond.
+     */
+    public static void compareOneByOne(
+            RateLimiterSolution solution, RuleMatcher matcher, Schedule schedule, Algorithm algorithm) {
+        RandomStream random = schedule.stream("one by one");
+        long limit = 1 + random.nextInt(6);
+        long millis = Draw.oneOf(random, 50L, 1_000L, 60_000L, Definition.MAX_WINDOW_MS);
+        boolean isFixed = algorithm == Algorithm.FIXED_WINDOW;
+        Rule rule = new Rule("api", List.of(new Descriptor("user", null)), algorithm, limit, millis);
+        Definition book = isFixed ? Definition.fixedWindow(limit, millis) : Definition.slidingLog(limit, millis);
+        World world = new World(World.Setup.quiet(schedule, solution.getClass().getPackageName()));
+        Fleet fleet = new Fleet(solution, matcher, world, 2);
+        Limiter together = (now, permits) -> {
+            world.runFor(now - world.nowMillis());
+            Asked asked = new Asked(
+                    "u",
+                    permits,
+                    fleet.check(
+                            random.nextInt(2), List.of(rule), rule, new Request("api", Map.of("user", "u"), permits)));
+            world.runFor(0);
+            requireAnswered(asked);
+            Verdict verdict = asked.check().result();
+            if (verdict.allowed()) {
+                Require.equal("verdict", "The wait of a request that passes", 0L, verdict.retryAfterMs());
+            } else {
+                Require.equal("verdict", "What remains for a request that is rejected", 0L, verdict.remaining());
+            }
+            return verdict.allowed() ? new Allowed(verdict.remaining()) : new Rejected(verdict.retryAfterMs());
+        };
+        Traffic traffic = new Traffic(schedule, millis, limit + 2, 0);
+        long begin = random.chance(500) ? 0 : Definition.TODAY_MS / millis * millis;
+        for (int i = 0; i < 40; i++) {
+            book.compare(together, begin + traffic.nextTime(), traffic.nextPermits());
+        }
+    }
+}
