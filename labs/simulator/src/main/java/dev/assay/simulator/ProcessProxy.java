@@ -80,6 +80,7 @@ public final class ProcessProxy implements InvocationHandler {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // identity is meant
     private static Object call(Object proxy, Object target, Method method, Object[] arguments) throws Throwable {
         if (method.getDeclaringClass() == Object.class) {
             return switch (method.getName()) {
@@ -96,6 +97,7 @@ public final class ProcessProxy implements InvocationHandler {
     }
 
     /** Wraps a result if it is a student's implementation of one of the lab's interfaces. */
+    @SuppressWarnings("ReferenceEquality") // identity is meant
     private static Object tied(Object result, Class<?> type, ClassLoader students, Statics process) {
         boolean isComponent = result != null
                 && type.isInterface()

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 final class DrawTest {
     private final RandomStream random = RandomStream.of(1, "draw");
 
-    private TreeSet<Long> drawn(long min, long max) {
+    private NavigableSet<Long> drawn(long min, long max) {
         return Stream.generate(() -> Draw.scaled(random, min, max))
                 .limit(2_000)
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -28,7 +29,7 @@ final class DrawTest {
 
     @Test
     void theWidestRangeYieldsItsEndsAndSmallNumbers() {
-        TreeSet<Long> numbers = drawn(0, Long.MAX_VALUE);
+        NavigableSet<Long> numbers = drawn(0, Long.MAX_VALUE);
         assertEquals(List.of(0L, Long.MAX_VALUE), List.of(numbers.first(), numbers.last()));
         assertTrue(numbers.subSet(1L, 1_000L).size() > 20);
     }

@@ -208,7 +208,7 @@ final class ClassCorrectCommand implements Callable<Integer> {
                 .distinct()
                 .collect(Collectors.joining(", "));
         if (!partners.isEmpty()) {
-            terminal.say(("the same sources were handed in by %s, whose points stay as they are; --group"
+            terminal.say(("the same sources were submitted by %s, whose points stay as they are; --group"
                     + " corrects a whole group").formatted(partners));
         }
     }

@@ -32,6 +32,7 @@ final class ClassImportCommand implements Callable<Integer> {
     private final Terminal terminal;
 
     @Mixin
+    @SuppressWarnings("UnusedVariable") // read by picocli
     private HelpOption help;
 
     @Parameters(paramLabel = "FILE", arity = "1..*", description = "A class list.")

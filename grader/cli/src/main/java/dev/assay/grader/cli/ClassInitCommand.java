@@ -44,6 +44,7 @@ final class ClassInitCommand implements Callable<Integer> {
     private final Supplier<Installation> installation;
 
     @Mixin
+    @SuppressWarnings("UnusedVariable") // read by picocli
     private HelpOption help;
 
     @Spec

@@ -34,6 +34,7 @@ final class ClassLinkCommand implements Callable<Integer> {
     private final Terminal terminal;
 
     @Mixin
+    @SuppressWarnings("UnusedVariable") // read by picocli
     private HelpOption help;
 
     @Parameters(index = "0", paramLabel = "FROM", description = "The unmatched or second id.")

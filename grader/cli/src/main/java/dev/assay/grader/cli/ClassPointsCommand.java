@@ -33,6 +33,7 @@ final class ClassPointsCommand implements Callable<Integer> {
     private final Terminal terminal;
 
     @Mixin
+    @SuppressWarnings("UnusedVariable") // read by picocli
     private HelpOption help;
 
     @Parameters(paramLabel = "FILE", description = "The table.")

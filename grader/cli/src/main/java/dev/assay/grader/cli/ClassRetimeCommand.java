@@ -22,6 +22,7 @@ final class ClassRetimeCommand implements Callable<Integer> {
     private final Terminal terminal;
 
     @Mixin
+    @SuppressWarnings("UnusedVariable") // read by picocli
     private HelpOption help;
 
     @Parameters(paramLabel = "STUDENT", description = "The student's id, address or name.")

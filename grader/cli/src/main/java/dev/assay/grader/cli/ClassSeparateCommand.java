@@ -23,6 +23,7 @@ final class ClassSeparateCommand implements Callable<Integer> {
     private final Terminal terminal;
 
     @Mixin
+    @SuppressWarnings("UnusedVariable") // read by picocli
     private HelpOption help;
 
     @Parameters(index = "0", paramLabel = "ONE", description = "An account, as the warning about the match names it.")

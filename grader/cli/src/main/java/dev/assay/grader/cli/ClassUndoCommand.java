@@ -21,6 +21,7 @@ final class ClassUndoCommand implements Callable<Integer> {
     private final Terminal terminal;
 
     @Mixin
+    @SuppressWarnings("UnusedVariable") // read by picocli
     private HelpOption help;
 
     @Parameters(paramLabel = "ACTION", description = "The action's number in `assay class history`.")

@@ -30,6 +30,7 @@ final class ClassWithdrawCommand implements Callable<Integer> {
     private final Terminal terminal;
 
     @Mixin
+    @SuppressWarnings("UnusedVariable") // read by picocli
     private HelpOption help;
 
     @Parameters(paramLabel = "STUDENT", arity = "0..1", description = "The student's id, address or name.")

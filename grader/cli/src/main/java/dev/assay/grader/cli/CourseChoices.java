@@ -78,14 +78,29 @@ final class CourseChoices {
 
     /** The same, with the course file's key and overrides where no option names any. */
     Lab on(Lab lab, Optional<CourseFile> course) {
-        Optional<Path> key = keyFile().or(() -> course.flatMap(CourseFile::courseKey));
-        Optional<Path> wanted = Optional.ofNullable(overrides)
-                .or(() -> course.flatMap(file -> file.lab(lab.manifest().id())).flatMap(CourseFile.LabSettings::overrides));
+        Optional<Path> key = keyFile();
+        Optional<Path> wanted = Optional.ofNullable(overrides);
+        if (course.isPresent()) {
+            key = FromCourseFile.key(key, course);
+            wanted = FromCourseFile.overrides(wanted, course, lab);
+        }
         try {
             Lab keyed = key.isPresent() ? lab.with(CourseKey.read(key.get())) : lab;
             return wanted.isEmpty() ? keyed : keyed.with(Overrides.read(wanted.get(), lab.manifest()));
         } catch (CourseKey.Unfit | InvalidLab unfit) {
             throw new ParameterException(spec.commandLine(), unfit.getMessage());
+        }
+    }
+
+    /** Apart, because picocli loads every type in the outer class's methods, and student packages have no course module. */
+    private static final class FromCourseFile {
+        static Optional<Path> key(Optional<Path> given, Optional<CourseFile> course) {
+            return given.or(() -> course.flatMap(CourseFile::courseKey));
+        }
+
+        static Optional<Path> overrides(Optional<Path> given, Optional<CourseFile> course, Lab lab) {
+            return given.or(() -> course.flatMap(file -> file.lab(lab.manifest().id()))
+                    .flatMap(CourseFile.LabSettings::overrides));
         }
     }
 }

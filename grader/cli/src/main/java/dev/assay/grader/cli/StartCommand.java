@@ -32,6 +32,7 @@ final class StartCommand implements Callable<Integer> {
     private final Supplier<Installation> installation;
 
     @Mixin
+    @SuppressWarnings("UnusedVariable") // read by picocli
     private final HelpOption help = new HelpOption();
 
     @Mixin

@@ -60,6 +60,7 @@ final class StressCommand implements Callable<Integer> {
     private final Supplier<Installation> installation;
 
     @Mixin
+    @SuppressWarnings("UnusedVariable") // read by picocli
     private final HelpOption help = new HelpOption();
 
     @Mixin

@@ -95,7 +95,8 @@ class StudentPackageIT {
                         echo "package raft; final class $name {}" > "src/main/java/raft/$name.java"
                         mkdir -p -m 700 "$TMPDIR/assay-$(id -u)"
                         for shared in ../caches/assay/*; do
-                            mkdir "$TMPDIR/assay-$(id -u)/${shared##*/}" && cp "$shared"/*.jar "$TMPDIR/assay-$(id -u)/${shared##*/}"
+                            ours="$TMPDIR/assay-$(id -u)/${shared##*/}"
+                            mkdir "$ours" && find "$shared" -maxdepth 1 -name '*.jar' -exec cp {} "$ours" ';'
                         done
                         exec ./assay check
                         """)

@@ -29,7 +29,7 @@ final class Traps {
     private final ClassModel model;
 
     /** For each method, the source line by the index of a code element. */
-    private final Map<MethodModel, Map<Integer, Integer>> places = new IdentityHashMap<>();
+    private final IdentityHashMap<MethodModel, Map<Integer, Integer>> places = new IdentityHashMap<>();
 
     private final Set<MethodModel> removed = Collections.newSetFromMap(new IdentityHashMap<>());
 
@@ -39,7 +39,7 @@ final class Traps {
 
     /** Marks an instruction or an exception handler, by its index among the elements of the method's code. */
     void add(MethodModel method, int index, int line) {
-        places.computeIfAbsent(method, unused -> new TreeMap<>()).put(index, line);
+        places.computeIfAbsent(method, _ -> new TreeMap<>()).put(index, line);
     }
 
     /** Marks a method that only the JVM would call. */

@@ -99,7 +99,7 @@ final class GitRepository implements AutoCloseable {
             return Optional.empty();
         }
         String text = new String(read("commit", id), StandardCharsets.ISO_8859_1);
-        String[] lines = text.split("\n\n", 2)[0].split("\n");
+        String[] lines = text.split("\n\n", 2)[0].split("\n", -1);
         List<String> parents = new ArrayList<>();
         for (String line : lines) {
             Matcher parent = PARENT.matcher(line);

@@ -15,7 +15,7 @@ final class ProjectChoice {
                     (Project project) -> !project.archive().isEmpty())
             .thenComparing(project -> Project.isNamedLikeCopy(project.archive()))
             .thenComparing(project -> project.root().isEmpty())
-            .thenComparing(
+            .thenComparingLong(
                     project -> project.root().chars().filter(c -> c == '/').count())
             .thenComparing(project -> Project.isNamedLikeCopy(project.root()));
 

@@ -6,7 +6,11 @@ import java.util.concurrent.CancellationException;
 public final class Checkpoint {
     private Checkpoint() {}
 
-    /** @throws CancellationException if the current thread has been interrupted */
+    /**
+     * Lets work that was stopped end here.
+     *
+     * @throws CancellationException if the current thread has been interrupted
+     */
     public static void pass() {
         if (Thread.currentThread().isInterrupted()) {
             throw new CancellationException("the work on these classes was stopped");

@@ -160,7 +160,7 @@ public final class ProcessStatics {
     /** Whether a call of a method initializes its class (JLS 12.4.1). javac's shared tables call {@code values()}. */
     private static boolean initializesClass(ClassModel model, MethodModel method) {
         if (method.flags().has(AccessFlag.SYNTHETIC)
-                || StaticLayout.isEnum(model) && method.methodName().equalsString("values")) {
+                || (StaticLayout.isEnum(model) && method.methodName().equalsString("values"))) {
             return false;
         }
         return method.flags().has(AccessFlag.STATIC) || method.methodName().equalsString(INIT_NAME);

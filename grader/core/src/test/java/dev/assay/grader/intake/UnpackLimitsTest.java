@@ -129,6 +129,7 @@ class UnpackLimitsTest {
     }
 
     /** The same 7z with its header stored as a packed stream, as 7-Zip writes it, and with this stated size. */
+    @SuppressWarnings("ByteBufferBackingArray") // allocated here, so the offset is 0
     private static byte[] withEncodedHeader(byte[] sevenZ, long statedBytes) {
         int start = headerAt(sevenZ);
         ByteBuffer encoded = little(new byte[sevenZ.length + 42]).put(sevenZ);

@@ -76,6 +76,7 @@ class JvmWideStateTest {
         }
     }
 
+    @SuppressWarnings("ArgumentSelectionDefectChecker") // the owner of this method is the caller of the next
     private void visit(String owner, CodeElement element) {
         if (element instanceof InvokeInstruction call
                 && !call.owner().asInternalName().startsWith("[")) {
@@ -109,7 +110,7 @@ class JvmWideStateTest {
     }
 
     private ClassModel model(String name) {
-        return classes.computeIfAbsent(name, unused -> ClassFile.of().parse(Hierarchy.jdkBytes(name)));
+        return classes.computeIfAbsent(name, _ -> ClassFile.of().parse(Hierarchy.jdkBytes(name)));
     }
 
     private static String simple(String name) {

@@ -48,7 +48,7 @@ final class Facts {
     }
 
     private Draft draft(String key) {
-        return drafts.computeIfAbsent(key, unused -> new Draft());
+        return drafts.computeIfAbsent(key, _ -> new Draft());
     }
 
     private void add(long run, String labId, Fact fact) {
@@ -68,8 +68,8 @@ final class Facts {
             case ALIAS -> draft.aliases.add(fact.value());
             case LISTED -> draft.isListed = true;
             case GROUP, GROUP_ACCOUNT, TEAM, DEADLINE, STATUS, LOCAL_CLOCK -> {
-                Map<Fact.Kind, Stated> stated = byLab.computeIfAbsent(labId, unused -> new HashMap<>())
-                        .computeIfAbsent(fact.account(), unused -> new EnumMap<>(Fact.Kind.class));
+                Map<Fact.Kind, Stated> stated = byLab.computeIfAbsent(labId, _ -> new HashMap<>())
+                        .computeIfAbsent(fact.account(), _ -> new EnumMap<>(Fact.Kind.class));
                 Stated before = stated.put(fact.kind(), new Stated(run, fact.value()));
                 if (fact.kind() == Fact.Kind.GROUP
                         && before != null

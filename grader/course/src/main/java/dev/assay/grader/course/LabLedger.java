@@ -84,7 +84,7 @@ final class LabLedger {
     }
 
     private static <T> void add(Map<String, List<T>> map, String key, T value) {
-        map.computeIfAbsent(key, unused -> new ArrayList<>()).add(value);
+        map.computeIfAbsent(key, _ -> new ArrayList<>()).add(value);
     }
 
     private List<Stored> read(StoreDatabase database, Set<Long> withdrawnRuns) {

@@ -195,7 +195,7 @@ public final class Ledger {
                 join failure f on f.submission = h.submission and f.lab_digest = h.lab_digest and f.grader = h.grader
                     and f.jdk = h.jdk
                 where h.lab = ?""",
-                row -> chains.computeIfAbsent(row.getString(1), unused -> new HashMap<>())
+                row -> chains.computeIfAbsent(row.getString(1), _ -> new HashMap<>())
                         .put(row.getString(2), row.getString(3)),
                 labId);
         Map<List<String>, Grade> grades = new HashMap<>();

@@ -49,6 +49,7 @@ public final class Statics {
      * @throws ExceptionInInitializerError if the initializer throws an exception
      * @throws NoClassDefFoundError if it has failed earlier in this process
      */
+    @SuppressWarnings("ReferenceEquality") // identity is meant
     public static StaticFields of(StaticFields key) {
         Statics process = current;
         return process.lastKey == key ? process.lastCopy : process.find(key);

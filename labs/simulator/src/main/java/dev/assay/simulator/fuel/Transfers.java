@@ -48,7 +48,7 @@ public final class Transfers {
     public static void pay(Object value, Object receiver) {
         if (value == null
                 || receiver instanceof Proxy
-                || receiver != null && StudentLine.isStudents(receiver.getClass())) {
+                || (receiver != null && StudentLine.isStudents(receiver.getClass()))) {
             return;
         }
         if (value instanceof String text) {

@@ -120,7 +120,7 @@ final class CanvasRows {
         if (student == null || !taken.add(entry.row().line())) {
             return false;
         }
-        found.computeIfAbsent(student.id(), unused -> new ArrayList<>()).add(entry);
+        found.computeIfAbsent(student.id(), _ -> new ArrayList<>()).add(entry);
         return true;
     }
 

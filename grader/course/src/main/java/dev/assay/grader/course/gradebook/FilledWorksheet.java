@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
  * @param file ready to be uploaded
  * @param notes what the instructor should know, a sentence each
  */
+@SuppressWarnings("ArrayRecordComponent") // never compared or hashed
 public record FilledWorksheet(byte[] file, List<String> notes) {
     /** A remark from an earlier export, which follows whatever the teacher has written. */
     private static final Pattern EARLIER_REMARK = Pattern.compile(
@@ -70,7 +71,7 @@ public record FilledWorksheet(byte[] file, List<String> notes) {
             owner(labId, row, people)
                     .filter(person -> byId.containsKey(person.id()))
                     .ifPresentOrElse(
-                            person -> rows.computeIfAbsent(person.id(), unused -> new ArrayList<>())
+                            person -> rows.computeIfAbsent(person.id(), _ -> new ArrayList<>())
                                     .add(row),
                             () -> skipped.add("dropped, or not in the store, so the row stays as it is", row.label()));
         }

@@ -97,7 +97,7 @@ public final class PointsFile {
                         .ifPresent(person -> inForce.put(key(action, person), action)));
         inForce.forEach((key, old) -> ofGroups.computeIfPresent(
                 key,
-                (unused, now) -> now.value().equals(old.value()) && now.reason().equals(old.reason()) ? null : now));
+                (_, now) -> now.value().equals(old.value()) && now.reason().equals(old.reason()) ? null : now));
         return List.copyOf(ofGroups.values());
     }
 

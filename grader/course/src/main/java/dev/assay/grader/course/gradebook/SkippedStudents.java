@@ -12,7 +12,7 @@ public final class SkippedStudents {
 
     /** Adds a student under a reason. */
     public void add(String reason, String student) {
-        byReason.computeIfAbsent(reason, unused -> new LinkedHashSet<>()).add(student);
+        byReason.computeIfAbsent(reason, _ -> new LinkedHashSet<>()).add(student);
     }
 
     /** "REASON: A, B" for each reason, in the order in which they were first added. */

@@ -62,15 +62,15 @@ public final class Term {
                     waiting.computeIfAbsent(computed.labId(), ledger::waiting).contains(id)
                             ? computed.waiting()
                             : computed;
-            byLab.computeIfAbsent(mark.labId(), unused -> new ArrayList<>()).add(mark);
-            byStudent.computeIfAbsent(id, unused -> new ArrayList<>()).add(mark);
+            byLab.computeIfAbsent(mark.labId(), _ -> new ArrayList<>()).add(mark);
+            byStudent.computeIfAbsent(id, _ -> new ArrayList<>()).add(mark);
         }
     }
 
     private void add(Person person, Action points) {
         manualPoints
                 .computeIfAbsent(
-                        List.of(points.labId(), person.id()), unused -> new TreeMap<>(String.CASE_INSENSITIVE_ORDER))
+                        List.of(points.labId(), person.id()), _ -> new TreeMap<>(String.CASE_INSENSITIVE_ORDER))
                 .put(
                         points.subject(),
                         new Standing.ManualPoints(points.subject(), Integer.parseInt(points.value()), points.reason()));
@@ -84,15 +84,15 @@ public final class Term {
         stated.students().forEach((text, rule) -> {
             rule.extraDays()
                     .forEach((lab, count) -> meant(text, lab)
-                            .ifPresent(id -> days.computeIfAbsent(id, unused -> new HashMap<>())
+                            .ifPresent(id -> days.computeIfAbsent(id, _ -> new HashMap<>())
                                     .merge(lab, count, Math::max)));
             rule.excused()
                     .forEach(lab -> meant(text, lab)
-                            .ifPresent(id -> excused.computeIfAbsent(id, unused -> new HashSet<>())
+                            .ifPresent(id -> excused.computeIfAbsent(id, _ -> new HashSet<>())
                                     .add(lab)));
             rule.extraCredit()
                     .forEach((lab, points) -> meant(text, lab)
-                            .ifPresent(id -> credit.computeIfAbsent(id, unused -> new HashMap<>())
+                            .ifPresent(id -> credit.computeIfAbsent(id, _ -> new HashMap<>())
                                     .merge(lab, points, Math::max)));
         });
         Map<String, Policy.Exceptions> students = new HashMap<>();

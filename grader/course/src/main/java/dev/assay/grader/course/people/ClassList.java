@@ -70,11 +70,11 @@ public final class ClassList {
 
     private void add(Person person) {
         people.put(person.id(), person);
-        byName.computeIfAbsent(Names.key(person.student().name()), unused -> new ArrayList<>())
+        byName.computeIfAbsent(Names.key(person.student().name()), _ -> new ArrayList<>())
                 .add(person);
         person.accounts().forEach(account -> owners.put(account.key(), person));
         person.identifiers()
-                .forEach(one -> byValue.computeIfAbsent(one.folded(), unused -> new LinkedHashSet<>())
+                .forEach(one -> byValue.computeIfAbsent(one.folded(), _ -> new LinkedHashSet<>())
                         .add(person));
     }
 
@@ -84,7 +84,7 @@ public final class ClassList {
                 .thenComparing(account -> preferred(account).kind())
                 .thenComparing(ClassList::isNamedAfterWholeFile)
                 // Spreadsheets drop leading zeros, so the longer spelling is the original.
-                .thenComparing(account -> -preferred(account).value().length())
+                .thenComparingInt(account -> -preferred(account).value().length())
                 .thenComparing(Account::key, Comparator.reverseOrder());
     }
 

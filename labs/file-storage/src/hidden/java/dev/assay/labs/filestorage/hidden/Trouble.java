@@ -27,6 +27,7 @@ final class Trouble implements Faults {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // identity is meant
     public Fault at(PortCall call) {
         boolean isDevice = call.port().equals(Line.NAME)
                 || call.port().equals(Folder.NAME)

@@ -16,17 +16,20 @@ import java.util.function.LongConsumer;
 public final class Statistics {
     private Statistics() {}
 
+    @SuppressWarnings("UnnecessaryMethodReference") // the method reference is metered, the object is not
     public static IntConsumer andThen(IntConsumer first, IntConsumer next) {
         boolean isJdks = first instanceof IntSummaryStatistics || first instanceof LongSummaryStatistics;
         IntConsumer metered = isJdks ? first::accept : first;
         return metered.andThen(next);
     }
 
+    @SuppressWarnings("UnnecessaryMethodReference") // the method reference is metered, the object is not
     public static LongConsumer andThen(LongConsumer first, LongConsumer next) {
         LongConsumer metered = first instanceof LongSummaryStatistics ? first::accept : first;
         return metered.andThen(next);
     }
 
+    @SuppressWarnings("UnnecessaryMethodReference") // the method reference is metered, the object is not
     public static DoubleConsumer andThen(DoubleConsumer first, DoubleConsumer next) {
         DoubleConsumer metered = first instanceof DoubleSummaryStatistics ? first::accept : first;
         return metered.andThen(next);

@@ -60,6 +60,7 @@ public final class TimeWrappers {
         }
 
         @Override
+        @SuppressWarnings("UnnecessaryStringBuilder") // the metered library cannot use string concatenation
         public String toString() {
             return new StringBuilder("OffsetClock[")
                     .append(base)
