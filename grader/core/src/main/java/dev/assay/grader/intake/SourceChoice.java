@@ -24,7 +24,8 @@ final class SourceChoice {
             .thenComparing(source -> Project.isNamedLikeCopy(folder(source.path())))
             .thenComparing(source -> !("/" + folder(source.path()))
                     .endsWith("/" + source.outline().packageName().replace('.', '/') + "/"))
-            .thenComparingLong(source -> source.path().chars().filter(c -> c == '/').count());
+            .thenComparingLong(
+                    source -> source.path().chars().filter(c -> c == '/').count());
 
     private static final Pattern RESERVED_PACKAGE =
             Pattern.compile("(java|javax|jdk|sun|dev\\.assay|org\\.junit|net\\.jqwik)(\\..*)?");

@@ -37,6 +37,7 @@ class TermPropertyTest {
     private static final int ORDERS = 3;
     private static final int STUDENTS = 8;
     private static final List<String> NAMES = List.of("Kim Lee", "Anna Berg", "Zoë Müller", "Bo Lind", "Omar Haddad");
+
     @SuppressWarnings("InlineFormatString") // too long to inline
     private static final String WORKSHEET = "Identifier,Full name,Email address,Status,%sGrade,Maximum grade,"
             + "Grade can be changed,Last modified (submission),Last modified (grade)\n";

@@ -96,8 +96,7 @@ public final class PointsFile {
                         .owner(action.account())
                         .ifPresent(person -> inForce.put(key(action, person), action)));
         inForce.forEach((key, old) -> ofGroups.computeIfPresent(
-                key,
-                (_, now) -> now.value().equals(old.value()) && now.reason().equals(old.reason()) ? null : now));
+                key, (_, now) -> now.value().equals(old.value()) && now.reason().equals(old.reason()) ? null : now));
         return List.copyOf(ofGroups.values());
     }
 

@@ -167,8 +167,8 @@ final class Matching {
         SortedMap<String, List<String>> keys = new TreeMap<>();
         accounts.forEach((key, account) -> features.apply(account)
                 .distinct()
-                .forEach(feature -> keys.computeIfAbsent(feature, _ -> new ArrayList<>())
-                        .add(key)));
+                .forEach(feature ->
+                        keys.computeIfAbsent(feature, _ -> new ArrayList<>()).add(key)));
         keys.values().removeIf(shared -> shared.size() < 2 || distinct(shared).size() < 2);
         return keys;
     }

@@ -256,6 +256,7 @@ final class Pipeline {
     }
 
     /** Rows of a few keys in any order of tiers. A key and a tier always have the same count. */
+    @SuppressWarnings("EnumOrdinal") // any numbering will do
     private static List<Result> results(RandomStream random, int partition, int step, Map<String, StoredRow> highest) {
         List<Result> results = new ArrayList<>();
         for (int i = Draw.scaled(random, 1, 16); i > 0; i--) {

@@ -36,7 +36,7 @@ public final class NaiveCube {
     public List<AdCount> top(long from, long to, int n, int filter) {
         return sums(from, to, filter).entrySet().stream()
                 .map(ad -> new AdCount(ad.getKey(), ad.getValue()))
-                .sorted(Comparator.comparing((AdCount ad) -> -ad.count()).thenComparing(AdCount::adId))
+                .sorted(Comparator.comparingLong((AdCount ad) -> -ad.count()).thenComparing(AdCount::adId))
                 .limit(n)
                 .toList();
     }

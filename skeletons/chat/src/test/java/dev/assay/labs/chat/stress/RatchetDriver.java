@@ -30,6 +30,7 @@ final class RatchetDriver {
     private final Map<String, String> chainsByKey = new HashMap<>();
 
     /** An envelope, and the index of its chain among those of its sender. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared or hashed
     private record Sealed(Envelope envelope, int chain, byte[] plaintext, byte[] ad) {
         @Override
         public String toString() {

@@ -496,7 +496,7 @@ final class ServiceDriver {
     private void requireRefused(String method, String what, Function<ChatService, ?> call) {
         Function<ChatService, Boolean> refused = service -> {
             Require.refused(method, what, IllegalArgumentException.class, () -> {
-                Object unused = call.apply(service);
+                var _ = call.apply(service);
             });
             return true;
         };

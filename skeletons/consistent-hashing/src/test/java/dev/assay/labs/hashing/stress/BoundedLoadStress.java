@@ -42,6 +42,7 @@ final class BoundedLoadStress {
             id = "X3",
             title = "The capacity for random numbers of keys and nodes",
             hint = "Compute in long and round up once. Doubles are not exact enough, and ints overflow.")
+    @SuppressWarnings("ReturnValueIgnored") // called for its effect
     void capacity(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("numbers");

@@ -41,6 +41,7 @@ final class PartitionerStress {
             List.of(234280382, 1696996329, 699554662, 0, 262355607, 736532115, 1315363102, 1713570006);
 
     /** Makes a partitioner of a list that its caller changes afterwards, and tries invalid arguments. */
+    @SuppressWarnings("ReturnValueIgnored") // called for its effect
     private static <P extends Partitioner> P made(
             BiFunction<Hasher, List<String>, P> make, Hasher hasher, List<String> nodes) {
         List<String> passed = new ArrayList<>(nodes);

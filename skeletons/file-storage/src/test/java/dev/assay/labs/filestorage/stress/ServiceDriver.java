@@ -240,6 +240,7 @@ final class ServiceDriver {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // identity is meant
     private Request<CommitResult> begin(Office.Desk at, Caller who, CommitRequest request) {
         Commit commit = new Commit(who, request, at == strict ? 1 : quotaBytes, new ArrayList<>());
         commit.applied().add(verdicts.commit(who, request, commit.quotaBytes()));
@@ -255,7 +256,7 @@ final class ServiceDriver {
             boolean isTorn = result instanceof CommitResult.QuotaExceeded
                     && commit.applied().size() > 1
                     && allowed.stream().anyMatch(CommitResult.Conflict.class::isInstance);
-            boolean isRight = result instanceof CommitResult.Denied || known == null
+            boolean isRight = (result instanceof CommitResult.Denied || known == null)
                     ? !(result instanceof Committed) && result != null && (allowed.contains(result) || isTorn)
                     : known.equals(result) && allowed.contains(result);
             Require.that(

@@ -77,7 +77,8 @@ final class Verdicts {
         if (!mayWrite(who, request.ns())) {
             return List.of(new CommitResult.Denied());
         }
-        if (value(Schema.OPERATIONS, request.opId()) instanceof Committed known) {
+        Committed known = value(Schema.OPERATIONS, request.opId());
+        if (known != null) {
             return List.of(known);
         }
         List<CommitResult> results = new ArrayList<>();

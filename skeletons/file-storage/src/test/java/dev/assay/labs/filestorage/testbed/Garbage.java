@@ -47,7 +47,7 @@ public final class Garbage {
         boolean mayExpire = took > SESSION_MS - SLACK_MS;
         boolean hasExpired = upload.result() instanceof CommitResult.UploadExpired
                 || upload.result() instanceof CommitResult.MissingChunks;
-        if (upload.result() instanceof Committed || mayExpire && hasExpired) {
+        if (upload.result() instanceof Committed || (mayExpire && hasExpired)) {
             return;
         }
         throw Violation.of(

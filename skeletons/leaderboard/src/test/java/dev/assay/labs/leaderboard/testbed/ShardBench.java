@@ -188,12 +188,12 @@ public final class ShardBench {
                 .skip(k == 0 ? Long.MAX_VALUE : from)
                 .map(PortCall::operation)
                 .forEach(operation -> {
-                    String[] words = operation.split(" ");
+                    String[] words = operation.split(" ", -1);
                     Require.that(
                             "budget",
                             !words[0].equals("zrevrange")
-                                    || Long.parseLong(words[3]) >= 0
-                                            && Long.parseLong(words[3]) - Long.parseLong(words[2]) < k,
+                                    || (Long.parseLong(words[3]) >= 0
+                                            && Long.parseLong(words[3]) - Long.parseLong(words[2]) < k),
                             "top(k) asked a shard for more than k members.",
                             "top(" + k + ") asks a shard for more than " + k + " members: " + operation + ".");
                 });

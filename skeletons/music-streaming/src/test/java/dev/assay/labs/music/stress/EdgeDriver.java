@@ -206,6 +206,7 @@ final class EdgeDriver implements Origin, SegmentCache {
         Require.equal("shield", subject, what, new OriginResponse(400, null, 0), passed.result());
     }
 
+    @SuppressWarnings("NullOptional") // null must be refused
     void misuse() {
         Require.refused(
                 "get of null",

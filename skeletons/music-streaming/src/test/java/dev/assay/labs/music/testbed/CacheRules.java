@@ -18,7 +18,7 @@ public final class CacheRules {
 
     /** Puts and gets random entries, and checks the capacity, admission, and that the last entry is returned. */
     public static void exercise(MusicSolution solution, RandomStream random) {
-        long capacity = 1 + random.nextInt(200);
+        long capacity = 1L + random.nextInt(200);
         int paths = 2 + random.nextInt(30);
         SegmentCache cache = solution.cache(capacity);
         Map<String, CacheEntry> last = new HashMap<>();
@@ -92,7 +92,7 @@ public final class CacheRules {
         }
         return Work.of(() -> {
             for (int i = 0; i < 2_000; i++) {
-                visit(cache, (int) (i * 7_919L % (2 * entries)));
+                visit(cache, (int) (i * 7_919L % (2L * entries)));
                 cache.usedBytes();
             }
         });

@@ -18,7 +18,7 @@ public final class Backoff {
     }
 
     private static long agreedMillis(PaymentConfig config, int n) {
-        return (long) Math.min(config.retryCapMillis(), config.retryBaseMillis() * Math.pow(2, n - 1));
+        return (long) Math.min((double) config.retryCapMillis(), config.retryBaseMillis() * Math.pow(2, n - 1));
     }
 
     /**

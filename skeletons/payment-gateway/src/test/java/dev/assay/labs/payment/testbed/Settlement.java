@@ -61,7 +61,7 @@ public final class Settlement {
     private List<Item> sorted() {
         List<Item> sorted = new ArrayList<>(items);
         sorted.sort(Comparator.comparing(Item::reference)
-                .thenComparing(item -> item.paymentId().isEmpty() ? 1 : 0)
+                .thenComparingInt(item -> item.paymentId().isEmpty() ? 1 : 0)
                 .thenComparing(Item::paymentId)
                 .thenComparing(Item::finding));
         return sorted;
@@ -84,6 +84,7 @@ public final class Settlement {
     }
 
     /** Adds an order or a reference of this name with a random story, which leads to one finding or a few. */
+    @SuppressWarnings("EnumOrdinal") // any numbering will do
     public void add(String name, RandomStream random) {
         int kind = random.nextInt(12);
         OrderStatus status = OrderStatus.values()[random.nextInt(OrderStatus.values().length)];
@@ -92,7 +93,7 @@ public final class Settlement {
         long lastChange = CUTOFF - 2 + random.nextInt(5);
         boolean isOld = lastChange <= CUTOFF;
         String payment = "pay" + random.nextInt(1_000) + name;
-        long at = 10 + random.nextInt(500);
+        long at = 10L + random.nextInt(500);
         switch (kind) {
             case 0 -> { // charged once
                 order(name, status, amount, lastChange);
@@ -118,7 +119,7 @@ public final class Settlement {
                 }
             }
             case 2 -> { // another amount
-                long difference = (random.chance(500) ? 1 : -1) * (1 + random.nextInt(50));
+                long difference = (random.chance(500) ? 1L : -1L) * (1L + random.nextInt(50));
                 order(name, status, amount, lastChange);
                 line(payment, name, SettlementLine.Type.CHARGE, new Money(amount.minor() + difference, currency), at);
                 found(

@@ -68,7 +68,7 @@ final class AlgorithmStress {
             RandomStream random = schedule.stream("parameters");
             for (LimiterKind kind : LimiterKind.values()) {
                 long limit = Draw.oneOf(random, 1L, 2L, 3L, 5L, 8L, 20L);
-                long tokens = 1 + random.nextInt(7);
+                long tokens = 1L + random.nextInt(7);
                 long window = window(random);
                 Limiter limiter = withInvalidCalls(kind.of(solution, limit, tokens, window), random);
                 try {
@@ -125,7 +125,7 @@ final class AlgorithmStress {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("keys");
             long idle = Draw.oneOf(random, 1L, 10L, 1_000L, 60_000L);
-            long limit = 1 + random.nextInt(3);
+            long limit = 1L + random.nextInt(3);
             long window = idle * Draw.oneOf(random, 1, 3, 1_000);
             Supplier<Limiter> factory = () -> Definition.fixedWindow(limit, window);
             KeyedLimiter keyed = solution.keyed(factory, idle);

@@ -48,6 +48,7 @@ public final class SharedRules {
     }
 
     /** The same where a call that timed out can still reach the store up to so many milliseconds later. */
+    @SuppressWarnings("ReferenceEquality") // identity is meant
     public static void requireLimit(Rule rule, List<Asked> all, long lateMillis) {
         long length = rule.windowMs();
         boolean isFixed = rule.algorithm() == Algorithm.FIXED_WINDOW;
@@ -172,7 +173,7 @@ public final class SharedRules {
     public static void compareOneByOne(
             RateLimiterSolution solution, RuleMatcher matcher, Schedule schedule, Algorithm algorithm) {
         RandomStream random = schedule.stream("one by one");
-        long limit = 1 + random.nextInt(6);
+        long limit = 1L + random.nextInt(6);
         long millis = Draw.oneOf(random, 50L, 1_000L, 60_000L, Definition.MAX_WINDOW_MS);
         boolean isFixed = algorithm == Algorithm.FIXED_WINDOW;
         Rule rule = new Rule("api", List.of(new Descriptor("user", null)), algorithm, limit, millis);

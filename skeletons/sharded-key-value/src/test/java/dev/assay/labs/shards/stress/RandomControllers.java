@@ -97,6 +97,7 @@ final class RandomControllers {
         system.requireSettled();
     }
 
+    @SuppressWarnings("ReturnValueIgnored") // called for its effect
     private void compete(RandomStream random) {
         long number = system.published().number() + 1;
         jobs.clear();

@@ -28,7 +28,7 @@ final class ShardsStress {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("plan");
             List<Integer> known = IntStream.range(0, 1 + random.nextInt(9))
-                    .mapToObj(unused -> Draw.scaled(random, 1, Integer.MAX_VALUE))
+                    .mapToObj(_ -> Draw.scaled(random, 1, Integer.MAX_VALUE))
                     .distinct()
                     .toList();
             List<Integer> owners = IntStream.range(0, Configuration.SHARDS)
