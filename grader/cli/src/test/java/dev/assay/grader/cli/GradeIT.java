@@ -122,7 +122,7 @@ class GradeIT {
         project.with("public RaftStatus status()", "if (term < 0) { System.currentTimeMillis(); }");
         Program.Result result = grade(project.folder().toString());
         assertEquals(0, result.exitCode(), result.out() + result.err());
-        assertEquals(100, score().get("score").getAsInt(), "no test reaches the call");
+        assertEquals(100_00, score().get("score").getAsInt(), "no test reaches the call");
         assertTrue(Files.readString(folder.resolve("out/report.html")).contains("currentTimeMillis may not be used"));
         JsonObject refusal = score().getAsJsonArray("refusals").get(0).getAsJsonObject();
         assertEquals("raft/RaftServer.java", refusal.get("file").getAsString());

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 final class Secrets {
     /** Violations, and what test beds make violations of: {@code awaitLeader("the leader crashed")}. */
     private static final Pattern SENTENCE =
-            Pattern.compile("(?s)(new Violation|\\b(await|require|vote)\\w*)\\(.*?\\);");
+            Pattern.compile("(?s)(Violation\\.of|FixedText\\.of|Require\\.that|\\b(await|require|vote)\\w*)\\(.*?\\);");
     private static final Pattern PUBLIC_WORDS =
             Pattern.compile("(?s)\\b(title|hint) = (\"(?:[^\"\\\\]|\\\\.)*\"[\\s+]*)+");
     private static final Pattern TEXT = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"");

@@ -244,7 +244,7 @@ final class OneServer {
     void lateRequests(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Bench bench = new Bench(solution, 3, schedule, new HardState(3, NONE)).boot();
-            refused(bench, 1, Bench.append(3, 2, 1, 0, 3), "it has no entry at prevLogIndex");
+            refused(bench, 1, Bench.append(3, 2, 1, 0, 3), "its log lacks the entry at prevLogIndex");
             accepted(bench, 1, Bench.append(3, 0, 0, 0, 1, 1, 2, 3, 3));
             accepted(bench, 1, Bench.append(3, 0, 0, 0, 1, 1));
             requireLog(bench, "the second request was an old one", 1, 1, 2, 3, 3);

@@ -50,7 +50,7 @@ final class Http {
                 new Response(200, Map.of("X-RateLimit-Limit", "17", "X-RateLimit-Remaining", "0")));
         says(solution, "a request that passed without an answer of the store", RULE, new Verdict(true, 0, 0, true),
                 new Response(200, Map.of("X-RateLimit-Limit", "17")));
-        says(solution, "a request for more than the limit", RULE, new Verdict(false, 0, Rejected.NEVER, false),
+        says(solution, "a request that exceeds the limit", RULE, new Verdict(false, 0, Rejected.NEVER, false),
                 new Response(429, Map.of("X-RateLimit-Limit", "17", "X-RateLimit-Remaining", "0")));
     }
 
