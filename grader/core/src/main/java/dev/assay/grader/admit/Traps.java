@@ -7,6 +7,8 @@ import java.lang.classfile.CodeElement;
 import java.lang.classfile.Label;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.instruction.ExceptionCatch;
+import java.lang.classfile.instruction.LocalVariable;
+import java.lang.classfile.instruction.LocalVariableType;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.util.ArrayList;
@@ -72,6 +74,10 @@ final class Traps {
         int index = 0;
         for (CodeElement element : method.code().orElseThrow()) {
             Integer line = lines.get(index++);
+            if (element instanceof LocalVariable || element instanceof LocalVariableType) {
+                // A trap can make all uses of a variable unreachable; the JVM then rejects a name for its slot.
+                continue;
+            }
             if (line == null) {
                 code.with(element);
             } else if (element instanceof ExceptionCatch handler) {
