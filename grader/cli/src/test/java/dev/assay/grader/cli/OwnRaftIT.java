@@ -75,7 +75,7 @@ class OwnRaftIT {
 
         Files.delete(reach);
         copy("raft-log");
-        assertSays(3, "raftlog/Solution.java", run("grade", LAB, "mine"));
+        assertSays(0, "only package raftkv is graded", run("grade", LAB, "mine"));
     }
 
     @Test
