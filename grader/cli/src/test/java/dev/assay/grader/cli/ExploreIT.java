@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code assay explore} as a student uses it, in a browser. Pictures of the page are left in target/explore. */
 class ExploreIT {
     private static final long PATIENCE_SECONDS = 240;
+    private static final String SECOND_VOTE = "S1 saved term 1 with a vote for S2, which cannot have its vote";
     private static final String TWO_VOTES = "voted for S0 and, after its restart, for S2 in term 1";
 
     private static Browser browser;
@@ -68,7 +69,7 @@ class ExploreIT {
 
     @Test
     void aFlawedServerIsMadeToVoteTwiceAndIsMendedWhileThePageWatches() throws Exception {
-        flawed("raft-election", "NoPersistOnGrant");
+        flawed("raft-election", "ForgetsVoteAtBoot");
         explore("--watch");
         click("timer S0", "timer S2", "deliver S0 S1 RequestVote");
         assertEquals("1", text("#parties .party:nth-child(2) .status mark"), "the new term is marked");
@@ -76,11 +77,11 @@ class ExploreIT {
         lookAt("phone", 390, 844, "light");
         browser.screen(1440, 900, "light", "screen");
         click("crash S1", "boot S1", "deliver S2 S1 RequestVote");
-        shows("#verdict", TWO_VOTES);
+        shows("#verdict", SECOND_VOTE);
         press("s");
         shows("#notice", "PlayTest.java");
         replay(1, "REPRODUCED", "assay-out/plays/play.json", ".", "--steps");
-        assertTrue(failureOfSavedTest("PlayTest").contains(TWO_VOTES));
+        assertTrue(failureOfSavedTest("PlayTest").contains(SECOND_VOTE));
 
         press("ArrowLeft");
         assertEquals("", text("#verdict"));
@@ -94,11 +95,11 @@ class ExploreIT {
         Files.writeString(server, Files.readString(server) + "}");
         await(() -> text("#verdict").contains("RaftServer.java:"));
         Files.writeString(server, Files.readString(StudentProject.REFERENCE.resolve(folder.relativize(server))));
-        await(() -> text("#drawing").contains("another way from step 3 on"));
+        await(() -> text("#drawing").contains("another way from step 6 on"));
         lookAt("new-code", 1440, 900, "dark");
         press("End");
         assertEquals("", text("#verdict"));
-        replay(0, "FIXED: no rule is broken in this play; it goes another way from step 3",
+        replay(0, "FIXED: no rule is broken in this play; it goes another way from step 6",
                 "assay-out/plays/play.json");
     }
 

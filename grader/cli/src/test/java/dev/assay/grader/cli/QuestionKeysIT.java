@@ -165,14 +165,16 @@ class QuestionKeysIT {
         return ((SolutionResult.Examined) result).outcomes().stream().filter(one -> !one.hasPassed()).toList();
     }
 
-    /** Whether one of the failures has this sentence, whatever the values in it are. */
+    /** Whether one of the failures has this sentence or statement, whatever the values in it are. */
     private static boolean isSaid(String answer, List<Outcome> failures) {
         StringBuilder form = new StringBuilder();
         for (String part : answer.replace(NOT_REFUSED, " must be refused").split("(?<=[…\\d])|(?=[…\\d])")) {
             form.append(part.matches("[…\\d]") ? ".*" : Pattern.quote(part));
         }
         Pattern pattern = Pattern.compile(form.toString(), Pattern.DOTALL);
-        return failures.stream().anyMatch(one -> pattern.matcher(oneLine(one)).lookingAt());
+        return failures.stream()
+                .flatMap(one -> Stream.of(oneLine(one), one.statement()))
+                .anyMatch(said -> pattern.matcher(said).lookingAt());
     }
 
     private static String oneLine(Outcome failure) {
