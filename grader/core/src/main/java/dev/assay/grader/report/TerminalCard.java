@@ -314,8 +314,8 @@ public final class TerminalCard {
         refusals();
         line("");
         String sentence = card.refusals().isEmpty()
-                ? "No test has run. Fix the problems above,  and try again."
-                : "It compiles, but uses what a submission may not use, so no test has run. Fix the problems above,  "
+                ? "No test has run. Fix the problems above, and try again."
+                : "It compiles, but uses what a submission may not use, so no test has run. Fix the problems above, "
                         + "and try again.";
         Cells.wrap(sentence, width).forEach(this::line);
     }
