@@ -10,6 +10,7 @@ import dev.assay.grader.course.people.Person;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.score.Audience;
+import dev.assay.grader.score.RuleSentences;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -56,6 +57,14 @@ public record ClassFeedback(
             ClassStore store, LabManifest lab, List<Mark> marks, Optional<Path> submissions)
             throws IOException, UnusableDataException {
         return of(store, lab, marks, submissions, Audience.STUDENT);
+    }
+
+    /** @deprecated the sentences are not used; see {@link #of(ClassStore, LabManifest, List, Optional)} */
+    @Deprecated
+    public static ClassFeedback of(
+            ClassStore store, LabManifest lab, RuleSentences unused, List<Mark> marks, Optional<Path> submissions)
+            throws IOException, UnusableDataException {
+        return of(store, lab, marks, submissions);
     }
 
     /**
