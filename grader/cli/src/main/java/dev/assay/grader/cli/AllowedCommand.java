@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
         name = "allowed",
         description = "Prints what student code may use of the JDK, and what to use instead of the rest, as Markdown.",
         footerHeading = "%nExample:%n",
-        footer = "  assay allowed > docs/what-you-may-use.md")
+        footer = "  assay allowed > docs/reference/what-you-may-use.md")
 final class AllowedCommand implements Callable<Integer> {
     private final Terminal terminal;
 

@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
             "Writes for each student the report and a short text: points, what to mend first, and the command that "
                     + "repeats the failure. It comes from the store, nothing is graded again, and it says of hidden "
                     + "tests only what the lab lets students know.",
-            "With --submissions there is also a package that Canvas or Moodle takes back; docs/feedback.md says where."
+            "With --submissions there is also a package that Canvas or Moodle takes back; docs/how-to/return-feedback.md says where."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:written", "2:there is no such lab or store, or nothing in it for this lab"},

@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Writes course.json and its JSON Schema. Every class command, worker and similar"
                     + " then read their settings from it.",
-            "All options may be left out and filled in with an editor; docs/class.md lists the fields."
+            "All options may be left out and filled in with an editor; docs/how-to/grade-a-class.md lists the fields."
         },
         footerHeading = "%nExamples:%n",
         footer = {

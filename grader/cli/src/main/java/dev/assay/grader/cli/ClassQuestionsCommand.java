@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Writes for each student a page with questions about the submission that counts, and apart from it a key for "
                     + "whoever asks. No two students get the same questions, even for the same code.",
-            "docs/questions.md says how to use them: as a quiz, in an oral exam, or for a sample of the class."
+            "docs/how-to/questions.md says how to use them: as a quiz, in an oral exam, or for a sample of the class."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:written", "2:there is no such lab or store, or nothing in it for this lab"},

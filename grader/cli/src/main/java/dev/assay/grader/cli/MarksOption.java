@@ -27,7 +27,7 @@ final class MarksOption {
             names = "--policy",
             paramLabel = "FILE",
             description = "Rules for attempts, deadlines, late days and exceptions, instead of the course file's; "
-                    + "docs/marks.md has an example. Without either, the best attempt counts and nothing is late.")
+                    + "docs/how-to/final-grades.md has an example. Without either, the best attempt counts and nothing is late.")
     private Path policy;
 
     /**

@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
             "Writes questions about a submission, to be answered by whoever wrote it: what breaks if this line is left "
                     + "out, which of these lines keeps a rule, what the program does next.",
             "Every answer is computed: the program is changed a little, and the lab's tests say what goes wrong. Students "
-                    + "get questions.html; key.html has the answers. docs/questions.md says how to use them."
+                    + "get questions.html; key.html has the answers. docs/how-to/questions.md says how to use them."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {

@@ -74,7 +74,7 @@ class PracticeIT {
     @Test
     void checkRunsOwnTestsReplaysThemAndReportsEditsWhileAGradeIgnoresThem() throws Exception {
         solved(StudentPackage.Contents.DEFAULT);
-        String example = Files.readString(folder.resolve("docs/writing-tests.md"))
+        String example = Files.readString(folder.resolve("docs/how-to/writing-tests.md"))
                 .replaceFirst("(?s).*```java\n(.*?)```.*", "$1");
         Path tests = Files.createDirectories(folder.resolve("src/test/java/keyvalue"));
         Files.writeString(tests.resolve("MyTest.java"), example);

@@ -132,7 +132,7 @@ class ReplayIT {
 
     @Test
     void theGuideToReadingAFailureShowsTheseAnswers() throws Exception {
-        String guide = Files.readString(Checkout.root().resolve("docs/reading-a-failure.md")).replace("\r\n", "\n");
+        String guide = Files.readString(Checkout.root().resolve("docs/how-to/reading-a-failure.md")).replace("\r\n", "\n");
         StudentProject.in(folder).edited("remember(term, from); // before the", "votedFor = from; // before the");
         Program program = new Program(folder);
         assertEquals(1, program.run("check", "raft-election", ".").exitCode());
@@ -141,7 +141,7 @@ class ReplayIT {
         Program.Result mended = program.run("replay", trace, StudentProject.REFERENCE.toString());
         for (Program.Result shown : List.of(again, mended)) {
             String block = "$ ./assay replay %s%n%s```".formatted(trace, shown.out());
-            assertTrue(guide.contains(block), "docs/reading-a-failure.md does not have\n" + block + shown.err());
+            assertTrue(guide.contains(block), "docs/how-to/reading-a-failure.md does not have\n" + block + shown.err());
         }
     }
 

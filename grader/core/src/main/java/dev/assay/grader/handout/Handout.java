@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 public final class Handout {
     /** Guides that show failures of a lab, by the lab. */
-    private static final Map<String, String> GUIDES = Map.of("raft-election", "docs/reading-a-failure.md");
+    private static final Map<String, String> GUIDES = Map.of("raft-election", "docs/how-to/reading-a-failure.md");
 
     private final Path folder;
     private final String place;

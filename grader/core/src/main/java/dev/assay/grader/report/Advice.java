@@ -28,7 +28,7 @@ public final class Advice {
     static String forHidden(TestScore test) {
         return ("%s is a hidden test, so `./assay check` does not run it. To reproduce the failure, run"
                         + " `./assay stress` if your project has it, or write a test for this situation"
-                        + " (docs/writing-tests.md).")
+                        + " (docs/how-to/writing-tests.md).")
                 .formatted(id(test));
     }
 

@@ -11,15 +11,15 @@ import org.junit.jupiter.api.Test;
 
 /** What students read is what the tables say. */
 class AllowedPageTest {
-    private static final Path PAGE = Path.of("../../docs/what-you-may-use.md");
+    private static final Path PAGE = Path.of("../../docs/reference/what-you-may-use.md");
 
     @Test
     void the_page_in_docs_is_up_to_date() throws IOException {
         assertEquals(
                 AllowedPage.markdown(),
                 Files.readString(PAGE),
-                "docs/what-you-may-use.md is not what the tables say; mend it: ./assay allowed >"
-                        + " docs/what-you-may-use.md");
+                "docs/reference/what-you-may-use.md is not what the tables say; mend it: ./assay allowed >"
+                        + " docs/reference/what-you-may-use.md");
     }
 
     @Test

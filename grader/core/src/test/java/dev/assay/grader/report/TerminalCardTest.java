@@ -65,7 +65,7 @@ class TerminalCardTest {
             consequences. A1 is a hidden test, so `./assay check` does
             not run it. To reproduce the failure, run `./assay stress`
             if your project has it, or write a test for this situation
-            (docs/writing-tests.md).
+            (docs/how-to/writing-tests.md).
             """, card);
     }
 

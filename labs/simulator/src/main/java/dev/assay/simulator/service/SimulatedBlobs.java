@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 
 /**
  * An object store. What it does was compared with an S3 server, generations with what Google Cloud Storage writes about
- * them; docs/ports.md lists where they differ. Bytes are damaged only on their way to who reads them.
+ * them; docs/reference/ports.md lists where they differ. Bytes are damaged only on their way to who reads them.
  */
 public final class SimulatedBlobs implements Blobs {
     /** After this a call without an answer gives up. */

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Snapshots in a store, as {@link Checkpoints} shows it: what was compared with a real server stands in docs/ports.md.
+ * Snapshots in a store, as {@link Checkpoints} shows it: what was compared with a real server stands in docs/reference/ports.md.
  */
 public final class SimulatedCheckpoints implements Checkpoints {
     /** After this a call without an answer gives up. */

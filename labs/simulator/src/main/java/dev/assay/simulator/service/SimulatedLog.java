@@ -11,7 +11,7 @@ import java.util.Map;
 
 /**
  * A partitioned log as {@link Log} shows it: entries stay until a test has them forgotten, and whoever waits at its end
- * is woken by the next one. What it does was compared with a real server; docs/ports.md lists where the two differ.
+ * is woken by the next one. What it does was compared with a real server; docs/reference/ports.md lists where the two differ.
  */
 public final class SimulatedLog implements Log {
     /** After this a call without an answer gives up; a read that may wait, so much later. */

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * A queue of jobs with a visibility time-out, as JetStream's work queues and SQS are. What it does was compared with a
- * real server; docs/ports.md lists where the two differ.
+ * real server; docs/reference/ports.md lists where the two differ.
  *
  * @param <J> what a job is
  */

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 
 /**
  * PostgreSQL, as far as {@link Store} shows it: rows with versions, row locks, READ COMMITTED and SERIALIZABLE,
- * deadlocks, connections that break. What it does was compared with a real server; docs/ports.md lists where the two
+ * deadlocks, connections that break. What it does was compared with a real server; docs/reference/ports.md lists where the two
  * differ.
  */
 public final class SimulatedStore implements Store {

@@ -11,7 +11,7 @@ import java.util.Map;
 
 /**
  * A log with transactions as {@link TransactionalLog} shows it: epochs fence older owners, and values come together
- * with the position of their input. What it does was compared with a real server; docs/ports.md lists where the two
+ * with the position of their input. What it does was compared with a real server; docs/reference/ports.md lists where the two
  * differ.
  */
 public final class SimulatedTransactionalLog implements TransactionalLog {

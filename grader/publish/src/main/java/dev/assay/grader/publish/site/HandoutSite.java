@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  */
 public record HandoutSite(Bundle files, List<String> problems, List<String> withoutHandout) {
     /** Guides beside the labs' handouts, in the order in which the site names them. */
-    private static final List<String> GUIDES = List.of("docs/reading-a-failure.md", "docs/what-you-may-use.md");
+    private static final List<String> GUIDES = List.of("docs/how-to/reading-a-failure.md", "docs/reference/what-you-may-use.md");
 
     /** Copies the lists. */
     public HandoutSite {

@@ -30,7 +30,7 @@ public final class StudentPackage {
     public static final String HOME = ".assay";
 
     private static final String TESTS = "src/test/java/";
-    private static final String WRITING_TESTS = "docs/writing-tests.md";
+    private static final String WRITING_TESTS = "docs/how-to/writing-tests.md";
 
     private static final String WITHOUT_PLAYGROUND = """
             RandomStream random = schedule.stream("input");
@@ -131,7 +131,7 @@ public final class StudentPackage {
     /** What there is to read lies as it does in the checkout, so that its links lead somewhere. */
     private void addPages(Bundle bundle) throws IOException {
         Path checkout = installation.checkout();
-        for (String page : List.of("docs/reading-a-failure.md", "docs/what-you-may-use.md", "docs/explore.md")) {
+        for (String page : List.of("docs/how-to/reading-a-failure.md", "docs/reference/what-you-may-use.md", "docs/how-to/explore.md")) {
             bundle.add(page, Files.readString(checkout.resolve(page)));
         }
         bundle.add(WRITING_TESTS, writingTests(Files.readString(checkout.resolve(WRITING_TESTS)), bundle));

@@ -41,8 +41,8 @@ class HandoutSiteTest {
                 |---|---|
                 | [Clocks](handouts/clocks.md) | time that everybody agrees on |
                 """);
-        write("docs/reading-a-failure.md", "# Reading a failure\n## Steps\nRead.\n");
-        write("docs/what-you-may-use.md", "# What you may use\n");
+        write("docs/how-to/reading-a-failure.md", "# Reading a failure\n## Steps\nRead.\n");
+        write("docs/reference/what-you-may-use.md", "# What you may use\n");
         write("labs/kit/src/main/java/dev/assay/kit/Node.java", """
                 package dev.assay.kit;
                 /** A server. See {@link #tick(long)}. */
@@ -65,7 +65,7 @@ class HandoutSiteTest {
     void links() throws IOException {
         write("handouts/clocks.md", """
                 # Clocks
-                [steps](../docs/reading-a-failure.md#steps), [below](#why),
+                [steps](../docs/how-to/reading-a-failure.md#steps), [below](#why),
                 [kit](../labs/kit/src/main/java/dev/assay/kit),
                 [type](../labs/clocks/src/main/java/dev/assay/labs/clocks/Stamp.java),
                 [paper](https://example.org/a?b#c)
@@ -94,7 +94,7 @@ class HandoutSiteTest {
                 # Clocks
                 [gone](gone.md)
 
-                [no heading](../docs/reading-a-failure.md#stops) and
+                [no heading](../docs/how-to/reading-a-failure.md#stops) and
                 [a script](javascript:alert(1))
                 ![](picture.svg)
                 ![a counter](https://example.org/counter.png)
@@ -104,7 +104,7 @@ class HandoutSiteTest {
         List<String> problems = site().problems();
         assertEquals(
                 List.of("handouts/clocks.md:2: there is no handouts/gone.md in the repository",
-                        "handouts/clocks.md:4: docs/reading-a-failure.md has no heading \"#stops\"; "
+                        "handouts/clocks.md:4: docs/how-to/reading-a-failure.md has no heading \"#stops\"; "
                                 + "it has #steps",
                         "handouts/clocks.md:5: links begin with https:, or lead to a file; "
                                 + "\"javascript:alert(1)\" does neither",
@@ -213,7 +213,7 @@ class HandoutSiteTest {
         Files.writeString(pack.resolve("handouts/drums.md"), """
                 # Drums
                 ![Beats](drum.svg) for [each](../labs/drums/src/main/java/dev/assay/labs/drums/Drum.java).
-                See [steps](../docs/reading-a-failure.md#steps).
+                See [steps](../docs/how-to/reading-a-failure.md#steps).
                 """);
         Files.writeString(pack.resolve("handouts/drum.svg"), "<svg xmlns='http://www.w3.org/2000/svg'/>");
         Path sources = Files.createDirectories(pack.resolve("labs/drums/src/main/java/dev/assay/labs/drums"));
