@@ -1,5 +1,6 @@
 package dev.assay.grader.cli;
 
+import dev.assay.grader.cli.terminal.Terminal;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -18,7 +19,7 @@ import org.apache.commons.io.file.PathUtils;
  * Makes the start-up caches after {@code check} has returned, in a process that repeats the check and outlives this
  * one.
  */
-final class BackgroundPreparation {
+public final class BackgroundPreparation {
     private static final String SETTING = "ASSAY_CACHES";
     private static final String WAIT = "wait";
     private static final Set<ProcessHandle> STARTED = ConcurrentHashMap.newKeySet();
@@ -26,12 +27,12 @@ final class BackgroundPreparation {
     private BackgroundPreparation() {}
 
     /** Whether caches are to be made in the background: by default when a launcher has started this process. */
-    static boolean isWanted() {
+    public static boolean isWanted() {
         return System.getProperty(OwnStart.LAUNCHED) != null && !WAIT.equals(System.getenv(SETTING));
     }
 
     /** Starts the process; it ends at once if another one is preparing the same cache folder. */
-    static void start(Path cache, String labId, Path project) throws IOException {
+    public static void start(Path cache, String labId, Path project) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(OwnStart.FLAGS);

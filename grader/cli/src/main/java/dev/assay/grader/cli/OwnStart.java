@@ -3,6 +3,8 @@ package dev.assay.grader.cli;
 import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.aot.JvmStart;
 import dev.assay.grader.aot.TrainingRun;
+import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.lab.Installation;
 import java.io.BufferedReader;
 import java.io.File;
@@ -22,7 +24,7 @@ import java.util.stream.Stream;
  * The cache for the grader's own starts. The launcher looks for it; the grader makes it, by doing the same once more,
  * after the first grading or check that the launcher has started.
  */
-final class OwnStart {
+public final class OwnStart {
     /** With what the launcher starts the grader, as far as a cache may depend on it. */
     static final List<String> FLAGS =
             List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED");
@@ -40,12 +42,12 @@ final class OwnStart {
      * @param path a folder or .zip that has just been graded or checked
      * @param announce told, in a sentence, when it has to be made
      */
-    static void prepare(Installation installation, String command, String labId, Path path, Consumer<String> announce) {
+    public static void prepare(Installation installation, String command, String labId, Path path, Consumer<String> announce) {
         use(AotCaches.in(installation.cache(), announce), installation, command, labId, path);
     }
 
     /** Whether {@link #prepare} has anything to make for checks. */
-    static boolean isMissing(Installation installation, String labId, Path path) {
+    public static boolean isMissing(Installation installation, String labId, Path path) {
         AotCaches caches = AotCaches.postponedIn(installation.cache(), text -> {});
         use(caches, installation, "check", labId, path);
         return caches.hasMissing();

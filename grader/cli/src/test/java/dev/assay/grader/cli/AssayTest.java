@@ -3,6 +3,7 @@ package dev.assay.grader.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.report.ReportFormat;
 import java.io.ByteArrayOutputStream;

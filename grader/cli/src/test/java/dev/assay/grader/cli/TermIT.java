@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.lab.Installation;
 import java.io.ByteArrayOutputStream;
 import java.io.File;

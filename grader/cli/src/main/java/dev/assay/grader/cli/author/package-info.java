@@ -1,0 +1,2 @@
+/** Commands for lab authors. */
+package dev.assay.grader.cli.author;

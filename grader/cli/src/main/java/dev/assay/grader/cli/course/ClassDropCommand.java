@@ -1,0 +1,58 @@
+package dev.assay.grader.cli.course;
+
+import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.HelpOption;
+import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.course.Action;
+import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.people.Person;
+import dev.assay.grader.intake.PrintableText;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code assay class drop}: a student has left the course. */
+@Command(
+        name = "drop",
+        sortOptions = false,
+        description = {"Leaves a student out of all exports, reports and feedback. Their data stays in the store."},
+        footerHeading = "%nExample:%n",
+        footer = {"  assay class drop ada --reason \"Left the course in week 4.\""})
+final class ClassDropCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    @SuppressWarnings("UnusedVariable") // read by picocli
+    private HelpOption help;
+
+    @Parameters(paramLabel = "STUDENT", description = "The student's id, address or name.")
+    private String student;
+
+    @Mixin
+    private ReasonOption reason;
+
+    @Mixin
+    private StoreOption store;
+
+    ClassDropCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        try (ClassStore grades = store.openExisting()) {
+            Person person = store.person(grades, student, "");
+            if (grades.ledger().isDropped(person.id())) {
+                terminal.out()
+                        .println(PrintableText.line(person.student().label(), Integer.MAX_VALUE)
+                                + " is already dropped");
+                return ExitCode.HOLDS;
+            }
+            long number = grades.history().add(Action.of(Action.Kind.DROP, person.key(), "", reason.text()));
+            ReasonOption.confirm(terminal, number, person.student().label() + " is dropped");
+        }
+        return ExitCode.HOLDS;
+    }
+}

@@ -1,0 +1,281 @@
+package dev.assay.grader.cli.course;
+
+import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.HelpOption;
+import dev.assay.grader.cli.support.OutputFolder;
+import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.Ledger;
+import dev.assay.grader.course.StoredScore;
+import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.gradebook.CanvasColumn;
+import dev.assay.grader.course.gradebook.CourseFile;
+import dev.assay.grader.course.gradebook.FilledWorksheet;
+import dev.assay.grader.course.gradebook.Mark;
+import dev.assay.grader.course.gradebook.MarkTable;
+import dev.assay.grader.course.gradebook.MoodleWorksheet;
+import dev.assay.grader.course.gradebook.Term;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code assay class export}: marks, as other programs read them. */
+@Command(
+        name = "export",
+        sortOptions = false,
+        description = {
+            "Turns the grades in the store into marks, by the rules of your course, and writes them as a table.",
+            "--into fills a file that you downloaded: Canvas's gradebook (every lab, or one with --lab), or Moodle's"
+                    + " offline grading worksheet. Everything else in it stays as it is, and students without a grade"
+                    + " keep what is there."
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {"0:written", "2:a file, a lab or a column is not there, or cannot be used", "4:the result could not be written"},
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  assay class export --format csv > marks.csv",
+            "  assay class export --lab chat --format moodle --policy policy.json --out chat.csv",
+            "  assay class export --into worksheet.csv",
+            "  assay class export --lab chat --into canvas.csv --column \"Chat lab\" --out for-canvas.csv"
+        })
+final class ClassExportCommand implements Callable<Integer> {
+    private static final BigDecimal HUNDRED = new BigDecimal(100);
+    private static final Pattern ADDRESS = Pattern.compile("[\\w.+'%&/=~!#$*?^{|}-]+@[\\w.-]+");
+
+    private final Terminal terminal;
+
+    @Mixin
+    private HelpOption help;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = "--lab",
+            paramLabel = "LAB",
+            description = "Only this lab; needed for the formats moodle and lti.")
+    private String labId;
+
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            defaultValue = "csv",
+            description = "csv, json, moodle or lti (default: ${DEFAULT-VALUE}).")
+    private MarkTable format;
+
+    @Option(
+            names = "--into",
+            paramLabel = "FILE",
+            description = "Your export of the Canvas gradebook, or a Moodle grading worksheet. A worksheet is filled "
+                    + "in place unless --out is given; repeat the option for the worksheets of several labs.")
+    private List<Path> into = List.of();
+
+    @Option(
+            names = "--column",
+            paramLabel = "TITLE",
+            description = "The assignment in it, if it is not called like the lab.")
+    private String column;
+
+    @Option(
+            names = "--out-of",
+            paramLabel = "N",
+            description = "How many points the lab has in Moodle, if not 100. Canvas and LTI know.")
+    private BigDecimal outOf = HUNDRED;
+
+    @Option(
+            names = "--participants",
+            paramLabel = "FILE",
+            description = "A list from Moodle, of its participants or grades: others are left out, since one "
+                    + "address that Moodle does not know ends its import.")
+    private Path participants;
+
+    @Option(
+            names = "--at",
+            paramLabel = "TIME",
+            description = "The time of the export that lti tells, like 2026-10-09T23:59:00Z: the same time gives "
+                    + "the same"
+                    + " bytes (default: now).")
+    private String time;
+
+    @Mixin
+    private MarksOption marks;
+
+    @Mixin
+    private StoreOption store;
+
+    @Option(names = "--out", paramLabel = "FILE", description = "Write there instead of on standard output.")
+    private Path out;
+
+    ClassExportCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        boolean isOfOneLab = into.isEmpty() && (format == MarkTable.MOODLE || format == MarkTable.LTI);
+        if (isOfOneLab && labId == null) {
+            throw usage("--lab is missing: this table has one column of marks");
+        }
+        if (column != null && labId == null) {
+            throw usage("--column names the assignment of one lab; add --lab");
+        }
+        if (into.size() > 1 && (out != null || labId != null)) {
+            throw usage("several worksheets are filled in place, each for its own lab; leave out --out and --lab");
+        }
+        MarkTable.Terms terms = new MarkTable.Terms(time(), outOf(), known());
+        try (ClassStore grades = store.openExisting()) {
+            Term term = marks.term(store, grades);
+            if (labId != null) {
+                MarksOption.requireLab(store, term, labId);
+            }
+            List<String> labs = labId == null ? term.labs() : List.of(labId);
+            term.warnings(labs).forEach(store::say);
+            for (Path file : into) {
+                fill(file, grades.ledger(), term, labs);
+            }
+            if (into.isEmpty()) {
+                List<Mark> all = labId == null ? term.marks() : term.marks(labId);
+                write(format.of(all, terms).getBytes(StandardCharsets.UTF_8));
+                format.notes(all, terms).forEach(store::say);
+            }
+        } catch (UnusableDataException unfit) {
+            throw usage("--into " + unfit.getMessage());
+        }
+        return ExitCode.HOLDS;
+    }
+
+    private Instant time() {
+        try {
+            return time == null ? Instant.now() : OffsetDateTime.parse(time).toInstant();
+        } catch (DateTimeException e) {
+            throw usage("--at is \"%s\"; write a time with its offset, like 2026-10-09T23:59:00Z".formatted(time));
+        }
+    }
+
+    private BigDecimal outOf() {
+        if (outOf.signum() <= 0 || outOf.compareTo(HUNDRED) != 0 && format != MarkTable.MOODLE) {
+            throw usage("--out-of is for --format moodle, and more than 0; other platforms are told that marks are "
+                    + "out of"
+                    + " 100 points, or say themselves how many there are");
+        }
+        return outOf;
+    }
+
+    /** All that looks like an e-mail address in the list, whatever its columns are. */
+    private Set<String> known() throws IOException {
+        if (participants == null) {
+            return Set.of();
+        }
+        if (!Files.isRegularFile(participants)) {
+            throw usage("--participants %s: there is no such file".formatted(participants));
+        }
+        // Addresses are ASCII, and so are the zeros between their letters in UTF-16.
+        String text = new String(Files.readAllBytes(participants), StandardCharsets.ISO_8859_1).replace("\0", "");
+        Set<String> known = ADDRESS.matcher(text).results()
+                .map(one -> one.group().toLowerCase(Locale.ROOT))
+                .collect(Collectors.toSet());
+        if (known.isEmpty()) {
+            throw usage("--participants %s: there is no e-mail address in it".formatted(participants));
+        }
+        return known;
+    }
+
+    private void fill(Path file, Ledger ledger, Term term, List<String> labs) throws IOException, UnusableDataException {
+        if (!Files.isRegularFile(file)) {
+            throw usage("--into %s: there is no such file".formatted(file));
+        }
+        if (labs.isEmpty()) {
+            throw usage("the store has no grades yet; run `assay class grade` first");
+        }
+        if (MoodleWorksheet.isOne(file)) {
+            fillWorksheet(MoodleWorksheet.read(file), ledger, term);
+        } else if (into.size() > 1) {
+            throw usage("--into %s is not a Moodle worksheet; a Canvas gradebook needs a command of its own".formatted(file));
+        } else {
+            write(inCanvas(file, ledger, term, labs));
+        }
+    }
+
+    private void fillWorksheet(MoodleWorksheet worksheet, Ledger ledger, Term term) throws IOException, UnusableDataException {
+        List<String> fitting = FilledWorksheet.labsOf(worksheet, ledger);
+        if (labId == null ? fitting.size() != 1 : !fitting.isEmpty() && !fitting.contains(labId)) {
+            throw usage("--into %s fits %s; name the lab of this worksheet with --lab"
+                    .formatted(worksheet.file(), fitting.isEmpty() ? "no lab" : String.join(", ", fitting)));
+        }
+        FilledWorksheet filled =
+                FilledWorksheet.of(worksheet, term.marks(labId == null ? fitting.getFirst() : labId), ledger.classList());
+        filled.notes().forEach(store::say);
+        if (out == null) {
+            Path file = worksheet.file().toRealPath();
+            new OutputFolder(file.getParent()).write(file.getFileName().toString(), filled.file());
+            terminal.say("wrote " + worksheet.file());
+        }
+        // As for every other export, `> FILE` must not leave an empty file.
+        if (out != null || (into.size() == 1 && !terminal.colour())) {
+            write(filled.file());
+        }
+    }
+
+    private byte[] inCanvas(Path file, Ledger ledger, Term term, List<String> labs) throws IOException, UnusableDataException {
+        Map<String, List<Mark>> columns = new LinkedHashMap<>();
+        for (String lab : labs) {
+            String title = Optional.ofNullable(column)
+                    .or(() -> store.lab(lab).flatMap(CourseFile.LabSettings::column))
+                    .or(() -> ledger.attempts(lab).stream().findFirst().map(one -> one.score().labTitle()))
+                    .orElse(lab);
+            if (columns.put(title, term.marks(lab)) != null) {
+                throw usage("two labs have the column \"%s\"; give each its own in the course file".formatted(title));
+            }
+        }
+        CanvasColumn filled = CanvasColumn.in(
+                file, columns, student -> ledger.classList().withId(student.id()).orElseThrow().identifiers());
+        store.say("filled in \"%s\"".formatted(filled.column()));
+        filled.notes().forEach(store::say);
+        // Canvas has no place for remarks beside marks.
+        columns.values().stream().flatMap(List::stream)
+                .filter(mark -> mark.points().isPresent() && !mark.remark().isEmpty())
+                .forEach(mark -> store.say("%s%s: %s".formatted(
+                        mark.student().id(), labs.size() > 1 ? ", " + mark.labId() : "", mark.remark())));
+        return filled.file();
+    }
+
+    private void write(byte[] table) throws IOException {
+        if (out == null) {
+            terminal.out().write(table);
+            terminal.out().flush();
+        } else {
+            Files.createDirectories(out.toAbsolutePath().getParent());
+            Files.write(out, table);
+            terminal.say("wrote " + out);
+        }
+    }
+
+    private ParameterException usage(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+
+    /** Hundredths of a point as people read them. */
+    static String points(int hundredths) {
+        return StoredScore.points(hundredths);
+    }
+}

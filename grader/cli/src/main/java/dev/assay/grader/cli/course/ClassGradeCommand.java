@@ -1,0 +1,312 @@
+package dev.assay.grader.cli.course;
+
+import dev.assay.grader.Grader;
+import dev.assay.grader.cli.support.CourseChoices;
+import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.HelpOption;
+import dev.assay.grader.cli.support.LabPacks;
+import dev.assay.grader.cli.terminal.ProgressLine;
+import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.course.ClassGrading;
+import dev.assay.grader.course.ClassGrading.Result;
+import dev.assay.grader.course.ClassGrading.Status;
+import dev.assay.grader.course.ClassImport;
+import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.Delivery;
+import dev.assay.grader.course.GradingQueue;
+import dev.assay.grader.course.GradingSettings;
+import dev.assay.grader.course.Handin;
+import dev.assay.grader.course.Ledger;
+import dev.assay.grader.course.Run;
+import dev.assay.grader.course.Student;
+import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.gradebook.CourseFile;
+import dev.assay.grader.course.gradebook.MoodleWorksheet;
+import dev.assay.grader.course.handins.DownloadOptions;
+import dev.assay.grader.course.handins.Handins;
+import dev.assay.grader.course.people.Identifier;
+import dev.assay.grader.intake.Intake;
+import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.Lab;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code assay class grade}: everything that was handed in for a lab. */
+@Command(
+        name = "grade",
+        sortOptions = false,
+        description = {
+            "Grades everything that a class has handed in for a lab, several submissions at once.",
+            "Every grade is stored as soon as it is there: after Ctrl-C or a crash, the same command goes on. What was "
+                    + "graded by the same lab and grader is not graded again."
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:everything has a grade, which may be that it cannot be graded",
+            "1:something was graded again, and not as before; both grades are kept",
+            "2:there is no such lab, its settings differ from those in the store, nothing was submitted there, or a "
+                    + "roster names a path that is not there (all others are graded)",
+            "4:some have no grade because Assay failed; run it again"
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  assay class grade --lab raft-election --submissions handed-in     a folder or .zip a student",
+            "  assay class grade --lab raft-election --submissions download.zip  from a learning platform",
+            "  assay class grade --lab raft-election --submissions moodle.zip --worksheet worksheet.csv",
+            "  assay class grade --lab raft-election --submissions roster.csv    student,path,submitted_at,commit"
+        })
+final class ClassGradeCommand implements Callable<Integer> {
+    private static final int MOST_CHARS = 200;
+    private static final String PREFIX_SETTING = "repository prefix";
+    private static final long MINUTE_MILLIS = 60_000;
+
+    private final Terminal terminal;
+    private final Supplier<Installation> installation;
+
+    @Mixin
+    private HelpOption help;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "A lab's id.")
+    private String labId;
+
+    @Option(
+            names = "--submissions",
+            paramLabel = "PLACE",
+            required = true,
+            description = "A folder with one folder or .zip a student, what Canvas, Moodle, Blackboard, Gradescope, "
+                    + ("Google Forms, GitHub Classroom or Classroom 50 give, or a .csv with the columns"
+                            + " student and path, and if you ")
+                    + "like name, email, submitted_at, commit, group.")
+    private Path submissions;
+
+    @Option(
+            names = "--worksheet",
+            paramLabel = "FILE",
+            description = "Moodle's offline grading worksheet, for people, times, drafts, extensions and groups.")
+    private Path worksheet;
+
+    @Option(
+            names = "--groups",
+            paramLabel = "FILE",
+            description = "A CSV file with the columns student and group. A submission of a member, or under the "
+                    + "group's name, counts for every member. The store keeps the groups.")
+    private Path groups;
+
+    @Option(
+            names = "--time-zone",
+            paramLabel = "PLACE",
+            description = "Time zone for times without an offset, such as Europe/Berlin (default: the course's).")
+    private ZoneId timeZone;
+
+    @Option(
+            names = "--repository-prefix",
+            paramLabel = "TEXT",
+            description = "What precedes the account in the names of git repositories.")
+    private String repositoryPrefix;
+
+    @Option(
+            names = "--max-commits",
+            paramLabel = "N",
+            defaultValue = "100",
+            description = "How many commits of a repository count as attempts: the latest N that change the sources "
+                    + "(default: ${DEFAULT-VALUE}).")
+    private int maxCommits;
+
+    @Mixin
+    private StoreOption store;
+
+    @Mixin
+    private final JobsOption jobs = new JobsOption();
+
+    @Option(
+            names = "--workers",
+            description = "Grade nothing here: wait for `assay worker` processes on the same store, on any machine.")
+    private boolean isForWorkers;
+
+    @Option(names = "--again", description = "Grade again what has a grade, too, and compare the two.")
+    private boolean isAnew;
+
+    @Mixin
+    private final LabPacks packs;
+
+    @Mixin
+    private final CourseChoices course = new CourseChoices();
+
+    @Option(names = "--verbose", description = "Print each submission on standard error.")
+    private boolean verbose;
+
+    ClassGradeCommand(Terminal terminal, Supplier<Installation> installation) {
+        this.terminal = terminal;
+        this.installation = installation;
+        this.packs = new LabPacks(terminal);
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (isForWorkers && isAnew) {
+            throw new ParameterException(
+                    spec.commandLine(), "--again compares grades that are made here; leave out --workers");
+        }
+        if (maxCommits < 1) {
+            throw store.usage("--max-commits must be at least 1");
+        }
+        int atOnce = jobs.count(spec);
+        Installation program = packs.on(installation.get());
+        Lab lab = course.on(program.labFolders().lab(labId), store.course());
+        store.course().filter(file -> !file.labs().isEmpty() && file.lab(labId).isEmpty()).ifPresent(file -> {
+            throw store.usage("%s is not a lab of this course (%s); add it to labs in %s"
+                    .formatted(labId, String.join(", ", file.labs().keySet()), file.file()));
+        });
+        ProgressLine line = new ProgressLine(terminal, verbose);
+        try (ClassStore grades = store.open();
+                Handins handins = Handins.read(submissions, options(grades, lab));
+                Grader grader = new Grader(program, line::announce)) {
+            Ledger before = grades.ledger();
+            Run run = start(grades, lab, handins);
+            List<Handin> all = handins.deliveries().stream().map(Delivery::handin).toList();
+            long start = System.nanoTime();
+            ClassGrading grading = new ClassGrading(lab, grader, grades);
+            ClassGrading.Watcher watcher =
+                    (one, count) -> tell(one, count, all.size(), (System.nanoTime() - start) / 1_000_000, line);
+            if (isForWorkers) {
+                line.announce("graded by `assay worker` processes with this store, and the same Assay, JDK and course "
+                        + "key as here");
+            }
+            List<Result> results = isForWorkers
+                    ? grading.gradeByWorkers(run, all, new GradingQueue(grades, List.of(grading.kind())), watcher)
+                    : grading.grade(run, all, atOnce, isAnew, watcher);
+            line.clear();
+            Run.Outcome outcome = run.finish(handins.isRoster());
+            new RunWarnings(labId, grades.ledger()).of(before, results, outcome).forEach(store::say);
+            return summary(results, outcome.number());
+        } catch (UnusableDataException unfit) {
+            throw new ParameterException(spec.commandLine(), "--submissions " + unfit.getMessage());
+        } finally {
+            line.clear();
+        }
+    }
+
+    /** Checks the settings against the store before a large download is unpacked. */
+    private DownloadOptions options(ClassStore grades, Lab lab) throws IOException {
+        List<String> differences = GradingSettings.of(lab).differences(grades, labId);
+        if (!differences.isEmpty()) {
+            throw store.usage((("the settings for %s have changed: %s. Use the earlier settings, or run `assay"
+                    + " class regrade")
+                            + " --lab %s` with the new ones first")
+                    .formatted(labId, String.join("; ", differences), labId));
+        }
+        if (lab.courseKey().isEmpty() && GradingSettings.isKeyUnknown(grades, labId)) {
+            store.say(labId + " was graded by an earlier release, which did not record the course key. This run has"
+                    + " none; if the earlier one had a key, run `assay class regrade` with it");
+        }
+        Optional<MoodleWorksheet> sheet;
+        try {
+            sheet = worksheet == null ? Optional.empty() : Optional.of(MoodleWorksheet.read(worksheet));
+        } catch (UnusableDataException unfit) {
+            throw store.usage("--worksheet: " + unfit.getMessage());
+        }
+        return new DownloadOptions(
+                labId,
+                zone(grades),
+                new Intake().forPackage(lab.manifest().studentPackage()),
+                sheet,
+                Optional.ofNullable(repositoryPrefix).or(() -> store.lab(labId).flatMap(CourseFile.LabSettings::repositoryPrefix)),
+                grades.history().setting(labId, PREFIX_SETTING),
+                maxCommits,
+                grades.ledger().classList());
+    }
+
+    private Optional<ZoneId> zone(ClassStore grades) {
+        return Optional.ofNullable(timeZone).or(() -> store.zone(grades));
+    }
+
+    /** Records the settings and the groups, and prints what there is to say about the download. */
+    private Run start(ClassStore grades, Lab lab, Handins handins) throws IOException {
+        if (groups != null) {
+            try {
+                new ClassImport(grades).read(groups, labId);
+            } catch (UnusableDataException unfit) {
+                throw store.usage("--groups: " + unfit.getMessage());
+            }
+        }
+        GradingSettings.of(lab).record(grades, labId);
+        handins.repositoryPrefix().ifPresent(prefix -> grades.history().record(labId, PREFIX_SETTING, prefix));
+        if (timeZone != null) {
+            StoreOption.rememberZone(grades, timeZone);
+        }
+        handins.remarks().forEach(store::say);
+        List<Delivery> deliveries = handins.deliveries();
+        if (worksheet != null) {
+            store.say("Moodle's download has only each student's latest attempt; an earlier one counts"
+                    + " only if an earlier download was graded");
+        } else if (deliveries.stream().anyMatch(one -> Identifier.parse(one.handin().student().id()).kind() == Identifier.Kind.MOODLE)) {
+            store.say("Moodle's download has no times, addresses, drafts, extensions or group members;"
+                    + " --worksheet reads them from the offline grading worksheet");
+        }
+        return grades.history().start(labId, ClassImport.source(submissions), zone(grades), handins.facts(), deliveries);
+    }
+
+    private static void tell(Result result, int count, int all, long millis, ProgressLine line) {
+        String student = PrintableText.line(label(result.handin().student()), MOST_CHARS);
+        if (Set.of(Status.MISSING, Status.TROUBLE, Status.DIFFERENT).contains(result.status())) {
+            line.announce("%s: %s".formatted(student, PrintableText.line(result.message(), MOST_CHARS)));
+        }
+        long aMinute = count * MINUTE_MILLIS / Math.max(1, millis);
+        line.show("%d of %d, %d a minute, %d min left: %s".formatted(
+                count, all, aMinute, aMinute == 0 ? 0 : Math.ceilDiv(all - count, aMinute), student));
+    }
+
+    private static String label(Student account) {
+        String id = Identifier.parse(account.id()).value();
+        return account.name().equals(account.id()) ? id : new Student(id, account.name(), "").label();
+    }
+
+    private int summary(List<Result> results, long run) {
+        Map<Status, Integer> counts = new EnumMap<>(Status.class);
+        results.forEach(one -> counts.merge(one.status(), 1, Integer::sum));
+        terminal.out().println("%s: %d submissions".formatted(labId, results.size()));
+        counts.forEach((status, count) -> terminal.out().println("  %5d %s".formatted(count, words(status))));
+        terminal.out().println("`assay class status --lab %s` lists the grades".formatted(labId));
+        if (counts.keySet().equals(Set.of(Status.UNGRADABLE))) {
+            store.say(("no submission could be graded; if %s is the wrong lab, run `assay class withdraw"
+                    + " --run %d`").formatted(labId, run));
+        }
+        if (counts.containsKey(Status.DIFFERENT)) {
+            return ExitCode.DOES_NOT_HOLD;
+        }
+        if (counts.containsKey(Status.TROUBLE)) {
+            return ExitCode.TROUBLE;
+        }
+        return counts.containsKey(Status.MISSING) ? ExitCode.USAGE : ExitCode.HOLDS;
+    }
+
+    private static String words(Status status) {
+        return switch (status) {
+            case GRADED -> "graded";
+            case KNOWN -> "known: graded before, by the same lab and grader";
+            case UNGRADABLE -> "cannot be graded; `assay class status` says why";
+            case MISSING -> "not there: the roster names a path that leads to nothing";
+            case TROUBLE -> "without a grade, since Assay failed; run it again";
+            case DIFFERENT ->
+                "graded again, and not as before: a grade must be the same every time, so please report this";
+        };
+    }
+}

@@ -1,0 +1,74 @@
+package dev.assay.grader.cli.course;
+
+import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.HelpOption;
+import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.course.ClassImport;
+import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.gradebook.SkippedStudents;
+import dev.assay.grader.course.gradebook.Term;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code assay class import}: reads a class list. */
+@Command(
+        name = "import",
+        sortOptions = false,
+        description = {
+            "Imports a class list: an export of Canvas, Moodle, Gradescope, Blackboard or"
+                    + " GitHub Classroom, or a CSV file with any of the columns student, name, email,"
+                    + " github and canvas.",
+            "Lists from several platforms add up. Submissions are matched to the list whether"
+                    + " they are graded before or after the import."
+        },
+        footerHeading = "%nExample:%n",
+        footer = {"  assay class import canvas-gradebook.csv classroom_roster.csv"})
+final class ClassImportCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    @SuppressWarnings("UnusedVariable") // read by picocli
+    private HelpOption help;
+
+    @Parameters(paramLabel = "FILE", arity = "1..*", description = "A class list.")
+    private List<Path> files;
+
+    @Mixin
+    private StoreOption store;
+
+    ClassImportCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        try (ClassStore grades = store.open()) {
+            Set<String> accounts = new HashSet<>();
+            for (Path file : files) {
+                Set<String> own = new ClassImport(grades).read(file, "");
+                terminal.out().println("%s: %d students".formatted(file, own.size()));
+                accounts.addAll(own);
+            }
+            SkippedStudents absent = new SkippedStudents();
+            grades.ledger().people().stream()
+                    .filter(person -> person.isListed()
+                            && person.accounts().stream().noneMatch(one -> accounts.contains(one.key())))
+                    .forEach(person -> absent.add(
+                            "only on an earlier list; `assay class drop` removes a student who has left",
+                            person.student().label()));
+            absent.notes().forEach(store::say);
+            Term.identityWarnings(grades.ledger()).forEach(store::say);
+        } catch (UnusableDataException unfit) {
+            throw store.usage(unfit.getMessage());
+        }
+        return ExitCode.HOLDS;
+    }
+}

@@ -1,0 +1,194 @@
+package dev.assay.grader.cli.course;
+
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
+import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.HelpOption;
+import dev.assay.grader.cli.support.OutputFolder;
+import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.course.gradebook.CourseFile;
+import dev.assay.grader.course.gradebook.Policy;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.TextFile;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code assay class init}: writes a course file. */
+@Command(
+        name = "init",
+        sortOptions = false,
+        description = {
+            "Writes course.json and its JSON Schema. Every class command, worker and similar"
+                    + " then read their settings from it.",
+            "All options may be left out and filled in with an editor; docs/how-to/grade-a-class.md lists the fields."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  assay class init --time-zone Europe/Berlin --lab \"chat=2026-10-23 23:59\" --percent-per-day 10",
+            "  assay class init --policy policy.json"
+        })
+final class ClassInitCommand implements Callable<Integer> {
+    private final Terminal terminal;
+    private final Supplier<Installation> installation;
+
+    @Mixin
+    @SuppressWarnings("UnusedVariable") // read by picocli
+    private HelpOption help;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = "--course",
+            paramLabel = "FILE",
+            defaultValue = CourseFile.NAME,
+            description = "The file to write (default: ${DEFAULT-VALUE}).")
+    private Path target;
+
+    @Option(names = "--title", paramLabel = "TEXT", description = "The name of the course.")
+    private String title;
+
+    @Option(names = "--lab", paramLabel = "LAB[=DUE]", description = "A lab and its deadline; may be repeated.")
+    private List<String> labs = List.of();
+
+    @Option(
+            names = "--time-zone",
+            paramLabel = "ZONE",
+            description = "Time zone for times without an offset, such as Europe/Berlin.")
+    private String zone;
+
+    @Option(names = "--percent-per-day", paramLabel = "N", description = "The penalty for each late day.")
+    private Integer percentPerDay;
+
+    @Option(names = "--policy", paramLabel = "FILE", description = "Copy the rules and deadlines of a policy file.")
+    private Path policy;
+
+    @Option(names = "--class-list", paramLabel = "FILE", description = "An export of the class list; may be repeated.")
+    private List<Path> classLists = List.of();
+
+    @Option(names = "--course-key", paramLabel = "FILE", description = "The file with the course key.")
+    private Path courseKey;
+
+    @Option(
+            names = "--store",
+            paramLabel = "STORE",
+            description = "A file or a PostgreSQL URL without a password (default: class.db).")
+    private String store = "class.db";
+
+    ClassInitCommand(Terminal terminal, Supplier<Installation> installation) {
+        this.terminal = terminal;
+        this.installation = installation;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        Path file = Files.isDirectory(target) ? target.resolve(CourseFile.NAME) : target;
+        if (Files.exists(file)) {
+            throw usage("%s already exists; edit it, or name another file with --course".formatted(file));
+        }
+        if (store.contains("password=")) {
+            throw usage("--store: a course file is not the place for a password; put the URL into ASSAY_STORE");
+        }
+        Path folder = file.toAbsolutePath().normalize().getParent();
+        try {
+            String text = new GsonBuilder()
+                            .setPrettyPrinting()
+                            .serializeNulls()
+                            .disableHtmlEscaping()
+                            .create()
+                            .toJson(json(folder))
+                    + "\n";
+            CourseFile.parse(file, text);
+            OutputFolder out = new OutputFolder(folder);
+            out.write(CourseFile.SCHEMA_FILE, CourseFile.schema());
+            out.write(file.getFileName().toString(), text.getBytes(StandardCharsets.UTF_8));
+        } catch (Policy.Unfit unfit) {
+            throw usage(unfit.getMessage());
+        }
+        terminal.out().println("wrote %s and %s".formatted(file, file.resolveSibling(CourseFile.SCHEMA_FILE)));
+        return ExitCode.HOLDS;
+    }
+
+    private JsonObject json(Path folder) throws IOException, Policy.Unfit {
+        JsonObject json = new JsonObject();
+        json.addProperty("$schema", CourseFile.SCHEMA_FILE);
+        json.addProperty("schema", CourseFile.SCHEMA);
+        json.addProperty("title", title);
+        boolean isNamedFile = spec.commandLine().getParseResult().hasMatchedOption("--store") && !store.contains("://");
+        json.addProperty("store", isNamedFile ? relative(folder, Path.of(store)) : store);
+        json.addProperty("timeZone", zone);
+        json.addProperty("courseKey", courseKey == null ? null : relative(folder, courseKey));
+        json.addProperty("feedback", "standard");
+        JsonArray lists = new JsonArray();
+        classLists.forEach(list -> lists.add(relative(folder, list)));
+        json.add("classList", lists);
+        JsonObject rules = rules();
+        json.add("attempts", rules.has("attempts") ? rules.get("attempts") : new JsonPrimitive("best"));
+        JsonObject late = object(rules, "late");
+        Stream.of("graceMinutes", "freeDays", "percentPerDay")
+                .filter(name -> !late.has(name))
+                .forEach(name -> late.addProperty(name, 0));
+        if (percentPerDay != null) {
+            late.addProperty("percentPerDay", percentPerDay);
+        }
+        json.add("late", late);
+        JsonObject byLab = new JsonObject();
+        object(rules, "due")
+                .entrySet()
+                .forEach(due -> object(byLab, due.getKey()).add("due", due.getValue()));
+        for (String lab : labs) {
+            String[] parts = lab.split("=", 2);
+            installation.get().labFolders().lab(parts[0]);
+            JsonObject settings = object(byLab, parts[0]);
+            if (parts.length > 1 || !settings.has("due")) {
+                settings.addProperty("due", parts.length > 1 ? parts[1] : null);
+            }
+        }
+        json.add("labs", byLab);
+        json.add("students", object(rules, "students"));
+        return json;
+    }
+
+    private JsonObject rules() throws IOException, Policy.Unfit {
+        if (policy == null) {
+            return new JsonObject();
+        }
+        Policy.read(policy);
+        return JsonParser.parseString(TextFile.read(policy).text()).getAsJsonObject();
+    }
+
+    /** A field of an object, which is added if it is missing. */
+    private static JsonObject object(JsonObject parent, String name) {
+        if (!parent.has(name)) {
+            parent.add(name, new JsonObject());
+        }
+        return parent.getAsJsonObject(name);
+    }
+
+    private static String relative(Path folder, Path file) {
+        Path absolute = file.toAbsolutePath().normalize();
+        return (absolute.startsWith(folder) ? folder.relativize(absolute) : absolute)
+                .toString()
+                .replace(File.separatorChar, '/');
+    }
+
+    private ParameterException usage(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+}

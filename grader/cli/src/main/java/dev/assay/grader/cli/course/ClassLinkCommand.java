@@ -1,0 +1,91 @@
+package dev.assay.grader.cli.course;
+
+import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.HelpOption;
+import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.course.Action;
+import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.Fact;
+import dev.assay.grader.course.Student;
+import dev.assay.grader.course.people.ClassList;
+import dev.assay.grader.course.people.Identifier;
+import dev.assay.grader.course.people.Person;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code assay class link}: two ids belong to one student. */
+@Command(
+        name = "link",
+        aliases = "merge",
+        sortOptions = false,
+        description = {
+            "Makes two ids one student, who keeps the id TO and has the submissions of both.",
+            "FROM may be new: an id, an address, canvas:NUMBER or github:ACCOUNT becomes an alias of TO."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  assay class link kv-ada ada",
+            "  assay class merge 417 00417 --reason \"A spreadsheet dropped the zeros.\""
+        })
+final class ClassLinkCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    @SuppressWarnings("UnusedVariable") // read by picocli
+    private HelpOption help;
+
+    @Parameters(index = "0", paramLabel = "FROM", description = "The unmatched or second id.")
+    private String from;
+
+    @Parameters(index = "1", paramLabel = "TO", description = "The student.")
+    private String to;
+
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Why; `assay class history` shows it.")
+    private String reason = "Both ids belong to the same student.";
+
+    @Mixin
+    private StoreOption store;
+
+    ClassLinkCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        try (ClassStore grades = store.openExisting()) {
+            ClassList people = grades.ledger().classList();
+            // A new platform account is accepted in either position.
+            boolean isSwapped = people.find(to, "").isEmpty()
+                    && !Identifier.parse(to).value().equals(to);
+            String alias = isSwapped ? to : from;
+            Person target = store.person(grades, isSwapped ? from : to, "");
+            String key = alias;
+            if (people.find(alias, "").isEmpty()) {
+                store.say("%s is not in the store yet, so it becomes an alias".formatted(alias));
+                grades.history()
+                        .start("", "link", Optional.empty(), Fact.of(Student.of(alias)), List.of())
+                        .finish(false);
+            } else {
+                key = StoreOption.account(store.person(grades, alias, ""), alias);
+            }
+            String targetKey = StoreOption.account(target, isSwapped ? from : to);
+            if (key.equals(targetKey)) {
+                throw store.usage("%s and %s already name the same account".formatted(from, to));
+            }
+            long number = grades.history().add(Action.of(Action.Kind.MERGE, key, targetKey, reason));
+            Person merged = grades.ledger().classList().owner(key).orElseThrow();
+            ReasonOption.confirm(
+                    terminal,
+                    number,
+                    "%s and %s are the student %s"
+                            .formatted(from, to, merged.student().label()));
+        }
+        return ExitCode.HOLDS;
+    }
+}

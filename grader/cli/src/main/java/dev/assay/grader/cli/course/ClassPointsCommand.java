@@ -1,0 +1,71 @@
+package dev.assay.grader.cli.course;
+
+import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.HelpOption;
+import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.course.Action;
+import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.gradebook.PointsFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code assay class points}: manual points for a rubric. */
+@Command(
+        name = "points",
+        sortOptions = false,
+        description = {
+            "Adds manual points, such as for a report or an oral exam, from a CSV file with"
+                    + " the columns student, item, points and reason. Students see the item and the"
+                    + " reason.",
+            "The student may be a group's name. A later row for the same student and item"
+                    + " replaces the earlier one. The points are added after the late penalty."
+        },
+        footerHeading = "%nExample:%n",
+        footer = {"  assay class points reports.csv --lab chat"})
+final class ClassPointsCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    @SuppressWarnings("UnusedVariable") // read by picocli
+    private HelpOption help;
+
+    @Parameters(paramLabel = "FILE", description = "The table.")
+    private Path file;
+
+    @Option(names = "--lab", paramLabel = "LAB", description = "The lab, unless the table has a column lab.")
+    private String labId = "";
+
+    @Mixin
+    private StoreOption store;
+
+    ClassPointsCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        if (!Files.isRegularFile(file)) {
+            throw store.usage("there is no file " + file);
+        }
+        try (ClassStore grades = store.openExisting()) {
+            Set<String> labs = new TreeSet<>(grades.ledger().labs());
+            store.course().ifPresent(course -> labs.addAll(course.labs().keySet()));
+            List<Action> changes = PointsFile.read(file, labId, labs, grades.ledger());
+            changes.forEach(grades.history()::add);
+            terminal.out().println("%s: %d entries are new or changed".formatted(file, changes.size()));
+        } catch (UnusableDataException unfit) {
+            throw store.usage(unfit.getMessage());
+        }
+        return ExitCode.HOLDS;
+    }
+}

@@ -1,0 +1,134 @@
+package dev.assay.grader.cli.course;
+
+import dev.assay.grader.Grader;
+import dev.assay.grader.cli.support.CourseChoices;
+import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.HelpOption;
+import dev.assay.grader.cli.support.LabPacks;
+import dev.assay.grader.cli.terminal.ProgressLine;
+import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.course.ClassGrading.Status;
+import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.GradingSettings;
+import dev.assay.grader.course.Regrading;
+import dev.assay.grader.course.Regrading.Change;
+import dev.assay.grader.course.StoredScore;
+import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.Lab;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code assay class regrade}: what a newer lab or grader makes of the grades. */
+@Command(
+        name = "regrade",
+        sortOptions = false,
+        description = {
+            "Grades again what was graded by an older lab, grader or Java, from the sources in the store, and lists"
+                    + " what has changed: a student a line, with the tests.",
+            "From then on the new grades count. The old ones stay in the store."
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:no grade has changed",
+            "1:some have",
+            "2:there is no such lab or store",
+            "4:some were not graded again, and their old grades count; run it again"
+        })
+final class ClassRegradeCommand implements Callable<Integer> {
+    private static final int MOST_CHARS = 60;
+    private static final int MOST_WORDS = 200;
+
+    private final Terminal terminal;
+    private final Supplier<Installation> installation;
+
+    @Mixin
+    private HelpOption help;
+
+    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "A lab's id.")
+    private String labId;
+
+    @Mixin
+    private StoreOption store;
+
+    @Mixin
+    private final LabPacks packs;
+
+    @Mixin
+    private final CourseChoices course = new CourseChoices();
+
+    @Option(names = "--verbose", description = "Print each submission on standard error.")
+    private boolean verbose;
+
+    ClassRegradeCommand(Terminal terminal, Supplier<Installation> installation) {
+        this.terminal = terminal;
+        this.installation = installation;
+        this.packs = new LabPacks(terminal);
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        Installation program = packs.on(installation.get());
+        Lab lab = course.on(program.labFolders().lab(labId), store.course());
+        ProgressLine line = new ProgressLine(terminal, verbose);
+        try (ClassStore grades = store.openExisting();
+                Grader grader = new Grader(program, line::announce)) {
+            GradingSettings settings = GradingSettings.of(lab);
+            settings.differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
+            AtomicInteger troubles = new AtomicInteger();
+            List<Change> changes = new Regrading(lab, grader, grades).run(
+                    Runtime.getRuntime().availableProcessors(), (result, count) -> {
+                        String student = PrintableText.line(result.handin().student().id(), MOST_CHARS);
+                        if (result.status() == Status.TROUBLE) {
+                            troubles.incrementAndGet();
+                            line.announce("%s: %s".formatted(student, PrintableText.line(result.message(), MOST_WORDS)));
+                        }
+                        line.show("%d graded again: %s".formatted(count, student));
+                    });
+            line.clear();
+            settings.record(grades, labId);
+            changes.forEach(change -> terminal.out().println(words(change)));
+            terminal.out().println("%s: %d grades have changed".formatted(labId, changes.size()));
+            if (troubles.get() > 0) {
+                terminal.out().println("  %5d without a new grade, since Assay failed; run it again".formatted(
+                        troubles.get()));
+                return ExitCode.TROUBLE;
+            }
+            return changes.isEmpty() ? ExitCode.HOLDS : ExitCode.DOES_NOT_HOLD;
+        } finally {
+            line.clear();
+        }
+    }
+
+    private static String words(Change change) {
+        return "%s: %s -> %s, because of %s%s".formatted(
+                PrintableText.line(change.student().id(), MOST_CHARS),
+                ClassExportCommand.points(change.before().score()),
+                ClassExportCommand.points(change.after().score()),
+                change.cause(),
+                tests(change));
+    }
+
+    private static String tests(Change change) {
+        List<String> changed = new ArrayList<>();
+        for (StoredScore.Test old : change.before().tests()) {
+            String now = change.after().test(old.id()).map(StoredScore.Test::status).orElse("gone");
+            if (!now.equals(old.status())) {
+                changed.add("%s %s -> %s".formatted(old.id(), old.status(), now));
+            }
+        }
+        for (StoredScore.Test now : change.after().tests()) {
+            if (change.before().test(now.id()).isEmpty()) {
+                changed.add("%s new, %s".formatted(now.id(), now.status()));
+            }
+        }
+        return changed.isEmpty() ? ": tests weigh otherwise" : ": " + String.join(", ", changed);
+    }
+}

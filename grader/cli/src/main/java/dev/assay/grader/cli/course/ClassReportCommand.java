@@ -1,0 +1,98 @@
+package dev.assay.grader.cli.course;
+
+import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.HelpOption;
+import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.course.Attempt;
+import dev.assay.grader.course.ClassReport;
+import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.CoursePage;
+import dev.assay.grader.course.gradebook.CourseFile;
+import dev.assay.grader.course.gradebook.Mark;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.verify.KillMatrix;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code assay class report}: how the class has done, on one page. */
+@Command(
+        name = "report",
+        sortOptions = false,
+        description = {
+            "Writes one HTML page about a lab: the spread of points, what each test has cost, mistakes that were made "
+                    + "together, who has handed in nothing.",
+            "Without --lab it writes the course page: students by labs, totals, lateness and what needs attention.",
+            "It is for instructors: it tells which hidden tests failed by which rules."
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {"0:written", "2:there is no such store, or nothing in it for this lab"})
+final class ClassReportCommand implements Callable<Integer> {
+    private final Terminal terminal;
+    private final Supplier<Installation> installation;
+
+    @Mixin
+    private HelpOption help;
+
+    @Option(names = "--lab", paramLabel = "LAB", description = "A lab's id (default: the whole course).")
+    private String labId;
+
+    @Mixin
+    private MarksOption marks;
+
+    @Mixin
+    private StoreOption store;
+
+    @Option(names = "--anonymous", description = "Numbers in place of names.")
+    private boolean isAnonymous;
+
+    @Option(
+            names = "--out",
+            paramLabel = "FILE",
+            defaultValue = "class.html",
+            description = "Where the page goes (default: ${DEFAULT-VALUE}).")
+    private Path out;
+
+    ClassReportCommand(Terminal terminal, Supplier<Installation> installation) {
+        this.terminal = terminal;
+        this.installation = installation;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        try (ClassStore grades = store.openExisting()) {
+            String page = labId != null
+                    ? labPage(grades)
+                    : CoursePage.html(
+                            store.course().flatMap(CourseFile::title).orElse("The course"),
+                            marks.term(store, grades),
+                            isAnonymous);
+            Files.createDirectories(out.toAbsolutePath().getParent());
+            Files.writeString(out, page);
+            terminal.say("wrote " + out);
+        }
+        return ExitCode.HOLDS;
+    }
+
+    private String labPage(ClassStore grades) throws IOException {
+        List<Mark> all = marks.of(store, grades, labId);
+        List<Attempt> attempts = grades.ledger().attempts(labId);
+        String title = attempts.isEmpty() ? labId : attempts.getFirst().score().labTitle();
+        return new ClassReport(title, attempts, all, matrix(), grades.similarity(labId), isAnonymous).html();
+    }
+
+    /** Where somebody has written down which test catches which known mistake. */
+    private Optional<KillMatrix> matrix() throws IOException {
+        Optional<Path> table = installation.get().sources(labId).map(checkout -> KillMatrix.file(checkout, labId));
+        return table.isPresent() && Files.isRegularFile(table.get())
+                ? KillMatrix.read(Files.readString(table.get()))
+                : Optional.empty();
+    }
+}

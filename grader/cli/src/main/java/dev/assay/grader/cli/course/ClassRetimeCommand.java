@@ -1,0 +1,72 @@
+package dev.assay.grader.cli.course;
+
+import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.HelpOption;
+import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.course.Action;
+import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.Fact;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code assay class retime}: fixes the time of a submission. */
+@Command(
+        name = "retime",
+        sortOptions = false,
+        description = {"Gives a submission another time. The new time stays when the same download is graded again."},
+        footerHeading = "%nExample:%n",
+        footer = {"  assay class retime ada --lab chat --to \"2026-10-09 23:40\" --reason \"Sent by e-mail.\""})
+final class ClassRetimeCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    @SuppressWarnings("UnusedVariable") // read by picocli
+    private HelpOption help;
+
+    @Parameters(paramLabel = "STUDENT", description = "The student's id, address or name.")
+    private String student;
+
+    @Mixin
+    private SubmissionOption submission;
+
+    @Option(
+            names = "--to",
+            paramLabel = "TIME",
+            required = true,
+            description = "The right time, in the course's time zone unless it has an offset.")
+    private String time;
+
+    @Mixin
+    private ReasonOption reason;
+
+    @Mixin
+    private StoreOption store;
+
+    ClassRetimeCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        try (ClassStore grades = store.openExisting()) {
+            Instant right = SubmissionOption.parseTime(store, grades, "--to", time);
+            for (SubmissionOption.Selected one : submission.select(store, grades, student, false)) {
+                if (grades.ledger()
+                        .fact(one.labId(), one.person(), Fact.Kind.LOCAL_CLOCK)
+                        .isPresent()) {
+                    throw store.usage(
+                            "the times of %s have no time zone; first grade the download again with --time-zone"
+                                    .formatted(one.labId()));
+                }
+                long number = grades.history().add(one.action(Action.Kind.RETIME, right.toString(), reason.text()));
+                ReasonOption.confirm(terminal, number, one.describe() + " now has the time " + right);
+            }
+        }
+        return ExitCode.HOLDS;
+    }
+}

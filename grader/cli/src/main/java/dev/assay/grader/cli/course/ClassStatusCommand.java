@@ -1,0 +1,191 @@
+package dev.assay.grader.cli.course;
+
+import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.HelpOption;
+import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.course.Attempt;
+import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.Ledger;
+import dev.assay.grader.course.StoredScore;
+import dev.assay.grader.course.Student;
+import dev.assay.grader.course.Submission;
+import dev.assay.grader.course.gradebook.Mark;
+import dev.assay.grader.course.gradebook.Term;
+import dev.assay.grader.intake.PrintableText;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code assay class status}: who has which grade. */
+@Command(
+        name = "status",
+        sortOptions = false,
+        description = {
+            "Without --lab, shows the term: students by labs, totals, free days left, and what needs attention. "
+                    + "Without a course file, the submissions of every lab follow.",
+            "With --lab, lists each submission with its score, time and digest, and the final grade."
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {"0:listed", "2:there is no such store"})
+final class ClassStatusCommand implements Callable<Integer> {
+    private static final int MOST_CHARS = 90;
+    private static final int DETAIL_INDENT = 37;
+
+    private final Terminal terminal;
+    private final StringBuilder text = new StringBuilder();
+
+    @Mixin
+    private HelpOption help;
+
+    @Option(names = "--lab", paramLabel = "LAB", description = "Only this lab.")
+    private String labId;
+
+    @Mixin
+    private MarksOption marks;
+
+    @Mixin
+    private StoreOption store;
+
+    ClassStatusCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        try (ClassStore grades = store.openExisting()) {
+            Term term = marks.term(store, grades);
+            ZoneId zone = store.zone(grades).orElse(ZoneOffset.UTC);
+            if (labId != null) {
+                list(grades.ledger(), term, labId, zone);
+            } else {
+                overview(term);
+                if (store.course().isEmpty()) {
+                    for (String lab : grades.ledger().labs()) {
+                        text.append(System.lineSeparator());
+                        list(grades.ledger(), term, lab, zone);
+                    }
+                }
+            }
+            terminal.out().print(text);
+            if (labId != null) {
+                term.warnings(List.of(labId)).forEach(store::say);
+            }
+        }
+        return ExitCode.HOLDS;
+    }
+
+    private void line(String line) {
+        text.append(line.stripTrailing()).append(System.lineSeparator());
+    }
+
+    private void overview(Term term) {
+        List<List<String>> table = new ArrayList<>();
+        table.add(Stream.of(List.of("student"), term.labs(), List.of("total", "days late", "free days left"))
+                .flatMap(List::stream)
+                .toList());
+        for (Term.Row row : term.rows()) {
+            List<String> cells = new ArrayList<>(List.of(person(row.student())));
+            row.marks().forEach(mark -> cells.add(Term.cell(mark)));
+            cells.add(StoredScore.points(row.total()) + " / " + StoredScore.points(row.possible()));
+            cells.add(Integer.toString(row.daysLate()));
+            cells.add(Integer.toString(row.freeDaysLeft()));
+            table.add(cells);
+        }
+        int[] widths = new int[table.getFirst().size()];
+        table.forEach(cells -> Arrays.setAll(widths, i -> Math.max(widths[i], cells.get(i).length())));
+        for (List<String> cells : table) {
+            StringBuilder row = new StringBuilder();
+            for (int i = 0; i < widths.length; i++) {
+                String padding = " ".repeat(widths[i] - cells.get(i).length());
+                row.append(i == 0 ? cells.get(i) + padding : "  " + padding + cells.get(i));
+            }
+            line(row.toString());
+        }
+        List<String> attention = term.attention();
+        if (!attention.isEmpty()) {
+            line("");
+            line("Needs attention:");
+            attention.forEach(one -> line("  " + PrintableText.line(one, Integer.MAX_VALUE)));
+        }
+    }
+
+    private void list(Ledger ledger, Term term, String lab, ZoneId zone) {
+        Map<String, List<Attempt>> attempts =
+                ledger.attempts(lab).stream().collect(Collectors.groupingBy(attempt -> attempt.student().id()));
+        Map<String, Mark> finals = term.marks(lab).stream().collect(Collectors.toMap(mark -> mark.student().id(), mark -> mark));
+        Set<String> waiting = ledger.waiting(lab);
+        List<Student> students = ledger.students();
+        List<Student> missing = students.stream()
+                .filter(student -> !attempts.containsKey(student.id()) && !waiting.contains(student.id()))
+                .toList();
+        line("%s: %d submissions, %d students without one%s".formatted(
+                lab, ledger.attempts(lab).size(), missing.size(),
+                waiting.isEmpty() ? "" : ", %d students whose submission is not graded yet".formatted(waiting.size())));
+        for (Student student : students) {
+            List<Attempt> own = attempts.getOrDefault(student.id(), List.of());
+            own.forEach(attempt -> list(attempt, finals.get(student.id()), zone));
+            if (!own.isEmpty()) {
+                remark(finals.get(student.id()));
+            }
+        }
+        students.stream()
+                .filter(student -> waiting.contains(student.id()))
+                .forEach(student -> line("  %-24s          not graded yet".formatted(person(student))));
+        for (Student student : missing) {
+            line("  %-24s          nothing".formatted(person(student)));
+            Optional.ofNullable(finals.get(student.id())).ifPresent(this::remark);
+        }
+    }
+
+    private void list(Attempt attempt, Mark mark, ZoneId zone) {
+        boolean counts = mark.attempt().equals(Optional.of(attempt));
+        line("  %-24s %8s  %s%s%s%s".formatted(
+                person(attempt.student()),
+                attempt.hasPoints() ? StoredScore.points(attempt.points()) : "-",
+                attempt.score().isGraded() ? "" : shown(attempt.score().problem().orElse("cannot be graded")) + "  ",
+                attempt.submittedAt().map(time -> time(time, zone) + "  ").orElse(""),
+                Submission.abbreviate(attempt.submission()),
+                counts ? "  final grade " + StoredScore.points(mark.points().orElseThrow()) : ""));
+        if (!counts) {
+            attempt.corrections().forEach(one -> detail(one.sentence(attempt.score())));
+        }
+    }
+
+    private void remark(Mark mark) {
+        if (mark.daysLate() > 0 || mark.isExcused() || !mark.notes().isEmpty() || !mark.corrections().isEmpty()) {
+            detail(mark.remark());
+        }
+    }
+
+    private void detail(String sentence) {
+        line(" ".repeat(DETAIL_INDENT) + PrintableText.line(sentence, Integer.MAX_VALUE));
+    }
+
+    /** A time with the offset of a zone. */
+    static String time(Instant time, ZoneId zone) {
+        return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(time.atZone(zone));
+    }
+
+    /** Numbers of platforms say little to people. */
+    private static String person(Student student) {
+        return shown(student.label());
+    }
+
+    private static String shown(String text) {
+        return PrintableText.line(text, MOST_CHARS);
+    }
+}

@@ -1,0 +1,106 @@
+package dev.assay.grader.cli.course;
+
+import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.HelpOption;
+import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.course.Action;
+import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.History;
+import dev.assay.grader.course.Ledger;
+import java.io.IOException;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code assay class withdraw}: a submission or a whole run no longer counts. */
+@Command(
+        name = "withdraw",
+        sortOptions = false,
+        description = {
+            "Withdraws a submission, or everything that a run has read. Nothing is deleted.",
+            "A withdrawn submission stays withdrawn when the same download is graded again."
+                    + " The submissions of a withdrawn run count again if another run reads them."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  assay class withdraw ada --lab chat --reason \"Uploaded for the wrong lab.\"",
+            "  assay class withdraw --run last --reason \"Graded with the wrong --lab.\""
+        })
+final class ClassWithdrawCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    @SuppressWarnings("UnusedVariable") // read by picocli
+    private HelpOption help;
+
+    @Parameters(paramLabel = "STUDENT", arity = "0..1", description = "The student's id, address or name.")
+    private String student;
+
+    @Mixin
+    private SubmissionOption submission;
+
+    @Option(names = "--all", description = "All of the student's submissions for the lab.")
+    private boolean isEvery;
+
+    @Option(names = "--run", paramLabel = "N", description = "A run's number in `assay class history`, or last.")
+    private String run;
+
+    @Mixin
+    private ReasonOption reason;
+
+    @Mixin
+    private StoreOption store;
+
+    ClassWithdrawCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        if ((student == null) == (run == null)) {
+            throw store.usage("name either a STUDENT with --lab, or a run with --run");
+        }
+        try (ClassStore grades = store.openExisting()) {
+            if (run != null) {
+                withdrawRun(grades);
+                return ExitCode.HOLDS;
+            }
+            for (SubmissionOption.Selected one : submission.select(store, grades, student, isEvery)) {
+                long number = grades.history().add(one.action(Action.Kind.WITHDRAW, "", reason.text()));
+                ReasonOption.confirm(terminal, number, one.describe() + " is withdrawn");
+            }
+        }
+        return ExitCode.HOLDS;
+    }
+
+    private void withdrawRun(ClassStore grades) {
+        Set<Long> withdrawn = grades.history().withdrawnRuns();
+        History.RunSummary meant = grades.history().runs().reversed().stream()
+                .filter(one -> !withdrawn.contains(one.number()))
+                .filter(one -> submission.lab().map(one.labId()::equals).orElse(true))
+                .filter(one -> run.equals(Long.toString(one.number()))
+                        || (run.equals("last") && (one.submissions() > 0 || !one.isFinished())))
+                .findFirst()
+                .orElseThrow(() ->
+                        store.usage("--run %s: there is no such run that still counts; `assay class history` lists them"
+                                .formatted(run)));
+        long before = counted(grades, meant.labId());
+        long number = grades.withdrawRun(meant.number(), reason.text());
+        ReasonOption.confirm(terminal, number, ClassHistoryCommand.describe(meant) + " is withdrawn");
+        if (!meant.labId().isEmpty()) {
+            terminal.out()
+                    .println("%s: %d submissions counted before, and %d from other runs count now"
+                            .formatted(meant.labId(), before, counted(grades, meant.labId())));
+        }
+    }
+
+    private static long counted(ClassStore grades, String labId) {
+        Ledger ledger = grades.ledger();
+        return ledger.people().stream()
+                .mapToLong(person -> ledger.counted(labId, person.id()).size())
+                .sum();
+    }
+}

@@ -1,0 +1,142 @@
+package dev.assay.grader.cli.course;
+
+import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.HelpOption;
+import dev.assay.grader.cli.support.LabPacks;
+import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.course.Attempt;
+import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.JPlag;
+import dev.assay.grader.course.Similarity;
+import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.lab.Installation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code assay similar}: whose submissions look alike. */
+@Command(
+        name = "similar",
+        sortOptions = false,
+        description = {
+            "Compares the latest submissions for a lab, each with each, and says which look alike. `assay class report` "
+                    + "shows it from then on.",
+            "JPlag does the comparing. It is a program of its own: get the jar with dependencies from "
+                    + "https://github.com/jplag/JPlag/releases (6.0 or newer). It gets numbers in place of names."
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {"0:compared", "2:there is no such lab, store or jar, or too few submissions", "4:JPlag fails"},
+        footerHeading = "%nExample:%n",
+        footer = "  assay similar raft-election --jplag jplag.jar")
+public final class SimilarCommand implements Callable<Integer> {
+    private static final int MOST_CHARS = 60;
+    private static final int SHOWN = 10;
+
+    private final Terminal terminal;
+    private final Supplier<Installation> installation;
+
+    @Mixin
+    private HelpOption help;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(paramLabel = "LAB", description = "A lab's id.")
+    private String labId;
+
+    @Mixin
+    private StoreOption store;
+
+    @Option(names = "--jplag", paramLabel = "FILE", required = true, description = "JPlag's jar with dependencies.")
+    private Path jar;
+
+    @Option(
+            names = "--out",
+            paramLabel = "FILE",
+            defaultValue = "similar",
+            description = "Where JPlag's own report goes, which shows code side by side; its extension is added "
+                    + "(default: ${DEFAULT-VALUE}).")
+    private Path out;
+
+    @Mixin
+    private final LabPacks packs;
+
+    public SimilarCommand(Terminal terminal, Supplier<Installation> installation) {
+        this.terminal = terminal;
+        this.installation = installation;
+        this.packs = new LabPacks(terminal);
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        Installation program = packs.on(installation.get());
+        program.labFolders().lab(labId);
+        if (!Files.isRegularFile(jar)) {
+            throw usage("there is no %s; https://github.com/jplag/JPlag/releases has it".formatted(jar));
+        }
+        Path skeleton = program.checkout(labId).resolve("skeletons").resolve(labId).resolve("src/main/java");
+        try (ClassStore grades = store.openExisting()) {
+            TreeMap<String, SubmittedSources> latest = new TreeMap<>();
+            for (Attempt attempt : grades.attempts(labId)) {
+                grades.submission(attempt.submission())
+                        .ifPresent(submission -> latest.put(attempt.student().id(), submission));
+            }
+            if (latest.size() < 2) {
+                throw usage("the store has sources of %d students for %s, and a comparison takes two".formatted(
+                        latest.size(), labId));
+            }
+            terminal.say("comparing %d submissions".formatted(latest.size()));
+            Files.createDirectories(out.toAbsolutePath().getParent());
+            Similarity similarity = new JPlag(jar).compare(latest, skeleton, out.toAbsolutePath());
+            grades.note(labId, similarity);
+            tell(similarity, latest.size());
+            sameSources(latest).forEach(group -> terminal.out().println("  same   " + shown(group)));
+        }
+        return ExitCode.HOLDS;
+    }
+
+    private void tell(Similarity similarity, int all) {
+        terminal.out().println("%s: %d submissions, %d compared".formatted(
+                labId, all, all - similarity.notCompared().size()));
+        similarity.pairs().stream().limit(SHOWN).forEach(pair -> terminal.out().println("  %3d %%  %s".formatted(
+                pair.percent(), shown(List.of(pair.one(), pair.other())))));
+        similarity.groups().forEach(group -> terminal.out().println("  group  " + shown(group)));
+        if (!similarity.notCompared().isEmpty()) {
+            terminal.out().println("  too small, or no Java: " + shown(similarity.notCompared()));
+        }
+    }
+
+    /** Who has handed in the same sources to the byte, the skeleton too: JPlag leaves out what is too small. */
+    private static List<List<String>> sameSources(SortedMap<String, SubmittedSources> latest) {
+        return latest.entrySet().stream()
+                .collect(Collectors.groupingBy(
+                        one -> one.getValue().digest(), TreeMap::new,
+                        Collectors.mapping(Map.Entry::getKey, Collectors.toList())))
+                .values().stream()
+                .filter(group -> group.size() > 1)
+                .toList();
+    }
+
+    private static String shown(List<String> students) {
+        return students.stream().map(id -> PrintableText.line(id, MOST_CHARS)).collect(Collectors.joining(", "));
+    }
+
+    private ParameterException usage(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+}

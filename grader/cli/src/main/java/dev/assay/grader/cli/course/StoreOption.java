@@ -1,0 +1,205 @@
+package dev.assay.grader.cli.course;
+
+import dev.assay.grader.course.ClassImport;
+import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.gradebook.CourseFile;
+import dev.assay.grader.course.gradebook.Policy;
+import dev.assay.grader.course.people.Account;
+import dev.assay.grader.course.people.ClassList;
+import dev.assay.grader.course.people.Identifier;
+import dev.assay.grader.course.people.Person;
+import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.lab.NearName;
+import dev.assay.grader.report.WorkflowCommands;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/**
+ * The course file and the store, which every command about a class needs. An option wins over an environment variable,
+ * and that wins over the course file.
+ */
+final class StoreOption {
+    private static final String VARIABLE = "ASSAY_STORE";
+    private static final String DEFAULT = "class.db";
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    @Option(
+            names = "--course",
+            paramLabel = "FILE",
+            description = "The course file, or its folder (default: course.json in the working directory, if"
+                    + " it exists).")
+    private Path courseFile;
+
+    @Option(
+            names = "--store",
+            paramLabel = "STORE",
+            // Not shown as it is: there may be a password in it.
+            description = "Where grades are kept: a file, or postgresql://HOST/DATABASE?user=...&password=... "
+                    + "(default: the environment variable ASSAY_STORE, the course file's store, or class.db).")
+    private String place;
+
+    private CourseFile course;
+
+    /**
+     * The course file; empty if there is none.
+     *
+     * @throws ParameterException if it cannot be used
+     */
+    Optional<CourseFile> course() {
+        Path file = courseFile == null
+                ? Path.of(CourseFile.NAME)
+                : Files.isDirectory(courseFile) ? courseFile.resolve(CourseFile.NAME) : courseFile;
+        if (course == null && (courseFile != null || Files.exists(file))) {
+            try {
+                course = CourseFile.read(file);
+            } catch (Policy.Unfit unfit) {
+                throw usage(unfit.getMessage());
+            }
+        }
+        return Optional.ofNullable(course);
+    }
+
+    /** The course file's settings for a lab; empty if there are none. */
+    Optional<CourseFile.LabSettings> lab(String labId) {
+        return course().flatMap(file -> file.lab(labId));
+    }
+
+    /** The course's time zone, or the last one that a command was given. */
+    Optional<ZoneId> zone(ClassStore store) {
+        return course().flatMap(CourseFile::zone).or(() -> store.history().setting("", "time zone").map(ZoneId::of));
+    }
+
+    /** Keeps a time zone for later commands. */
+    static void rememberZone(ClassStore store, ZoneId zone) {
+        store.history().record("", "time zone", zone.getId());
+    }
+
+    private String place() {
+        Optional<String> ofCourse = course().flatMap(CourseFile::store);
+        Optional<String> ofEnvironment = Optional.ofNullable(System.getenv(VARIABLE)).filter(text -> !text.isBlank());
+        if (place == null && ofEnvironment.isPresent() && ofCourse.isPresent() && !ofCourse.equals(ofEnvironment)) {
+            say("the store is the one that %s names, not the course file's".formatted(VARIABLE));
+        }
+        return Optional.ofNullable(place)
+                .or(() -> ofEnvironment)
+                .or(() -> ofCourse)
+                .orElseGet(() -> course().map(file -> file.file().resolveSibling(DEFAULT).toString()).orElse(DEFAULT));
+    }
+
+    /** Opens the store for a worker, which needs no class list; makes it where there is none. */
+    ClassStore openForWorker() {
+        return connect(place());
+    }
+
+    /** Opens the store, makes it where there is none, and imports the course's lists if they have changed. */
+    ClassStore open() throws IOException {
+        return withLists(connect(place()));
+    }
+
+    /**
+     * The same for a store that has something in it already, or will have once the course's class list is imported.
+     *
+     * @throws ParameterException if there is no such file
+     */
+    ClassStore openExisting() throws IOException {
+        String where = place();
+        boolean hasList = place == null && course().filter(file -> !file.classLists().isEmpty()).isPresent();
+        if (!hasList && !where.contains(":") && !Files.exists(Path.of(where))) {
+            throw usage("there is no store %s; `assay class grade` makes it, and --store names another".formatted(where));
+        }
+        return withLists(connect(where));
+    }
+
+    private ClassStore connect(String where) {
+        ClassStore store = ClassStore.open(where);
+        store.networkFileSystem()
+                .ifPresent(type -> say(
+                        ("the store is on a network file system (%s), where SQLite can be corrupted if two"
+                                + " machines use it; prefer a local disk or PostgreSQL")
+                                .formatted(type)));
+        return store;
+    }
+
+    private ClassStore withLists(ClassStore store) throws IOException {
+        boolean isReady = false;
+        try {
+            if (course().isPresent()) {
+                for (Path list : course.classLists()) {
+                    importIfChanged(store, list, "");
+                }
+                for (Map.Entry<String, CourseFile.LabSettings> lab : course.labs().entrySet()) {
+                    if (lab.getValue().groups().isPresent()) {
+                        importIfChanged(store, lab.getValue().groups().get(), lab.getKey());
+                    }
+                }
+            }
+            isReady = true;
+            return store;
+        } catch (UnusableDataException unfit) {
+            throw usage("%s: %s".formatted(course.file(), unfit.getMessage()));
+        } finally {
+            if (!isReady) {
+                store.close();
+            }
+        }
+    }
+
+    private void importIfChanged(ClassStore store, Path file, String labId) throws IOException, UnusableDataException {
+        ClassImport lists = new ClassImport(store);
+        if (!lists.isCurrent(file, labId)) {
+            say("imported %d students from %s".formatted(lists.read(file, labId).size(), file));
+        }
+    }
+
+    /**
+     * The person that an instructor means by an id, an alias, an address or a name.
+     *
+     * @param labId empty if the command is not about one lab
+     * @throws ParameterException if there is none, or there are several
+     */
+    Person person(ClassStore store, String text, String labId) {
+        ClassList people = store.ledger().classList();
+        List<Person> found = people.find(text, labId);
+        if (found.isEmpty()) {
+            throw usage("the store has no student \"%s\"%s; `assay class status` lists the students"
+                    .formatted(text, NearName.question(text, people.people().stream().map(Person::id).toList())));
+        }
+        if (found.size() > 1) {
+            throw usage("\"%s\" fits several students; use one of: %s"
+                    .formatted(text, found.stream().map(one -> one.student().label()).collect(Collectors.joining(", "))));
+        }
+        return found.getFirst();
+    }
+
+    /** The key of the account that a text names among a person's accounts, or else of their first account. */
+    static String account(Person person, String text) {
+        return person.accounts().stream()
+                .map(Account::key)
+                .filter(key -> Identifier.parse(key).toString().equals(Identifier.parse(text).toString()))
+                .findFirst()
+                .orElse(person.key());
+    }
+
+    /** Prints a warning on standard error, on one line and whole. */
+    void say(String text) {
+        spec.commandLine().getErr().println("assay: " + WorkflowCommands.inert(PrintableText.line(text, Integer.MAX_VALUE)));
+    }
+
+    /** The exception that ends a command with exit code 2. */
+    ParameterException usage(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+}

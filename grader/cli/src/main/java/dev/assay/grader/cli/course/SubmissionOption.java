@@ -1,0 +1,110 @@
+package dev.assay.grader.cli.course;
+
+import dev.assay.grader.course.Action;
+import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.Ledger;
+import dev.assay.grader.course.Submission;
+import dev.assay.grader.course.TimeText;
+import dev.assay.grader.course.people.Person;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/** Selects one of a student's submissions, for the student alone or for their whole group. */
+final class SubmissionOption {
+    @Option(names = "--lab", paramLabel = "LAB", description = "A lab's id.")
+    private String labId;
+
+    @Option(
+            names = "--submission",
+            paramLabel = "DIGEST",
+            description = "The beginning of its digest, as `assay class status --lab` shows it (default: the latest).")
+    private String digest = "";
+
+    @Option(
+            names = "--submitted-at",
+            paramLabel = "TIME",
+            description = "Its time, if the same sources were submitted twice.")
+    private String time;
+
+    @Option(names = "--group", description = "For every member of the student's group.")
+    private boolean isForGroup;
+
+    /** A submission, and a person for whom it counts. */
+    record Selected(Person person, String labId, Submission submission) {
+        /** An action about it. It is stored under the account that has the submission, if that is the person's. */
+        Action action(Action.Kind kind, String value, String reason) {
+            boolean isOwn = person.accounts().stream().anyMatch(one -> one.key().equals(submission.account()));
+            return Action.of(kind, isOwn ? submission.account() : person.key(), value, reason)
+                    .about(labId, submission.digest(), submission.storedAt());
+        }
+
+        String describe() {
+            return "%s, %s: submission %s".formatted(person.id(), labId, Submission.abbreviate(submission.digest()));
+        }
+    }
+
+    /** The lab that --lab names; empty if it is not given. */
+    Optional<String> lab() {
+        return Optional.ofNullable(labId);
+    }
+
+    /**
+     * The selected submissions, at least one.
+     *
+     * @param isEvery whether all of the student's submissions that fit are meant, and not only the latest
+     * @throws ParameterException if none fits, or the digest fits different sources
+     */
+    List<Selected> select(StoreOption options, ClassStore store, String student, boolean isEvery) {
+        String lab = lab().orElseThrow(() -> options.usage("--lab is missing"));
+        Ledger ledger = store.ledger();
+        Person person = options.person(store, student, lab);
+        Optional<Instant> at = Optional.ofNullable(time).map(text -> parseTime(options, store, "--submitted-at", text));
+        List<Submission> fitting = ledger.counted(lab, person.id()).stream()
+                .filter(one -> one.digest().startsWith(digest)
+                        && (at.isEmpty() || one.submittedAt().equals(at)))
+                .toList();
+        if (fitting.isEmpty()
+                || (!digest.isEmpty()
+                        && fitting.stream().map(Submission::digest).distinct().count() > 1)) {
+            throw options.usage("%s has %s for %s; `assay class status --lab %s` lists them"
+                    .formatted(
+                            person.id(),
+                            fitting.isEmpty() ? "no such submission" : "several such submissions",
+                            lab,
+                            lab));
+        }
+        Set<List<Object>> meant = (isEvery ? fitting : List.of(fitting.getLast()))
+                .stream().map(SubmissionOption::attempt).collect(Collectors.toSet());
+        return (isForGroup ? group(options, ledger, lab, person) : List.of(person))
+                .stream()
+                        .flatMap(member -> ledger.counted(lab, member.id()).stream()
+                                .filter(one -> meant.contains(attempt(one)))
+                                .map(one -> new Selected(member, lab, one)))
+                        .toList();
+    }
+
+    private static List<Object> attempt(Submission submission) {
+        return List.of(submission.digest(), submission.storedAt());
+    }
+
+    /** A person's group in a lab, including that person; ends the command if they have none. */
+    static List<Person> group(StoreOption options, Ledger ledger, String labId, Person person) {
+        return ledger.group(labId, person)
+                .map(ledger.groups(labId)::get)
+                .orElseThrow(() -> options.usage("--group: %s has no group in %s".formatted(person.id(), labId)));
+    }
+
+    /** Reads a time that the instructor has typed, in the course's time zone unless it has an offset. */
+    static Instant parseTime(StoreOption options, ClassStore store, String option, String text) {
+        try {
+            return TimeText.read(text, options.zone(store)).toInstant();
+        } catch (TimeText.Unclear e) {
+            throw options.usage("%s is \"%s\": %s".formatted(option, text, e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** The subcommands of {@code assay publish}. */
+package dev.assay.grader.cli.publish;

@@ -1,0 +1,283 @@
+package dev.assay.grader.cli.student;
+
+import dev.assay.grader.EarlierSolution;
+import dev.assay.grader.Grader;
+import dev.assay.grader.Grader.Graded;
+import dev.assay.grader.OwnTests;
+import dev.assay.grader.TestChoice;
+import dev.assay.grader.cli.BackgroundPreparation;
+import dev.assay.grader.cli.OwnStart;
+import dev.assay.grader.cli.course.GradeCommand;
+import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.HelpOption;
+import dev.assay.grader.cli.support.LabPacks;
+import dev.assay.grader.cli.support.OutputFolder;
+import dev.assay.grader.cli.terminal.ProgressLine;
+import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.intake.Rejected;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.report.TerminalCard;
+import dev.assay.grader.score.Scorecard;
+import dev.assay.grader.score.Scorecard.TestStatus;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code assay check}: the public tests, for the student who is at work. */
+@Command(
+        name = "check",
+        sortOptions = false,
+        description = {
+            "Runs a lab's public tests, and your own tests in src/test/java, on your project, in the sandbox that "
+                    + "grades it. This is no grade: points that it shows are for practice.",
+            "Without LAB, the project's pom.xml says which lab it is (<assay.lab>); without PATH, it is this folder."
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:all public tests passed",
+            "1:a test has failed, or was not run because one that it needs has failed",
+            "2:there is no such lab or path",
+            "3:it does not compile, or uses what a submission may not use",
+            "4:Assay failed; that says nothing about your code"
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  assay check",
+            "  assay check my-raft --watch",
+            "  assay check raft-election my-raft"
+        })
+public final class CheckCommand implements Callable<Integer> {
+    private static final String CLEAR_SCREEN = "\033[H\033[2J\033[3J";
+    private static final String PAGE = "check.html";
+
+    private final Terminal terminal;
+    private final Supplier<Installation> installation;
+
+    @Mixin
+    private HelpOption help;
+
+    @Mixin
+    private final LabPacks packs;
+
+    @Mixin
+    private final EarlierSolutionOption on = new EarlierSolutionOption();
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "LAB",
+            description = "A lab's id, as `assay labs` lists them.")
+    private String first;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "PATH", description = "A folder, an archive, or git:DIR@REF.")
+    private String second;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            defaultValue = "assay-out",
+            description = "Where recordings of failures go: traces/, and drawn in " + PAGE
+                    + " (default: ${DEFAULT-VALUE}).")
+    private Path out;
+
+    @Option(names = "--test", paramLabel = "ID", description = "Run only this test. May be given several times.")
+    private List<String> onlyTests = List.of();
+
+    @Option(
+            names = "--no-own-tests",
+            description = "Do not run the project's own tests. They are not restricted as submissions are, so use this "
+                    + "for a project that you do not trust.")
+    private boolean noOwnTests;
+
+    @Option(names = "--watch", description = "Check again whenever a source is saved, until Ctrl-C.")
+    private boolean watch;
+
+    @Option(names = "--verbose", description = "Print each step on standard error.")
+    private boolean verbose;
+
+    public CheckCommand(Terminal terminal, Supplier<Installation> installation) {
+        this.terminal = terminal;
+        this.installation = installation;
+        this.packs = new LabPacks(terminal);
+    }
+
+    /** What is checked. */
+    private record Subject(Installation program, Lab lab, String path, Optional<EarlierSolution> earlier) {}
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        Installation program = packs.on(installation.get());
+        LabAndPath named = LabAndPath.named(first, second, program.labFolders(), spec);
+        Subject subject =
+                new Subject(program, named.lab(), named.path(), on.of(named.lab(), program.labFolders()));
+        subject.earlier().ifPresent(own -> terminal.say("running on your %s in %s; a grade runs on the given one"
+                .formatted(own.lab().manifest().id(), own.path())));
+        if (watch) {
+            named.requireWatchable(spec);
+        }
+        OutputFolder folder = OutputFolder.asked(spec, out);
+        ProgressLine line = new ProgressLine(terminal, verbose);
+        try (Grader grader = Grader.verdictFirst(program, line::announce)) {
+            if (watch) {
+                return watch(grader, program, subject, folder, line);
+            }
+            int exitCode = check(grader, subject, folder, line);
+            if (exitCode != ExitCode.TROUBLE) {
+                prepareStarts(grader, program, subject, line);
+            }
+            return exitCode;
+        } catch (Rejected rejected) {
+            throw usage(rejected.getMessage());
+        } finally {
+            line.clear();
+        }
+    }
+
+    /** The ids of a student's own tests are known only after they have been compiled. */
+    private void requireNamedTests(Scorecard card, Lab lab) {
+        for (String id : onlyTests) {
+            boolean isUnknown = card.status() == Scorecard.Status.GRADED
+                    && card.tests().stream().noneMatch(test -> test.id().equals(id));
+            if (isUnknown) {
+                throw usage("--test: there is no test %s, or it does not compile; the supplied tests are %s".formatted(
+                        id, String.join(", ", lab.manifest().tests().stream().map(LabManifest.Test::id).toList())));
+            }
+        }
+    }
+
+    private ParameterException usage(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+
+    // -------------------------------------------------------------------------------------------------------- check
+
+    private int check(Grader grader, Subject subject, OutputFolder folder, ProgressLine line)
+            throws IOException, Rejected {
+        Graded graded;
+        try {
+            OwnTests own = noOwnTests ? OwnTests.NONE : OwnTests.in(subject.path(), subject.program(), subject.lab());
+            graded = grader.check(
+                    subject.lab(), subject.path(), new TestChoice(own, onlyTests), subject.earlier(),
+                    GradeCommand.watcher(line));
+        } finally {
+            line.clear();
+        }
+        return switch (graded) {
+            case Graded.Trouble(String message, var run) -> {
+                terminal.say("Assay has failed, which says nothing about your code: " + message);
+                yield ExitCode.TROUBLE;
+            }
+            case Graded.Verdict verdict -> {
+                requireNamedTests(verdict.card(), subject.lab());
+                tell(verdict.card(), subject);
+                new FailurePage(terminal, folder, out, PAGE).write(verdict.card(), verdict.sources(), verdict.traces());
+                yield exitCode(verdict.card());
+            }
+        };
+    }
+
+    /** When all is said: who has checked once, will check again. */
+    private void prepareStarts(Grader grader, Installation program, Subject subject, ProgressLine line) {
+        try {
+            String labId = subject.lab().manifest().id();
+            // In a checkout a grading makes the grader's own cache, which needs more of the program.
+            boolean isStudents = !subject.path().startsWith("git:") && !program.hasHiddenTests();
+            if (isStudents && BackgroundPreparation.isWanted()) {
+                Path project = Path.of(subject.path());
+                if (grader.lacksFastStarts() || OwnStart.isMissing(program, labId, project)) {
+                    BackgroundPreparation.start(program.cache(), labId, project);
+                }
+                return;
+            }
+            line.show("preparing the next check, which will be faster; Ctrl-C skips this");
+            grader.prepareStarts();
+            if (isStudents) {
+                OwnStart.prepare(program, "check", labId, Path.of(subject.path()), line::announce);
+            }
+        } catch (IOException e) {
+            line.announce("the next checks will take as long as this one: " + e.getMessage());
+        } finally {
+            line.clear();
+        }
+    }
+
+    private void tell(Scorecard card, Subject subject) {
+        TerminalCard.Style style = terminal.style()
+                .of(subject.path(), out.toString())
+                .runOn(subject.earlier().map(EarlierSolution::path).orElse(""));
+        terminal.out().print(TerminalCard.render(card, style));
+        if (card.max() > 0 && card.status() == Scorecard.Status.GRADED) {
+            terminal.out().println("These points are for practice: the real grade uses other random schedules.");
+        }
+        terminal.out().flush();
+    }
+
+    private static int exitCode(Scorecard card) {
+        if (card.status() == Scorecard.Status.UNGRADABLE) {
+            return ExitCode.UNGRADABLE;
+        }
+        return card.tests().stream().allMatch(test -> test.status() == TestStatus.PASSED)
+                ? ExitCode.HOLDS
+                : ExitCode.DOES_NOT_HOLD;
+    }
+
+    // -------------------------------------------------------------------------------------------------------- watch
+
+    /** Ends only with the process. The grader stays, and with it a compiler that has warmed up. */
+    private int watch(Grader grader, Installation program, Subject subject, OutputFolder folder, ProgressLine line)
+            throws IOException, InterruptedException {
+        try (SourceWatch watched = SourceWatch.of(Path.of(subject.path()))) {
+            SourceWatch.State state = watched.look();
+            checkOnce(grader, subject, folder, line);
+            prepareStarts(grader, program, subject, line);
+            terminal.say("save a source to check again; Ctrl-C ends");
+            while (true) {
+                SourceWatch.State now = watched.awaitChange(state);
+                String changed = changed(now.changedSince(state));
+                state = now;
+                if (terminal.colour()) {
+                    terminal.out().print(CLEAR_SCREEN);
+                    terminal.out().flush();
+                }
+                if (now.isEmpty()) {
+                    terminal.say("%s has no sources any more; waiting for them".formatted(subject.path()));
+                } else {
+                    terminal.say("saved " + changed);
+                    checkOnce(grader, subject, folder, line);
+                }
+            }
+        }
+    }
+
+    private static String changed(List<String> paths) {
+        int more = paths.size() - 1;
+        return paths.getFirst() + (more == 0 ? "" : " and %d more".formatted(more));
+    }
+
+    /** A check among many: what goes wrong is said, and the next save is waited for. */
+    private void checkOnce(Grader grader, Subject subject, OutputFolder folder, ProgressLine line) {
+        try {
+            check(grader, subject, folder, line);
+        } catch (Rejected gone) {
+            terminal.say(gone.getMessage());
+        } catch (IOException | UncheckedIOException e) {
+            terminal.say("Assay has failed, which says nothing about your code: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package dev.assay.grader.cli.student;
+
+import dev.assay.grader.EarlierSolution;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabFolders;
+import java.io.IOException;
+import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code --on}, for the commands that give no points. */
+final class EarlierSolutionOption {
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    @Option(
+            names = "--on",
+            paramLabel = "EARLIER",
+            description = "Run on your own solution of the lab that this one builds on, in place of the given one: a "
+                    + "folder, an archive, or git:DIR@REF. Grades never use it.")
+    private String path;
+
+    /** What the option names for a lab; empty if it is not given. */
+    Optional<EarlierSolution> of(Lab lab, LabFolders labs) throws IOException {
+        if (path == null) {
+            return Optional.empty();
+        }
+        Lab earlier = EarlierSolution.labBeneath(lab, labs).orElseThrow(() -> new ParameterException(
+                spec.commandLine(),
+                ("--on is not available for %s in this project. If the lab builds on an earlier one, your instructor "
+                        + "can enable it with `assay publish students --allow-own`").formatted(lab.manifest().id())));
+        return Optional.of(new EarlierSolution(earlier, path));
+    }
+}

@@ -1,0 +1,62 @@
+package dev.assay.grader.cli.student;
+
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabFolders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+
+/**
+ * What a student means by {@code [LAB] [PATH]}.
+ *
+ * @param lab with its public tests only
+ * @param path a folder, an archive, or {@code git:DIR@REF}
+ */
+record LabAndPath(Lab lab, String path) {
+    /**
+     * Finds it from two arguments, either of which may be null.
+     *
+     * @throws ParameterException if nobody can tell the lab
+     */
+    static LabAndPath named(String first, String second, LabFolders labFolders,
+            CommandSpec command) throws IOException {
+        if (second != null) {
+            return new LabAndPath(labFolders.lab(first).withPublicTests(), second);
+        }
+        if (first == null) {
+            return guessed(labFolders, new LabGuess(labFolders).wayToProject(Path.of("")), command);
+        }
+        // A skeleton's folder is called like its lab, so whether something lies there is asked first.
+        boolean isPath = first.startsWith("git:") || Files.exists(Path.of(first));
+        if (!isPath) {
+            return new LabAndPath(labFolders.lab(first).withPublicTests(), ".");
+        }
+        return labFolders.ids().contains(first) && !(
+                new LabGuess(labFolders).of(first) instanceof LabGuess.Answer.Found)
+                ? new LabAndPath(labFolders.lab(first).withPublicTests(), first)
+                : guessed(labFolders, first, command);
+    }
+
+    private static LabAndPath guessed(LabFolders labFolders, String path, CommandSpec command) throws IOException {
+        return switch (new LabGuess(labFolders).of(path)) {
+            case LabGuess.Answer.Found(String labId) -> new LabAndPath(labFolders.lab(labId).withPublicTests(), path);
+            case LabGuess.Answer.Unknown(String why) -> throw new ParameterException(
+                    command.commandLine(),
+                    "nobody can tell which lab %s is of: %s".formatted(
+                            path.equals(".") ? "this" : path, why.replace("assay check", "assay " + command.name())));
+        };
+    }
+
+    /** Throws a {@link ParameterException} unless its sources can be saved. */
+    void requireWatchable(CommandSpec command) {
+        if (path.startsWith("git:")) {
+            throw new ParameterException(
+                    command.commandLine(), "--watch needs a folder; a revision in git does not change");
+        }
+        if (!Files.exists(Path.of(path))) {
+            throw new ParameterException(command.commandLine(), "there is no %s to watch".formatted(path));
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package dev.assay.grader.cli.student;
+
+import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.lab.LabFolders;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Finds out which lab a student's project is of: its {@code pom.xml} says so in the property {@code assay.lab}, as
+ * every skeleton's does; otherwise it is the only lab whose entry class is there, or the only one that there is.
+ */
+final class LabGuess {
+    private static final Pattern MARK = Pattern.compile("<assay\\.lab>\\s*([^<\\s]*)\\s*</assay\\.lab>");
+    private static final int MOST_POM_BYTES = 1 << 20;
+    private static final int MOST_SHOWN_CHARS = 60;
+
+    private static final String HERE = ".";
+
+    private final LabFolders labFolders;
+
+    LabGuess(LabFolders labFolders) {
+        this.labFolders = labFolders;
+    }
+
+    /** Which lab it is, or why nobody can tell. */
+    sealed interface Answer {
+        record Found(String labId) implements Answer {}
+
+        /** @param why a sentence that says what to do */
+        record Unknown(String why) implements Answer {}
+    }
+
+    /**
+     * The way from a folder to the project that it is in: {@code ..}, {@code ../..} and so on up to the nearest folder
+     * whose {@code pom.xml} names a lab. It is {@code .} if that is the folder itself, if a lab's entry class lies in
+     * it, or if there is no such folder.
+     *
+     * @throws IOException if a file cannot be read
+     */
+    String wayToProject(Path folder) throws IOException {
+        if (labFolders.ids().stream().anyMatch(id -> hasEntry(folder, id))) {
+            return HERE;
+        }
+        String way = HERE;
+        for (Path above = folder.toAbsolutePath().normalize(); above != null; above = above.getParent()) {
+            if (mark(above.resolve("pom.xml")).isPresent()) {
+                return way;
+            }
+            way = way.equals(HERE) ? ".." : way + "/..";
+        }
+        return HERE;
+    }
+
+    /**
+     * Looks at a project.
+     *
+     * @param project what the user named
+     * @throws IOException if its files cannot be read
+     */
+    Answer of(String project) throws IOException {
+        Path folder = Path.of(project.startsWith("git:") ? "" : project);
+        if (project.startsWith("git:") || !Files.isDirectory(folder)) {
+            return unknown("only a project folder says which lab it is of");
+        }
+        Optional<String> marked = mark(folder.resolve("pom.xml"));
+        if (marked.isPresent()) {
+            return labFolders.ids().contains(marked.get())
+                    ? new Answer.Found(marked.get())
+                    : unknown("its pom.xml says <assay.lab>%s</assay.lab>, which is no lab here".formatted(
+                            PrintableText.line(marked.get(), MOST_SHOWN_CHARS)));
+        }
+        List<String> labs = labFolders.ids().stream().filter(id -> hasEntry(folder, id)).toList();
+        return switch (labs.size()) {
+            case 0 -> labFolders.ids().size() == 1
+                    ? new Answer.Found(labFolders.ids().getFirst())
+                    : unknown("it has no pom.xml with <assay.lab>, and no lab's entry class");
+            case 1 -> new Answer.Found(labs.getFirst());
+            default -> unknown("it could be any of %s".formatted(String.join(", ", labs)));
+        };
+    }
+
+    private Answer.Unknown unknown(String why) {
+        return new Answer.Unknown("%s; name the lab: assay check LAB PATH. The labs are: %s".formatted(
+                why, String.join(", ", labFolders.ids())));
+    }
+
+    private static Optional<String> mark(Path pom) throws IOException {
+        if (!Files.isRegularFile(pom) || Files.size(pom) > MOST_POM_BYTES) {
+            return Optional.empty();
+        }
+        Matcher mark = MARK.matcher(new String(Files.readAllBytes(pom), StandardCharsets.UTF_8));
+        return mark.find() && !mark.group(1).isEmpty() ? Optional.of(mark.group(1)) : Optional.empty();
+    }
+
+    private boolean hasEntry(Path folder, String labId) {
+        String entry = labFolders.lab(labId).manifest().entry().replace('.', '/') + ".java";
+        return Files.exists(folder.resolve("src/main/java").resolve(entry)) || Files.exists(folder.resolve(entry));
+    }
+}

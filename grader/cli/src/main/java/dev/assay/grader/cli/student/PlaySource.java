@@ -1,0 +1,85 @@
+package dev.assay.grader.cli.student;
+
+import dev.assay.grader.explore.Branch;
+import dev.assay.grader.explore.PlayFile;
+import dev.assay.grader.explore.PlayRefused;
+import dev.assay.grader.explore.PlayRunner;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabFolders;
+import dev.assay.grader.trace.MalformedTrace;
+import dev.assay.grader.trace.TraceFile;
+import dev.assay.grader.trace.TraceJson;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Function;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+
+/** A file that a play begins from: a saved play, or the trace of a public test. */
+sealed interface PlaySource {
+    /** Its lab, with the public tests only. */
+    Lab lab();
+
+    /** What is played. */
+    Branch branch(PlayRunner runner) throws IOException;
+
+    /** What {@code assay explore} has saved. */
+    record Saved(Lab lab, PlayFile play) implements PlaySource {
+        @Override
+        public Branch branch(PlayRunner runner) {
+            return play.branch();
+        }
+    }
+
+    /** What a check or a grading has recorded. */
+    record Recorded(Lab lab, TraceFile trace) implements PlaySource {
+        @Override
+        public Branch branch(PlayRunner runner) throws IOException {
+            return Branch.ofFailure(trace.test().id(), trace.run().replay().orElseThrow(), runner);
+        }
+    }
+
+    /**
+     * Reads one.
+     *
+     * @throws ParameterException if nothing can be played from it here
+     */
+    static PlaySource read(Path file, LabFolders labFolders, CommandSpec command) {
+        Function<String, ParameterException> usage =
+                why -> new ParameterException(command.commandLine(), file + " " + why);
+        try {
+            byte[] bytes = Files.readAllBytes(file);
+            if (PlayFile.isOne(bytes)) {
+                PlayFile play = PlayFile.read(bytes);
+                return new Saved(
+                        lab(labFolders, play.labId(), play.labVersion(), play.branch().start().test(), usage), play);
+            }
+            TraceFile trace = TraceJson.read(bytes);
+            Lab lab = lab(labFolders, trace.lab().id(), trace.lab().version(), trace.test().id(), usage);
+            if (trace.run().replay().isEmpty()) {
+                throw usage.apply("does not say how to run it again; `assay replay --steps` prints what it shows");
+            }
+            return new Recorded(lab, trace);
+        } catch (IOException e) {
+            throw usage.apply("cannot be read; is it a file that check or explore has written?");
+        } catch (MalformedTrace | PlayRefused e) {
+            throw usage.apply("is neither a trace nor a play: " + e.getMessage());
+        }
+    }
+
+    private static Lab lab(
+            LabFolders labFolders, String id, String version, String test, Function<String, ParameterException> usage) {
+        Lab lab = labFolders.lab(id).withPublicTests();
+        if (!test.isEmpty() && lab.manifest().test(test).isEmpty()) {
+            throw usage.apply("is of %s, which is no public test of %s; only those can be played".formatted(test, id));
+        }
+        // Moves in a playground name what they mean; the numbers of a test's acts hold for one version only.
+        if (!test.isEmpty() && !lab.manifest().version().equals(version)) {
+            throw usage.apply(
+                    "was made with version %s of %s; here is version %s"
+                            .formatted(version, id, lab.manifest().version()));
+        }
+        return lab;
+    }
+}

@@ -1,0 +1,207 @@
+package dev.assay.grader.cli.student;
+
+import dev.assay.grader.Grader;
+import dev.assay.grader.Grader.Graded;
+import dev.assay.grader.PreparedSolution;
+import dev.assay.grader.SolutionExaminer;
+import dev.assay.grader.StressSearch;
+import dev.assay.grader.aot.AotCaches;
+import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.HelpOption;
+import dev.assay.grader.cli.support.LabPacks;
+import dev.assay.grader.cli.support.OutputFolder;
+import dev.assay.grader.cli.terminal.ProgressLine;
+import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.examine.ExaminationProgress;
+import dev.assay.grader.examine.ExaminationRequest;
+import dev.assay.grader.examine.ExaminationResult;
+import dev.assay.grader.examine.Examiner;
+import dev.assay.grader.intake.Intake;
+import dev.assay.grader.intake.Rejected;
+import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.report.TerminalCard;
+import dev.assay.grader.score.GradeInputs;
+import dev.assay.grader.score.Scorer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code assay stress}: a randomized search for bugs in the student's own code. */
+@Command(
+        name = "stress",
+        sortOptions = false,
+        description = {
+            "Searches your project for bugs with random requests and injected faults, and checks the lab's general"
+                    + " rules. It stops at the first failing run, and shrinks, explains and draws the failure.",
+            "The search is deterministic: the same code and options give the same result. It gives no points."
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:no bug was found",
+            "1:a bug was found",
+            "2:there is no such lab or path, or the lab has no stress tests",
+            "3:the project does not compile or cannot be run",
+            "4:Assay failed; that says nothing about your code"
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {"  assay stress", "  assay stress --seed 2 --runs 1000", "  assay stress raft-election my-raft"})
+public final class StressCommand implements Callable<Integer> {
+    private static final int MAX_RUNS = 1_000_000;
+
+    private final Terminal terminal;
+    private final Supplier<Installation> installation;
+
+    @Mixin
+    @SuppressWarnings("UnusedVariable") // read by picocli
+    private final HelpOption help = new HelpOption();
+
+    @Mixin
+    private final LabPacks packs;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "LAB",
+            description = "A lab's id; by default the one that the project's pom.xml names.")
+    private String first;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "PATH",
+            description = "A folder, an archive, or git:DIR@REF; by default this folder.")
+    private String second;
+
+    @Option(names = "--seed", paramLabel = "N", description = "Selects other random runs (default: ${DEFAULT-VALUE}).")
+    private long seed = StressSearch.DEFAULT_SEED;
+
+    @Option(
+            names = "--runs",
+            paramLabel = "N",
+            description = "How many runs to make; each runs all stress tests with new random choices"
+                    + " (default: ${DEFAULT-VALUE}).")
+    private int runs = StressSearch.DEFAULT_RUNS;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            defaultValue = "assay-out",
+            description = "Where traces/ and stress.html go (default: ${DEFAULT-VALUE}).")
+    private Path out;
+
+    public StressCommand(Terminal terminal, Supplier<Installation> installation) {
+        this.terminal = terminal;
+        this.installation = installation;
+        this.packs = new LabPacks(terminal);
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        if (runs < 1 || runs > MAX_RUNS) {
+            throw usage("--runs is %d; it must be from 1 to %d".formatted(runs, MAX_RUNS));
+        }
+        Installation program = packs.on(installation.get());
+        LabAndPath named = LabAndPath.named(first, second, program.labFolders(), spec);
+        Lab lab = named.lab().withStressTests();
+        if (lab.manifest().tests().isEmpty()) {
+            throw usage("%s comes without stress tests here; `%s check` runs its public tests"
+                    .formatted(lab.manifest().id(), Terminal.program()));
+        }
+        FailurePage page = new FailurePage(terminal, OutputFolder.asked(spec, out), out, "stress.html");
+        ProgressLine line = new ProgressLine(terminal, false);
+        Examiner examiner = Examiner.forLongRuns(program, line::announce);
+        try (Compiler compiler = new Compiler(AotCaches.postponedIn(program.cache(), line::announce))) {
+            line.show("compiling");
+            SubmittedSources sources =
+                    new Intake().forPackage(lab.manifest().studentPackage()).read(named.path());
+            SolutionExaminer preparer = new SolutionExaminer(
+                    program, lab, compiler, request -> examiner.examine(request, ExaminationProgress.NONE));
+            if (preparer.prepare(sources) instanceof PreparedSolution.Fit fit) {
+                line.show("starting %d runs".formatted(runs));
+                Optional<StressSearch.Stop> stop = new StressSearch(
+                                seed, runs, Runtime.getRuntime().availableProcessors())
+                        .search(
+                                ExaminationRequest.of(lab, fit.admitted()).tracing(),
+                                request -> examiner.examine(request, ExaminationProgress.NONE),
+                                passed -> line.show("%d of %d runs have passed".formatted(passed, runs)));
+                line.clear();
+                return stop.isEmpty()
+                        ? reportNothing(lab, page)
+                        : report(stop.get(), program, named.path(), sources, page);
+            }
+        } catch (Rejected rejected) {
+            if (rejected.kind() == Rejected.Kind.USAGE) {
+                throw usage(rejected.getMessage());
+            }
+            // Any other rejection is explained below, in the words of `check`.
+        } finally {
+            line.clear();
+            examiner.endIdleChildren();
+        }
+        return explainUnfit(program, named, line);
+    }
+
+    private int reportNothing(Lab lab, FailurePage page) {
+        page.clear(lab.manifest().tests().stream().map(LabManifest.Test::id).toList());
+        terminal.out()
+                .println("No bug found in %d runs with seed %d. That is no proof: --seed %d searches elsewhere."
+                        .formatted(runs, seed, seed + 1));
+        return ExitCode.HOLDS;
+    }
+
+    private int report(
+            StressSearch.Stop stop, Installation program, String path, SubmittedSources sources, FailurePage page) {
+        if (!(stop.result() instanceof ExaminationResult.Outcomes outcomes)) {
+            terminal.say("Assay has failed in run %d, which says nothing about your code: %s"
+                    .formatted(stop.run(), ((ExaminationResult.Trouble) stop.result()).message()));
+            return ExitCode.TROUBLE;
+        }
+        Lab lab = stop.request().lab();
+        // A trace carries its own seed, so it names the lab as every other run does.
+        ExaminationRequest standard = stop.request().withSeed(ExaminationRequest.STANDARD_ROOT_SEED, 1);
+        Scorer scorer = new Scorer(lab.manifest(), GradeInputs.of(GradeInputs.graderVersion(program), standard), 1);
+        var card = scorer.graded(sources, List.of(), outcomes);
+        terminal.out().print(TerminalCard.render(card, terminal.style().of(path, out.toString())));
+        terminal.out()
+                .println("Run %d found this. `%s stress --seed %d --runs %d` repeats the search up to that run."
+                        .formatted(stop.run(), Terminal.program(), seed, stop.run()));
+        terminal.out().flush();
+        page.write(card, sources.files(), scorer.traces(outcomes));
+        return ExitCode.DOES_NOT_HOLD;
+    }
+
+    private int explainUnfit(Installation program, LabAndPath named, ProgressLine line) {
+        try (Grader grader = Grader.verdictFirst(program, line::announce)) {
+            Graded graded = grader.grade(named.lab(), named.path(), Grader.Watcher.NOBODY);
+            if (graded instanceof Graded.Verdict verdict) {
+                terminal.out().print(TerminalCard.render(verdict.card(), terminal.style()));
+                return ExitCode.UNGRADABLE;
+            }
+            terminal.say("Assay has failed: " + ((Graded.Trouble) graded).message());
+            return ExitCode.TROUBLE;
+        } catch (Rejected rejected) {
+            throw usage(rejected.getMessage());
+        }
+    }
+
+    private ParameterException usage(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+}

@@ -1,0 +1,106 @@
+package dev.assay.grader.cli.support;
+
+import dev.assay.grader.course.gradebook.CourseFile;
+import dev.assay.grader.lab.CourseKey;
+import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.Overrides;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** What the instructors of a course decide about a lab: which schedules its hidden tests run, and what counts. */
+public final class CourseChoices {
+    /** Names the file with the course's key where no option does. */
+    static final String VARIABLE = "ASSAY_COURSE_KEY";
+
+    private final Map<String, String> environment;
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    @Option(
+            names = "--course-key",
+            paramLabel = "FILE",
+            description =
+                    "Derive the schedules of hidden tests from this secret: at least 32 bytes that only instructors "
+                            + "can read (`openssl rand -hex 32`). The environment variable " + VARIABLE
+                            + " names it too. A new "
+                            + "file is a new key.")
+    private Path courseKey;
+
+    @Option(
+            names = "--overrides",
+            paramLabel = "FILE",
+            description = "Change the weights of parts and leave tests out, as this file says: "
+                    + "{ \"schema\": \"assay/overrides/v1\", \"lab\": \"chat\", \"parts\": { \"A\": 40 }, "
+                    + "\"off\": [\"D2\"] }. "
+                    + "The sum is scaled to 100 points.")
+    private Path overrides;
+
+    public CourseChoices() {
+        this(System.getenv());
+    }
+
+    public CourseChoices(Map<String, String> environment) {
+        this.environment = environment;
+    }
+
+    /** Whether a key is given, in either way. */
+    public boolean hasKey() {
+        return keyFile().isPresent();
+    }
+
+    /** Whether there are overrides, which are those of one lab. */
+    public boolean hasOverrides() {
+        return overrides != null;
+    }
+
+    private Optional<Path> keyFile() {
+        return Optional.ofNullable(courseKey)
+                .or(() -> Optional.of(environment.getOrDefault(VARIABLE, ""))
+                        .filter(name -> !name.isBlank())
+                        .map(Path::of));
+    }
+
+    /**
+     * The lab as this course has it.
+     *
+     * @throws ParameterException if one of the files cannot be used
+     */
+    public Lab on(Lab lab) {
+        return on(lab, Optional.empty());
+    }
+
+    /** The same, with the course file's key and overrides where no option names any. */
+    public Lab on(Lab lab, Optional<CourseFile> course) {
+        Optional<Path> key = keyFile();
+        Optional<Path> wanted = Optional.ofNullable(overrides);
+        if (course.isPresent()) {
+            key = FromCourseFile.key(key, course);
+            wanted = FromCourseFile.overrides(wanted, course, lab);
+        }
+        try {
+            Lab keyed = key.isPresent() ? lab.with(CourseKey.read(key.get())) : lab;
+            return wanted.isEmpty() ? keyed : keyed.with(Overrides.read(wanted.get(), lab.manifest()));
+        } catch (CourseKey.Unfit | InvalidLab unfit) {
+            throw new ParameterException(spec.commandLine(), unfit.getMessage());
+        }
+    }
+
+    /** Apart, because picocli loads every type in the outer class's methods, and student packages have no course module. */
+    private static final class FromCourseFile {
+        static Optional<Path> key(Optional<Path> given, Optional<CourseFile> course) {
+            return given.or(() -> course.flatMap(CourseFile::courseKey));
+        }
+
+        static Optional<Path> overrides(Optional<Path> given, Optional<CourseFile> course, Lab lab) {
+            return given.or(() -> course.flatMap(file -> file.lab(lab.manifest().id()))
+                    .flatMap(CourseFile.LabSettings::overrides));
+        }
+    }
+}

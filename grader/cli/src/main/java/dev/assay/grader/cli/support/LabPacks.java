@@ -1,0 +1,70 @@
+package dev.assay.grader.cli.support;
+
+import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.LabPack;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Labs from outside of this repository: what every command that takes a lab understands of them. */
+public final class LabPacks {
+    /** Names packs too, separated like the folders of the system's PATH. */
+    static final String VARIABLE = "ASSAY_LABS";
+
+    private final Terminal terminal;
+    private final Map<String, String> environment;
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    @Option(
+            names = "--labs",
+            paramLabel = "PACK",
+            description = "A project with labs of its own, as `assay new-lab --dir` makes it, or the labs that were "
+                    + "built from one. Such a lab takes the place of one here that has the same id. May be given "
+                    + "several times; the environment variable " + VARIABLE + " names packs too.")
+    private List<Path> packs = List.of();
+
+    public LabPacks(Terminal terminal) {
+        this(terminal, System.getenv());
+    }
+
+    public LabPacks(Terminal terminal, Map<String, String> environment) {
+        this.terminal = terminal;
+        this.environment = environment;
+    }
+
+    /**
+     * The program with these labs. A pack whose sources are newer than what was built of them is built first.
+     *
+     * @throws ParameterException if there are no labs in one of the places
+     */
+    public Installation on(Installation program) {
+        List<Path> places = new ArrayList<>(packs);
+        for (String place : environment.getOrDefault(VARIABLE, "").split(File.pathSeparator)) {
+            if (!place.isBlank()) {
+                places.add(Path.of(place));
+            }
+        }
+        List<LabPack> found = new ArrayList<>();
+        for (Path place : places) {
+            if (program.root().equals(Optional.of(place.toAbsolutePath().normalize()))) {
+                // The checkout is no pack: its labs are here already, and to build it would take our own jars away.
+                continue;
+            }
+            LabPack pack = LabPack.in(place).orElseThrow(() -> new ParameterException(spec.commandLine(),
+                    "there are no labs in %s; `assay new-lab ID --dir %s` begins some".formatted(place, place)));
+            pack.sources().ifPresent(project -> new PackBuild(program, project, terminal).ifStale());
+            found.add(pack);
+        }
+        return program.with(found);
+    }
+}

@@ -1,0 +1,24 @@
+package dev.assay.grader.cli.support;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The folders in which the system looks for programs. */
+public final class SearchPath {
+    private SearchPath() {}
+
+    /** Where a program lies, if it is installed. */
+    public static Optional<Path> find(String program) {
+        // Windows calls it Path, and only this question does not mind.
+        String folders = Objects.requireNonNullElse(System.getenv("PATH"), "");
+        return Stream.of(folders.replace("\"", "").split(File.pathSeparator))
+                .filter(folder -> !folder.isBlank())
+                .map(folder -> Path.of(folder, program))
+                .filter(Files::isExecutable)
+                .findFirst();
+    }
+}
