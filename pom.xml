@@ -37,12 +37,17 @@
     <module>labs/file-storage</module>
     <module>labs/music-streaming</module>
     <module>solutions</module>
+    <module>grader/input</module>
+    <module>grader/sandbox</module>
     <module>grader/core</module>
+    <module>grader/reports</module>
+    <module>grader/authoring</module>
     <module>grader/publish</module>
     <module>grader/course</module>
     <module>grader/questions</module>
     <module>grader/explore</module>
     <module>grader/cli</module>
+    <module>grader/system-tests</module>
   </modules>
 
   <properties>
@@ -118,7 +123,27 @@
       </dependency>
       <dependency>
         <groupId>dev.assay</groupId>
+        <artifactId>assay-grader-input</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.assay</groupId>
+        <artifactId>assay-grader-sandbox</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.assay</groupId>
         <artifactId>assay-grader-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.assay</groupId>
+        <artifactId>assay-grader-reports</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.assay</groupId>
+        <artifactId>assay-grader-authoring</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -133,7 +133,7 @@
         </dependency>
         <dependency>
           <groupId>dev.assay</groupId>
-          <artifactId>assay-grader-core</artifactId>
+          <artifactId>assay-grader-sandbox</artifactId>
           <version>${project.version}</version>
         </dependency>
         <dependency>

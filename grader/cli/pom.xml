@@ -27,10 +27,6 @@
   <dependencies>
     <dependency>
       <groupId>dev.assay</groupId>
-      <artifactId>assay-grader-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.assay</groupId>
       <artifactId>assay-grader-course</artifactId>
     </dependency>
     <dependency>
@@ -68,18 +64,6 @@
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>axe-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.networknt</groupId>
-      <artifactId>json-schema-validator</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -120,8 +104,6 @@
                   <fileset dir="${labs}" includes="*/target/pack/*"/>
                   <regexpmapper from="^([^/]+)/target/pack/(.+)$$" to="\1/\2" handledirsep="true"/>
                 </copy>
-                <!-- Temporary files of the tests that look for what is left behind. -->
-                <mkdir dir="${project.build.directory}/tmp"/>
                 <touch file="${assay.home}/built" datetime="${maven.build.timestamp}" pattern="yyyy-MM-dd'T'HH:mm:ssX"/>
               </target>
             </configuration>
@@ -135,19 +117,16 @@
           <argLine>${test.jvm} --enable-native-access=ALL-UNNAMED</argLine>
         </configuration>
       </plugin>
+      <!-- Tests of later modules use this one's fixtures. -->
       <plugin>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <argLine>--enable-native-access=ALL-UNNAMED -Djava.io.tmpdir="${project.build.directory}/tmp"</argLine>
-          <environmentVariables>
-            <!-- What attacks may never get to see. -->
-            <ASSAY_CANARY>the secret of the environment</ASSAY_CANARY>
-          </environmentVariables>
-          <systemPropertyVariables>
-            <assay.home>${assay.home}</assay.home>
-            <assay.root>${assay.root}</assay.root>
-          </systemPropertyVariables>
-        </configuration>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

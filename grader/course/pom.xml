@@ -17,12 +17,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.assay</groupId>
-      <artifactId>assay-grader-core</artifactId>
-    </dependency>
-    <!-- Evidence for a dispute leaves the house as everything else does. -->
-    <dependency>
-      <groupId>dev.assay</groupId>
-      <artifactId>assay-grader-publish</artifactId>
+      <artifactId>assay-grader-authoring</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.commons</groupId>

@@ -18,7 +18,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.assay</groupId>
-      <artifactId>assay-grader-core</artifactId>
+      <artifactId>assay-grader-authoring</artifactId>
     </dependency>
     <!-- Unlike the JDK's own, its zip files know which files can be run. -->
     <dependency>

@@ -18,12 +18,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.assay</groupId>
-      <artifactId>assay-grader-core</artifactId>
-    </dependency>
-    <!-- Files that are given out together. -->
-    <dependency>
-      <groupId>dev.assay</groupId>
-      <artifactId>assay-grader-publish</artifactId>
+      <artifactId>assay-grader-authoring</artifactId>
     </dependency>
     <!-- What a class has handed in. -->
     <dependency>

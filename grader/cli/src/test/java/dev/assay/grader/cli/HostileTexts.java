@@ -15,7 +15,7 @@ final class HostileTexts {
 
     /** Those that can be the name of a file in an archive, and that somebody could look at without harm on the way. */
     static List<String> fileNames() {
-        Path texts = Checkout.root().resolve("grader/core/src/test/resources/hostile-texts.txt");
+        Path texts = Checkout.root().resolve("grader/input/src/test/resources/hostile-texts.txt");
         try {
             return Files.readAllLines(texts).stream()
                     .filter(line -> !line.startsWith("#"))

@@ -27,8 +27,9 @@ public record ProgramFiles(Bundle bundle, String prefix) {
      * that the grader gets one day, is in no package before somebody has written it here.
      */
     private static final List<String> GRADES = List.of(
-            "archunit", "assay-exam", "assay-grader-cli", "assay-grader-core", "assay-grader-explore", "gson",
-            "picocli",
+            "archunit", "assay-exam", "assay-grader-cli", "assay-grader-core", "assay-grader-explore",
+            "assay-grader-input", "assay-grader-sandbox", "assay-grader-reports", "assay-grader-authoring",
+            "gson", "picocli",
             "slf4j-api",
             "slf4j-nop");
 

@@ -1,0 +1,285 @@
+package dev.assay.grader.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.verify.Overlay;
+import java.io.File;
+import java.io.IOException;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code assay explore} as a student uses it, in a browser. Pictures of the page are left in target/explore. */
+class ExploreIT {
+    private static final long PATIENCE_SECONDS = 240;
+    private static final String SECOND_VOTE = "S1 saved term 1 with a vote for S2, which cannot have its vote";
+    private static final String TWO_VOTES = "voted for S0 and, after its restart, for S2 in term 1";
+
+    private static Browser browser;
+
+    @TempDir
+    Path folder;
+
+    private Process explorer;
+
+    @BeforeAll
+    static void startBrowser() throws Exception {
+        Assumptions.assumeTrue(Browser.find().isPresent(), "there is no browser");
+        browser = new Browser(Browser.find().orElseThrow());
+    }
+
+    @AfterAll
+    static void endBrowser() throws IOException {
+        if (browser != null) {
+            browser.close();
+        }
+    }
+
+    @AfterEach
+    void endExplorer() throws InterruptedException {
+        if (explorer != null) {
+            explorer.destroy();
+            explorer.waitFor();
+        }
+    }
+
+    @Test
+    void aFlawedServerIsMadeToVoteTwiceAndIsMendedWhileThePageWatches() throws Exception {
+        flawed("raft-election", "ForgetsVoteAtBoot");
+        explore("--watch");
+        click("timer S0", "timer S2", "deliver S0 S1 RequestVote");
+        assertEquals("1", text("#parties .party:nth-child(2) .status mark"), "the new term is marked");
+        lookAt("laptop", 1440, 900, "light");
+        lookAt("phone", 390, 844, "light");
+        browser.screen(1440, 900, "light", "screen");
+        click("crash S1", "boot S1", "deliver S2 S1 RequestVote");
+        shows("#verdict", SECOND_VOTE);
+        press("s");
+        shows("#notice", "PlayTest.java");
+        replay(1, "REPRODUCED", "assay-out/plays/play.json", ".", "--steps");
+        assertTrue(failureOfSavedTest("PlayTest").contains(SECOND_VOTE));
+
+        press("ArrowLeft");
+        assertEquals("", text("#verdict"));
+        click("lose S2 S1 RequestVote", "cut S0 S1");
+        assertEquals("✕", text("#link-1-0"));
+        clickOn("[data-action=compare]");
+        shows("#comparison", "the same up to step 5");
+        clickOn("[data-action=branch]");
+
+        Path server = folder.resolve("src/main/java/raft/RaftServer.java");
+        Files.writeString(server, Files.readString(server) + "}");
+        await(() -> text("#verdict").contains("RaftServer.java:"));
+        Files.writeString(server, Files.readString(StudentProject.REFERENCE.resolve(folder.relativize(server))));
+        await(() -> text("#drawing").contains("another way from step 6 on"));
+        lookAt("new-code", 1440, 900, "dark");
+        press("End");
+        assertEquals("", text("#verdict"));
+        replay(0, "FIXED: no rule is broken in this play; it goes another way from step 6",
+                "assay-out/plays/play.json");
+    }
+
+    @Test
+    void theLastRoomIsSoldTwice() throws Exception {
+        flawed("hotel-booking", "LostUpdate");
+        explore("hotel-booking");
+        click("ask ann holds", "ask bob holds");
+        while (!text("#choices").contains("a → store tx commit")) {
+            click("pass a");
+        }
+        lookAt("services", 1440, 900, "light");
+        click("hold a");
+        press("r");
+        click("pass a store tx commit");
+        assertEquals("", text("#verdict"));
+        press("r");
+        shows("#verdict", "1 rooms are reserved for the night 2026-02-04, but reservations have 2.");
+        lookAt("sold-twice", 1440, 900, "dark");
+    }
+
+    @Test
+    void aFailureOpensAtItsLastStepAndCanBeTakenOver() throws Exception {
+        flawed("raft-election", "NoPersistOnGrant");
+        assertEquals(1, new Program(folder).run("check").exitCode());
+        Path trace = folder.resolve("assay-out/traces/P6.json");
+        explore(trace.toString());
+        shows("#verdict", "S0 voted for S1 and, after its restart, for S2 in term 1");
+        press("s");
+        assertTrue(failureOfSavedTest("P6Test").contains("S0 voted for S1"));
+        press("ArrowLeft");
+        click("timer S0");
+        shows("#parties", "CANDIDATE");
+        List<String> commands = explorer.descendants().flatMap(one -> one.info().commandLine().stream()).toList();
+        assertTrue(commands.toString().contains("public.jar") && !commands.toString().contains("hidden.jar"));
+
+        Files.writeString(trace, Files.readString(trace).replace("\"P6\"", "\"D2\""));
+        refused("no public test", trace.toString());
+    }
+
+    @Test
+    void aLectureGoesByKeysAndTheCodeIsMeteredAndItsTextsStayTexts() throws Exception {
+        StudentProject.in(folder).with("public void timer(String name)", """
+                ctx.trace("<img src=x>");
+                while (ctx.self() == 1) {}
+                """);
+        explore("--scenario", "two-votes");
+        press("PageDown");
+        shows("#step", "your trace: <img src=x>");
+        press("ArrowRight");
+        press("ArrowRight");
+        shows(".lecture .note", "Is the vote on its disk?");
+        lookAt("projector", 1920, 1080, "light");
+        press("l");
+        click("timer S1");
+        shows("#verdict", "used up its budget of computation");
+        press("Home");
+        press("1");
+        shows("#parties", "CANDIDATE");
+    }
+
+    @Test
+    void whatCannotBePlayedIsSaid() throws Exception {
+        refused("no cluster and no services", Checkout.root().resolve("skeletons/consistent-hashing").toString());
+        refused("cannot be read", "missing.json");
+    }
+
+    // ---------------------------------------------------------------------------------------------------- the program
+
+    private void flawed(String lab, String name) throws Exception {
+        for (SourceFile source : Overlay.flawed(Checkout.root(), lab, name).submission().files()) {
+            Path file = folder.resolve("src/main/java").resolve(source.path());
+            Files.createDirectories(file.getParent());
+            Files.writeString(file, source.text());
+        }
+    }
+
+    private static String[] command(String name, String... arguments) {
+        return Stream.concat(Stream.of(name), Stream.of(arguments)).toArray(String[]::new);
+    }
+
+    private void explore(String... arguments) throws Exception {
+        Program program = new Program(folder);
+        explorer = program.start(List.of(), command("explore", arguments));
+        await(() -> !explorer.isAlive() || program.outSoFar(explorer).endsWith("\n"));
+        assertTrue(explorer.isAlive(), program.errSoFar(explorer));
+        browser.screen(1440, 900, "light", "screen");
+        browser.open(URI.create(program.outSoFar(explorer).strip()));
+        awaitAnswer();
+    }
+
+    private void refused(String why, String... arguments) throws Exception {
+        Program.Result result = new Program(folder).run(command("explore", arguments));
+        assertEquals(2, result.exitCode(), result.err());
+        assertTrue(result.err().contains(why), result.err());
+    }
+
+    private void replay(int exitCode, String answer, String... arguments) throws Exception {
+        Program.Result result = new Program(folder).run(command("replay", arguments));
+        assertEquals(exitCode, result.exitCode(), result.err());
+        assertTrue(result.out().contains(answer) && !result.out().contains("cannot be printed"), result.out());
+    }
+
+    /** Compiles a saved test with the student's code, as an editor would, and runs it. */
+    private String failureOfSavedTest(String name) throws Exception {
+        Installation stage = new Installation(Path.of(System.getProperty("assay.home")), Optional.empty());
+        Lab lab = stage.labFolders().lab("raft-election");
+        Path classes = Files.createDirectories(folder.resolve("target"));
+        List<Path> path = new ArrayList<>(stage.childJars());
+        path.addAll(List.of(lab.contractJar(), lab.publicJar(), classes));
+        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(
+                null, null, null, "-proc:none", "-d", classes.toString(),
+                "-cp", path.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)),
+                "-sourcepath", folder.resolve("src/main/java").toString(),
+                folder.resolve("src/main/java/raft/Solution.java").toString(),
+                folder.resolve("assay-out/plays/" + name + ".java").toString()));
+        List<URL> urls = new ArrayList<>();
+        for (Path entry : path) {
+            urls.add(entry.toUri().toURL());
+        }
+        try (URLClassLoader loader =
+                new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+            Constructor<?> tests = loader.loadClass("plays." + name).getDeclaredConstructor();
+            Method test = tests.getDeclaringClass().getDeclaredMethod("breaksNoRule");
+            tests.setAccessible(true);
+            test.setAccessible(true);
+            return assertThrows(InvocationTargetException.class, () -> test.invoke(tests.newInstance())).getCause()
+                    .toString();
+        }
+    }
+
+    // ------------------------------------------------------------------------------------------------------- the page
+
+    private static void await(Callable<Boolean> holds) throws Exception {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        while (!holds.call()) {
+            if (System.nanoTime() > end) {
+                throw new AssertionError("it does not happen; the page says: " + text("body"));
+            }
+            Thread.sleep(40);
+        }
+    }
+
+    private static void awaitAnswer() throws Exception {
+        await(() -> browser.value("document.querySelector('main').ariaBusy").equals("false"));
+    }
+
+    private static String text(String selector) throws InterruptedException {
+        return browser.value("document.querySelector('%s').textContent".formatted(selector));
+    }
+
+    private static void shows(String selector, String words) throws InterruptedException {
+        assertTrue(text(selector).contains(words), text("main"));
+    }
+
+    private static void clickOn(String selector) throws Exception {
+        browser.value("document.querySelector('%s').click()".formatted(selector));
+        awaitAnswer();
+    }
+
+    /** Clicks the buttons whose moves begin so. */
+    private static void click(String... moves) throws Exception {
+        for (String move : moves) {
+            clickOn("button[data-text^=\"%s\"]".formatted(move));
+        }
+    }
+
+    private static void press(String key) throws Exception {
+        browser.press(key, "", 0, "");
+        awaitAnswer();
+    }
+
+    private static void lookAt(String name, int width, int height, String scheme) throws Exception {
+        browser.screen(width, height, scheme, "screen");
+        Path pictures = Files.createDirectories(Checkout.root().resolve("grader/system-tests/target/explore"));
+        Files.write(pictures.resolve(name + ".png"), browser.picture());
+        assertEquals(List.of(), browser.told("Runtime.exceptionThrown"));
+        String log = browser.told("Log.entryAdded").toString();
+        assertTrue(!log.contains("\"level\":\"error\""), "nothing is refused or missing: " + log);
+        assertEquals("[]", Axe.violations(browser), name);
+        assertEquals("true", browser.value("document.documentElement.scrollWidth <= innerWidth"), name);
+    }
+}
