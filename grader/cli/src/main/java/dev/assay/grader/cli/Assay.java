@@ -1,30 +1,8 @@
 package dev.assay.grader.cli;
 
 import dev.assay.grader.UserFacingException;
-import dev.assay.grader.cli.author.HandoutsCommand;
-import dev.assay.grader.cli.author.NewLabCommand;
-import dev.assay.grader.cli.author.SkeletonCommand;
-import dev.assay.grader.cli.author.VerifyCommand;
-import dev.assay.grader.cli.course.ClassCommand;
 import dev.assay.grader.cli.course.GradeCommand;
 import dev.assay.grader.cli.course.QuestionsCommand;
-import dev.assay.grader.cli.course.SimilarCommand;
-import dev.assay.grader.cli.course.WorkerCommand;
-import dev.assay.grader.cli.publish.Classroom50Command;
-import dev.assay.grader.cli.publish.GradescopeCommand;
-import dev.assay.grader.cli.publish.PrairieLearnCommand;
-import dev.assay.grader.cli.publish.PublishCommand;
-import dev.assay.grader.cli.publish.PublishHandoutsCommand;
-import dev.assay.grader.cli.publish.PublishProgramCommand;
-import dev.assay.grader.cli.publish.StudentsCommand;
-import dev.assay.grader.cli.student.AllowedCommand;
-import dev.assay.grader.cli.student.CheckCommand;
-import dev.assay.grader.cli.student.DoctorCommand;
-import dev.assay.grader.cli.student.ExploreCommand;
-import dev.assay.grader.cli.student.LabsCommand;
-import dev.assay.grader.cli.student.ReplayCommand;
-import dev.assay.grader.cli.student.StartCommand;
-import dev.assay.grader.cli.student.StressCommand;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.examine.DiscoveryFailed;
@@ -42,6 +20,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -133,28 +112,14 @@ public final class Assay {
      *     or published, and the jars for that are missing
      */
     static CommandLine commandLine(Terminal terminal, Supplier<Installation> stage, boolean hasCheckout) {
-        CommandLine all = new CommandLine(new Assay())
-                .addSubcommand(new LabsCommand(terminal, stage))
-                .addSubcommand(new GradeCommand(terminal, stage, System.getenv()))
-                .addSubcommand(new CheckCommand(terminal, stage))
-                .addSubcommand(new StressCommand(terminal, stage))
-                .addSubcommand(new ReplayCommand(terminal, stage))
-                .addSubcommand(new ExploreCommand(terminal, stage));
-        if (hasCheckout) {
-            all.addSubcommand(new StartCommand(terminal, stage))
-                    .addSubcommand(new VerifyCommand(terminal, stage))
-                    .addSubcommand(new SkeletonCommand(terminal, stage))
-                    .addSubcommand(new HandoutsCommand(terminal, stage))
-                    .addSubcommand(new NewLabCommand(terminal, stage))
-                    .addSubcommand(publish(terminal, stage))
-                    .addSubcommand(ClassCommand.withSubcommands(terminal, stage))
-                    .addSubcommand(new QuestionsCommand(terminal, stage))
-                    .addSubcommand(new WorkerCommand(terminal, stage))
-                    .addSubcommand(new SimilarCommand(terminal, stage));
-        } else if (!stage.get().hasHiddenTests()) {
+        CommandLine all = new CommandLine(new Assay());
+        CommandGroups groups = new CommandGroups(all, hasCheckout);
+        CommandGroups.connect(all, terminal, stage);
+        all.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
+        all.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, groups::render);
+        if (!hasCheckout && !stage.get().hasHiddenTests()) {
             forStudents(all);
         }
-        all.addSubcommand(new AllowedCommand(terminal)).addSubcommand(new DoctorCommand(terminal, stage));
         all.getCommandSpec().versionProvider(new Version(stage));
         return all.setOut(writer(terminal.out()))
                 .setErr(writer(terminal.err()))
@@ -172,16 +137,6 @@ public final class Assay {
         all.getCommandSpec().usageMessage().footer(
                 "  assay check", "  assay check --watch", "  assay stress",
                 "  assay replay assay-out/traces/P1.json --steps");
-    }
-
-    private static CommandLine publish(Terminal terminal, Supplier<Installation> stage) {
-        return new CommandLine(new PublishCommand())
-                .addSubcommand(new StudentsCommand(terminal, stage))
-                .addSubcommand(new PublishHandoutsCommand(terminal, stage))
-                .addSubcommand(new PublishProgramCommand(terminal, stage))
-                .addSubcommand(new GradescopeCommand(terminal, stage))
-                .addSubcommand(new PrairieLearnCommand(terminal, stage))
-                .addSubcommand(new Classroom50Command(terminal, stage));
     }
 
     private static PrintWriter writer(PrintStream stream) {

@@ -2,25 +2,18 @@ package dev.assay.grader.cli.author;
 
 import dev.assay.grader.Grader;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.LabNames;
-import dev.assay.grader.cli.support.LabPacks;
 import dev.assay.grader.cli.terminal.ProgressLine;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.handout.Handout;
 import dev.assay.grader.handout.HandoutRuns;
 import dev.assay.grader.handout.MalformedHandout;
 import dev.assay.grader.lab.Installation;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code assay handouts}: lets the pages that students read show what runs show. */
 @Command(
@@ -30,46 +23,26 @@ import picocli.CommandLine.Spec;
             "People write handouts/LAB.md; where a comment such as <!-- run: check flawed/NAME --> stands in it, that "
                     + "flawed solution is run, and what a student would see is put below. Only public tests are run."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:written; with --check: the handouts show what runs show",
             "1:one shows something else, or names a solution that does not exist; the output says where",
             "2:there is no such lab"
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  assay handouts                 after a message, a public test or a flawed solution has changed",
             "  assay handouts raft-election   while writing one",
             "  assay handouts --check         in CI"
         })
-public final class HandoutsCommand implements Callable<Integer> {
-    private final Terminal terminal;
-    private final Supplier<Installation> installation;
-
-    @Mixin
-    private HelpOption help;
-
-    @Mixin
-    private final LabPacks packs;
-
-    @Spec
-    private CommandSpec spec;
-
+public final class HandoutsCommand extends LabCommand {
     @Parameters(paramLabel = "LAB", arity = "0..*", description = "Labs by id; without any, all.")
     private List<String> labIds = List.of();
 
     @Option(names = "--check", description = "Write nothing; compare with what is there.")
     private boolean check;
 
-    public HandoutsCommand(Terminal terminal, Supplier<Installation> installation) {
-        this.terminal = terminal;
-        this.installation = installation;
-        this.packs = new LabPacks(terminal);
-    }
-
     @Override
     public Integer call() throws IOException {
-        Installation program = packs.on(installation.get());
+        Installation program = program();
         List<String> meant = LabNames.writtenHere(spec, program, labIds);
         ProgressLine line = new ProgressLine(terminal, false);
         boolean holds = true;

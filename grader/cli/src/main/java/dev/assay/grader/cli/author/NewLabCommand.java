@@ -1,55 +1,36 @@
 package dev.assay.grader.cli.author;
 
+import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.terminal.Terminal;
-import dev.assay.grader.lab.Installation;
 import dev.assay.grader.scaffold.NewLab;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code assay new-lab}: begins a lab. */
 @Command(
         name = "new-lab",
-        sortOptions = false,
         description = {
             "Begins a new lab with a small, complete example: contract, tests, solutions, skeleton, handout.",
             "`assay verify` proves it as it is. Replace it piece by piece, and verify as you go; CONTRIBUTING.md walks "
                     + "through the pieces."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:it is there",
             "2:the id is not valid, or is taken"
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  assay new-lab lamport-clock                       in this repository",
             "  assay new-lab lamport-clock --dir my-labs         in a project of your own, which it may begin",
             "  assay verify lamport-clock --labs my-labs"
         })
-public final class NewLabCommand implements Callable<Integer> {
-    private final Terminal terminal;
-    private final Supplier<Installation> installation;
-
-    @Mixin
-    private HelpOption help;
-
-    @Spec
-    private CommandSpec spec;
-
+public final class NewLabCommand extends AssayCommand {
     @Parameters(index = "0", paramLabel = "ID", description = "Small letters, digits and hyphens: raft-election.")
     private String id;
 
@@ -61,11 +42,6 @@ public final class NewLabCommand implements Callable<Integer> {
             paramLabel = "PACK",
             description = "A project of your own, outside of this repository; --labs takes labs from there.")
     private Path pack;
-
-    public NewLabCommand(Terminal terminal, Supplier<Installation> installation) {
-        this.terminal = terminal;
-        this.installation = installation;
-    }
 
     @Override
     public Integer call() {

@@ -4,15 +4,13 @@ import dev.assay.grader.StressSearch;
 import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.LabNames;
-import dev.assay.grader.cli.support.LabPacks;
+import dev.assay.grader.cli.support.SandboxLevelOption;
 import dev.assay.grader.cli.terminal.ProgressLine;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.DiscoveryFailed;
 import dev.assay.grader.examine.Examiner;
-import dev.assay.grader.isolate.SandboxStatus;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
@@ -27,34 +25,26 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code assay verify}: a lab's own examination. */
 @Command(
         name = "verify",
-        sortOptions = false,
         description = {
             "Proves labs by solutions that are known to be right or wrong.",
             "The reference has to score everything, the skeleton its stated floor, every unusual solution everything, "
                     + "and every flawed one has to be caught by the test that it names. Also, lab.json has to list the "
                     + "tests as their annotations state them."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:everything holds",
             "1:something does not, and the output says what",
             "2:there is no such lab",
             "4:something could not be checked"
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  assay verify                                    all labs",
             "  assay verify raft-election --only TwoStepSave   while writing a flawed solution",
@@ -63,23 +53,11 @@ import picocli.CommandLine.Spec;
             "  assay verify raft-election --write-manifest     after a test was added or changed",
             "  assay verify --seed-factor 10 --root-seed 7     does any other schedule fail a correct solution?"
         })
-public final class VerifyCommand implements Callable<Integer> {
+public final class VerifyCommand extends LabCommand {
     private static final int MOST_SEEDS = 1_000;
 
-    private final Terminal terminal;
-    private final Supplier<Installation> installation;
-
     @Mixin
-    private HelpOption help;
-
-    @Mixin
-    private final LabPacks packs;
-
-    @Mixin
-    private final CourseChoices course = new CourseChoices();
-
-    @Spec
-    private CommandSpec spec;
+    private CourseChoices course;
 
     @Parameters(paramLabel = "LAB", arity = "0..*", description = "Labs by id; without any, all.")
     private List<String> labIds = List.of();
@@ -131,55 +109,35 @@ public final class VerifyCommand implements Callable<Integer> {
             description = "Write the list of tests into labs/LAB/lab.json anew, and verify nothing.")
     private boolean writeManifest;
 
-    @Option(
-            names = "--require-level",
-            paramLabel = "LEVEL",
-            defaultValue = "0",
-            description = "Verify nothing, with exit code 4, if the sandbox here isolates solutions less than this: "
-                    + "from 0 (not at all) to 3; `assay doctor` says what there is (default: ${DEFAULT-VALUE}).")
-    private int requiredLevel;
+    @Mixin
+    private SandboxLevelOption level;
 
     @Option(names = "--verbose", description = "Print each solution on standard error.")
     private boolean verbose;
 
-    public VerifyCommand(Terminal terminal, Supplier<Installation> installation) {
-        this.terminal = terminal;
-        this.installation = installation;
-        this.packs = new LabPacks(terminal);
-    }
-
     @Override
     public Integer call() throws IOException, DiscoveryFailed {
         if (seedFactor < 1 || seedFactor > MOST_SEEDS) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--seed-factor is %d; it must be from 1 to %d".formatted(seedFactor, MOST_SEEDS));
+            throw usage("--seed-factor is %d; it must be from 1 to %d".formatted(seedFactor, MOST_SEEDS));
         }
-        if (requiredLevel < 0 || requiredLevel > SandboxStatus.HIGHEST) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--require-level is %d; it must be from 0 to %d".formatted(requiredLevel, SandboxStatus.HIGHEST));
-        }
+        level.validate(spec);
         if (runs < 1 || stress && (matrix || mutants || !onlyMutants.isEmpty())) {
-            throw new ParameterException(
-                    spec.commandLine(), "--stress needs --runs of at least 1, and neither --matrix nor --mutants");
+            throw usage("--stress needs --runs of at least 1, and neither --matrix nor --mutants");
         }
         if (!onlyMutants.isEmpty()) {
             mutants = true;
             only = only.isEmpty() ? List.of("reference") : only;
         }
         if (mutants && (!rootSeeds.isEmpty() || seedFactor > 1)) {
-            throw new ParameterException(
-                    spec.commandLine(), "--mutants meet the usual schedules; leave out --root-seed and --seed-factor");
+            throw usage("--mutants meet the usual schedules; leave out --root-seed and --seed-factor");
         }
         if (!rootSeeds.isEmpty() && course.hasKey()) {
-            throw new ParameterException(
-                    spec.commandLine(), "--root-seed and a course key both say where schedules come from; choose one");
+            throw usage("--root-seed and a course key both say where schedules come from; choose one");
         }
         if (course.hasOverrides() && labIds.size() != 1) {
-            throw new ParameterException(spec.commandLine(), "--overrides are those of one lab; name it");
+            throw usage("--overrides are those of one lab; name it");
         }
-        Installation program = packs.on(installation.get());
+        Installation program = program();
         LabFolders labFolders = program.labFolders();
         List<String> chosen = LabNames.writtenHere(spec, program, labIds);
         ProgressLine line = new ProgressLine(terminal, verbose);
@@ -188,8 +146,7 @@ public final class VerifyCommand implements Callable<Integer> {
         Examiner examiner = isLong
                 ? Examiner.forLongRuns(program, line::announce)
                 : Examiner.on(program, writeManifest ? AotCaches.none() : caches, line::announce).keepingChildren();
-        Optional<String> tooLow =
-                requiredLevel == 0 ? Optional.empty() : examiner.sandboxStatus().shortOf(requiredLevel);
+        Optional<String> tooLow = level.shortfall(examiner::sandboxStatus);
         if (tooLow.isPresent()) {
             line.announce("nothing is verified: " + tooLow.get());
             return ExitCode.TROUBLE;

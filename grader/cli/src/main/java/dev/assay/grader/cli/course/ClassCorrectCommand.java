@@ -1,8 +1,7 @@
 package dev.assay.grader.cli.course;
 
+import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.course.Attempt;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.Correction;
@@ -16,21 +15,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code assay class correct}: other points than were computed, with a reason. */
 @Command(
         name = "correct",
-        sortOptions = false,
         description = {
             "Gives a submission other points than were computed, with a reason that the student reads. Marks, "
                     + "exports and"
@@ -39,26 +33,16 @@ import picocli.CommandLine.Spec;
                     + "what"
                     + " the student hands in later. The latest one counts; all stay on file."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:corrected", "2:there is no such store, student, submission or test, or it has no such "
                 + "points"},
-        footerHeading = "%nExamples:%n",
         footer = {
             "  assay class correct alice --lab chat --test D2 --points 6 --reason \"The handout allows it.\"",
             "  assay class correct alice --lab chat --points 80 --reason \"Shown to work in the oral exam.\"",
             "  assay class correct alice --lab chat --computed --reason \"It was somebody else.\""
         })
-final class ClassCorrectCommand implements Callable<Integer> {
+final class ClassCorrectCommand extends AssayCommand {
     private static final int MOST_REASON_CHARS = 250;
     private static final int SHOWN_DIGITS = 12;
-
-    private final Terminal terminal;
-
-    @Mixin
-    private HelpOption help;
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "STUDENT", description = "The student's id, as `assay class status` lists it.")
     private String student;
@@ -101,10 +85,6 @@ final class ClassCorrectCommand implements Callable<Integer> {
 
     @Mixin
     private StoreOption store;
-
-    ClassCorrectCommand(Terminal terminal) {
-        this.terminal = terminal;
-    }
 
     @Override
     public Integer call() throws IOException {
@@ -227,9 +207,5 @@ final class ClassCorrectCommand implements Callable<Integer> {
 
     private static String points(int hundredths) {
         return StoredScore.points(hundredths);
-    }
-
-    private ParameterException usage(String message) {
-        return new ParameterException(spec.commandLine(), message);
     }
 }

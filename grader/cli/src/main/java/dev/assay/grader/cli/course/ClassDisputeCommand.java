@@ -3,9 +3,7 @@ package dev.assay.grader.cli.course;
 import dev.assay.grader.Grader;
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.support.LabPacks;
-import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.Dispute;
 import dev.assay.grader.course.GradingSettings;
@@ -13,20 +11,14 @@ import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code assay class dispute}: a second look at a grade. */
 @Command(
         name = "dispute",
-        sortOptions = false,
         description = {
             "Grades a student's latest submission again from the store, compares both grades to the byte, and writes"
                     + " all evidence as one zip: sources, grades, recordings of failures, and how to repeat them.",
@@ -34,24 +26,13 @@ import picocli.CommandLine.Spec;
                     + "`assay class"
                     + " correct`."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:the grade is the same",
             "1:it is not, and the zip says what else is different",
             "2:there is no such lab, store, student or test"
         },
-        footerHeading = "%nExample:%n",
         footer = "  assay class dispute --lab raft-election alice D2")
-final class ClassDisputeCommand implements Callable<Integer> {
-    private final Terminal terminal;
-    private final Supplier<Installation> installation;
-
-    @Mixin
-    private HelpOption help;
-
-    @Spec
-    private CommandSpec spec;
-
+final class ClassDisputeCommand extends LabCommand {
     @Parameters(
             index = "0",
             paramLabel = "STUDENT",
@@ -68,10 +49,7 @@ final class ClassDisputeCommand implements Callable<Integer> {
     private StoreOption store;
 
     @Mixin
-    private final LabPacks packs;
-
-    @Mixin
-    private final CourseChoices course = new CourseChoices();
+    private CourseChoices course;
 
     @Option(
             names = "--out",
@@ -80,15 +58,9 @@ final class ClassDisputeCommand implements Callable<Integer> {
             description = "Where the evidence goes (default: ${DEFAULT-VALUE}).")
     private Path out;
 
-    ClassDisputeCommand(Terminal terminal, Supplier<Installation> installation) {
-        this.terminal = terminal;
-        this.installation = installation;
-        this.packs = new LabPacks(terminal);
-    }
-
     @Override
     public Integer call() throws IOException {
-        Installation program = packs.on(installation.get());
+        Installation program = program();
         Lab lab = course.on(program.labFolders().lab(labId), store.course());
         if (lab.manifest().test(testId).isEmpty()) {
             throw usage("%s has no test \"%s\"; `assay labs` and score.json list them".formatted(labId, testId));
@@ -108,9 +80,5 @@ final class ClassDisputeCommand implements Callable<Integer> {
         } catch (Dispute.Nothing nothing) {
             throw usage(nothing.getMessage());
         }
-    }
-
-    private ParameterException usage(String message) {
-        return new ParameterException(spec.commandLine(), message);
     }
 }

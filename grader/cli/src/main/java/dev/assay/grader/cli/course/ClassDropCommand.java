@@ -1,14 +1,12 @@
 package dev.assay.grader.cli.course;
 
+import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.course.Action;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.people.Person;
 import dev.assay.grader.intake.PrintableText;
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -16,17 +14,9 @@ import picocli.CommandLine.Parameters;
 /** {@code assay class drop}: a student has left the course. */
 @Command(
         name = "drop",
-        sortOptions = false,
         description = {"Leaves a student out of all exports, reports and feedback. Their data stays in the store."},
-        footerHeading = "%nExample:%n",
         footer = {"  assay class drop ada --reason \"Left the course in week 4.\""})
-final class ClassDropCommand implements Callable<Integer> {
-    private final Terminal terminal;
-
-    @Mixin
-    @SuppressWarnings("UnusedVariable") // read by picocli
-    private HelpOption help;
-
+final class ClassDropCommand extends AssayCommand {
     @Parameters(paramLabel = "STUDENT", description = "The student's id, address or name.")
     private String student;
 
@@ -35,10 +25,6 @@ final class ClassDropCommand implements Callable<Integer> {
 
     @Mixin
     private StoreOption store;
-
-    ClassDropCommand(Terminal terminal) {
-        this.terminal = terminal;
-    }
 
     @Override
     public Integer call() throws IOException {

@@ -1,15 +1,13 @@
 package dev.assay.grader.cli.course;
 
+import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.people.Identifier;
 import dev.assay.grader.course.people.Person;
 import dev.assay.grader.intake.PrintableText;
 import java.io.IOException;
 import java.util.Comparator;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,22 +18,14 @@ import picocli.CommandLine.Parameters;
 /** {@code assay class erase}: deletes a student's data. */
 @Command(
         name = "erase",
-        sortOptions = false,
         description = {
             "Deletes a student's ids, submissions, grades, corrections and history from the"
                     + " store. This cannot be undone.",
             "Sources stay only if another student submitted the same ones. The reason stays in"
                     + " the history, so it should not name the student."
         },
-        footerHeading = "%nExample:%n",
         footer = {"  assay class erase ada --reason \"Deletion request of 3 November.\""})
-final class ClassEraseCommand implements Callable<Integer> {
-    private final Terminal terminal;
-
-    @Mixin
-    @SuppressWarnings("UnusedVariable") // read by picocli
-    private HelpOption help;
-
+final class ClassEraseCommand extends AssayCommand {
     @Parameters(paramLabel = "STUDENT", description = "The student's id, address or name.")
     private String student;
 
@@ -44,10 +34,6 @@ final class ClassEraseCommand implements Callable<Integer> {
 
     @Mixin
     private StoreOption store;
-
-    ClassEraseCommand(Terminal terminal) {
-        this.terminal = terminal;
-    }
 
     @Override
     public Integer call() throws IOException {

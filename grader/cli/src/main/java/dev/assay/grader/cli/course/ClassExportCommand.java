@@ -1,12 +1,10 @@
 package dev.assay.grader.cli.course;
 
+import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
 import dev.assay.grader.cli.support.OutputFolder;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.Ledger;
-import dev.assay.grader.course.StoredScore;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.gradebook.CanvasColumn;
 import dev.assay.grader.course.gradebook.CourseFile;
@@ -29,46 +27,31 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code assay class export}: marks, as other programs read them. */
 @Command(
         name = "export",
-        sortOptions = false,
         description = {
             "Turns the grades in the store into marks, by the rules of your course, and writes them as a table.",
             "--into fills a file that you downloaded: Canvas's gradebook (every lab, or one with --lab), or Moodle's"
                     + " offline grading worksheet. Everything else in it stays as it is, and students without a grade"
                     + " keep what is there."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:written", "2:a file, a lab or a column is not there, or cannot be used", "4:the result could not be written"},
-        footerHeading = "%nExamples:%n",
         footer = {
             "  assay class export --format csv > marks.csv",
             "  assay class export --lab chat --format moodle --policy policy.json --out chat.csv",
             "  assay class export --into worksheet.csv",
             "  assay class export --lab chat --into canvas.csv --column \"Chat lab\" --out for-canvas.csv"
         })
-final class ClassExportCommand implements Callable<Integer> {
+final class ClassExportCommand extends AssayCommand {
     private static final BigDecimal HUNDRED = new BigDecimal(100);
     private static final Pattern ADDRESS = Pattern.compile("[\\w.+'%&/=~!#$*?^{|}-]+@[\\w.-]+");
-
-    private final Terminal terminal;
-
-    @Mixin
-    private HelpOption help;
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(
             names = "--lab",
@@ -125,10 +108,6 @@ final class ClassExportCommand implements Callable<Integer> {
 
     @Option(names = "--out", paramLabel = "FILE", description = "Write there instead of on standard output.")
     private Path out;
-
-    ClassExportCommand(Terminal terminal) {
-        this.terminal = terminal;
-    }
 
     @Override
     public Integer call() throws IOException {
@@ -268,14 +247,5 @@ final class ClassExportCommand implements Callable<Integer> {
             Files.write(out, table);
             terminal.say("wrote " + out);
         }
-    }
-
-    private ParameterException usage(String message) {
-        return new ParameterException(spec.commandLine(), message);
-    }
-
-    /** Hundredths of a point as people read them. */
-    static String points(int hundredths) {
-        return StoredScore.points(hundredths);
     }
 }

@@ -1,9 +1,7 @@
 package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.support.LabPacks;
-import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.Student;
 import dev.assay.grader.course.UnusableDataException;
@@ -21,42 +19,25 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code assay class feedback}: what goes back to each student. */
 @Command(
         name = "feedback",
-        sortOptions = false,
         description = {
             "Writes for each student the report and a short text: points, what to mend first, and the command that "
                     + "repeats the failure. It comes from the store, nothing is graded again, and it says of hidden "
                     + "tests only what the lab lets students know.",
             "With --submissions there is also a package that Canvas or Moodle takes back; docs/how-to/return-feedback.md says where."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:written", "2:there is no such lab or store, or nothing in it for this lab"},
-        footerHeading = "%nExample:%n",
         footer = "  assay class feedback --lab raft-election --submissions submissions.zip --out feedback")
-final class ClassFeedbackCommand implements Callable<Integer> {
+final class ClassFeedbackCommand extends LabCommand {
     /** Names the files of the last time, so that what is no longer true goes. */
     private static final String LIST = ".assay-feedback";
-
-    private final Terminal terminal;
-    private final Supplier<Installation> installation;
-
-    @Mixin
-    private HelpOption help;
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = "--lab", paramLabel = "LAB", required = true, description = "A lab's id.")
     private String labId;
@@ -81,21 +62,12 @@ final class ClassFeedbackCommand implements Callable<Integer> {
     @Mixin
     private StoreOption store;
 
-    @Mixin
-    private final LabPacks packs;
-
     @Option(
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "feedback",
             description = "Where it goes: a new folder, or that of the last time (default: ${DEFAULT-VALUE}).")
     private Path out;
-
-    ClassFeedbackCommand(Terminal terminal, Supplier<Installation> installation) {
-        this.terminal = terminal;
-        this.installation = installation;
-        this.packs = new LabPacks(terminal);
-    }
 
     @Override
     public Integer call() throws IOException {
@@ -104,7 +76,7 @@ final class ClassFeedbackCommand implements Callable<Integer> {
         if (objection.isPresent()) {
             throw usage("--out: " + objection.get());
         }
-        Installation program = packs.on(installation.get());
+        Installation program = program();
         try (ClassStore grades = store.openExisting()) {
             Lab lab = program.labFolders().lab(labId);
             boolean isFull = store.course().filter(CourseFile::isFullFeedback).isPresent();
@@ -149,9 +121,5 @@ final class ClassFeedbackCommand implements Callable<Integer> {
 
     private static String names(List<Student> students) {
         return students.stream().map(Student::label).collect(Collectors.joining(", "));
-    }
-
-    private ParameterException usage(String message) {
-        return new ParameterException(spec.commandLine(), message);
     }
 }

@@ -3,10 +3,8 @@ package dev.assay.grader.cli.course;
 import dev.assay.grader.Grader;
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.support.LabPacks;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.terminal.ProgressLine;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.course.ClassGrading;
 import dev.assay.grader.course.ClassGrading.Result;
 import dev.assay.grader.course.ClassGrading.Status;
@@ -37,25 +35,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code assay class grade}: everything that was handed in for a lab. */
 @Command(
         name = "grade",
-        sortOptions = false,
         description = {
             "Grades everything that a class has handed in for a lab, several submissions at once.",
             "Every grade is stored as soon as it is there: after Ctrl-C or a crash, the same command goes on. What was "
                     + "graded by the same lab and grader is not graded again."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:everything has a grade, which may be that it cannot be graded",
             "1:something was graded again, and not as before; both grades are kept",
@@ -63,26 +54,16 @@ import picocli.CommandLine.Spec;
                     + "roster names a path that is not there (all others are graded)",
             "4:some have no grade because Assay failed; run it again"
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  assay class grade --lab raft-election --submissions handed-in     a folder or .zip a student",
             "  assay class grade --lab raft-election --submissions download.zip  from a learning platform",
             "  assay class grade --lab raft-election --submissions moodle.zip --worksheet worksheet.csv",
             "  assay class grade --lab raft-election --submissions roster.csv    student,path,submitted_at,commit"
         })
-final class ClassGradeCommand implements Callable<Integer> {
+final class ClassGradeCommand extends LabCommand {
     private static final int MOST_CHARS = 200;
     private static final String PREFIX_SETTING = "repository prefix";
     private static final long MINUTE_MILLIS = 60_000;
-
-    private final Terminal terminal;
-    private final Supplier<Installation> installation;
-
-    @Mixin
-    private HelpOption help;
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = "--lab", paramLabel = "LAB", required = true, description = "A lab's id.")
     private String labId;
@@ -134,7 +115,7 @@ final class ClassGradeCommand implements Callable<Integer> {
     private StoreOption store;
 
     @Mixin
-    private final JobsOption jobs = new JobsOption();
+    private JobsOption jobs;
 
     @Option(
             names = "--workers",
@@ -145,34 +126,24 @@ final class ClassGradeCommand implements Callable<Integer> {
     private boolean isAnew;
 
     @Mixin
-    private final LabPacks packs;
-
-    @Mixin
-    private final CourseChoices course = new CourseChoices();
+    private CourseChoices course;
 
     @Option(names = "--verbose", description = "Print each submission on standard error.")
     private boolean verbose;
 
-    ClassGradeCommand(Terminal terminal, Supplier<Installation> installation) {
-        this.terminal = terminal;
-        this.installation = installation;
-        this.packs = new LabPacks(terminal);
-    }
-
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (isForWorkers && isAnew) {
-            throw new ParameterException(
-                    spec.commandLine(), "--again compares grades that are made here; leave out --workers");
+            throw usage("--again compares grades that are made here; leave out --workers");
         }
         if (maxCommits < 1) {
-            throw store.usage("--max-commits must be at least 1");
+            throw usage("--max-commits must be at least 1");
         }
         int atOnce = jobs.count(spec);
-        Installation program = packs.on(installation.get());
+        Installation program = program();
         Lab lab = course.on(program.labFolders().lab(labId), store.course());
         store.course().filter(file -> !file.labs().isEmpty() && file.lab(labId).isEmpty()).ifPresent(file -> {
-            throw store.usage("%s is not a lab of this course (%s); add it to labs in %s"
+            throw usage("%s is not a lab of this course (%s); add it to labs in %s"
                     .formatted(labId, String.join(", ", file.labs().keySet()), file.file()));
         });
         ProgressLine line = new ProgressLine(terminal, verbose);
@@ -198,7 +169,7 @@ final class ClassGradeCommand implements Callable<Integer> {
             new RunWarnings(labId, grades.ledger()).of(before, results, outcome).forEach(store::say);
             return summary(results, outcome.number());
         } catch (UnusableDataException unfit) {
-            throw new ParameterException(spec.commandLine(), "--submissions " + unfit.getMessage());
+            throw usage("--submissions " + unfit.getMessage());
         } finally {
             line.clear();
         }
@@ -208,7 +179,7 @@ final class ClassGradeCommand implements Callable<Integer> {
     private DownloadOptions options(ClassStore grades, Lab lab) throws IOException {
         List<String> differences = GradingSettings.of(lab).differences(grades, labId);
         if (!differences.isEmpty()) {
-            throw store.usage((("the settings for %s have changed: %s. Use the earlier settings, or run `assay"
+            throw usage((("the settings for %s have changed: %s. Use the earlier settings, or run `assay"
                     + " class regrade")
                             + " --lab %s` with the new ones first")
                     .formatted(labId, String.join("; ", differences), labId));
@@ -221,7 +192,7 @@ final class ClassGradeCommand implements Callable<Integer> {
         try {
             sheet = worksheet == null ? Optional.empty() : Optional.of(MoodleWorksheet.read(worksheet));
         } catch (UnusableDataException unfit) {
-            throw store.usage("--worksheet: " + unfit.getMessage());
+            throw usage("--worksheet: " + unfit.getMessage());
         }
         return new DownloadOptions(
                 labId,
@@ -244,7 +215,7 @@ final class ClassGradeCommand implements Callable<Integer> {
             try {
                 new ClassImport(grades).read(groups, labId);
             } catch (UnusableDataException unfit) {
-                throw store.usage("--groups: " + unfit.getMessage());
+                throw usage("--groups: " + unfit.getMessage());
             }
         }
         GradingSettings.of(lab).record(grades, labId);

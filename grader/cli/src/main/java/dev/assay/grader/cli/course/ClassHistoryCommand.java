@@ -1,8 +1,7 @@
 package dev.assay.grader.cli.course;
 
+import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.course.Action;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.History;
@@ -21,7 +20,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,23 +27,11 @@ import picocli.CommandLine.Mixin;
 /** {@code assay class history}: everything that was done to a store. */
 @Command(
         name = "history",
-        sortOptions = false,
         description = {"Lists the runs, actions and corrections in the store, oldest first, with their reasons."},
-        footerHeading = "%nExample:%n",
         footer = {"  assay class history"})
-final class ClassHistoryCommand implements Callable<Integer> {
-    private final Terminal terminal;
-
-    @Mixin
-    @SuppressWarnings("UnusedVariable") // read by picocli
-    private HelpOption help;
-
+final class ClassHistoryCommand extends AssayCommand {
     @Mixin
     private StoreOption store;
-
-    ClassHistoryCommand(Terminal terminal) {
-        this.terminal = terminal;
-    }
 
     @Override
     public Integer call() throws IOException {

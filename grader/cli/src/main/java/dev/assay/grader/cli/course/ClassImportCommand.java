@@ -1,8 +1,7 @@
 package dev.assay.grader.cli.course;
 
+import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.course.ClassImport;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.UnusableDataException;
@@ -13,7 +12,6 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -21,7 +19,6 @@ import picocli.CommandLine.Parameters;
 /** {@code assay class import}: reads a class list. */
 @Command(
         name = "import",
-        sortOptions = false,
         description = {
             "Imports a class list: an export of Canvas, Moodle, Gradescope, Blackboard or"
                     + " GitHub Classroom, or a CSV file with any of the columns student, name, email,"
@@ -29,24 +26,13 @@ import picocli.CommandLine.Parameters;
             "Lists from several platforms add up. Submissions are matched to the list whether"
                     + " they are graded before or after the import."
         },
-        footerHeading = "%nExample:%n",
         footer = {"  assay class import canvas-gradebook.csv classroom_roster.csv"})
-final class ClassImportCommand implements Callable<Integer> {
-    private final Terminal terminal;
-
-    @Mixin
-    @SuppressWarnings("UnusedVariable") // read by picocli
-    private HelpOption help;
-
+final class ClassImportCommand extends AssayCommand {
     @Parameters(paramLabel = "FILE", arity = "1..*", description = "A class list.")
     private List<Path> files;
 
     @Mixin
     private StoreOption store;
-
-    ClassImportCommand(Terminal terminal) {
-        this.terminal = terminal;
-    }
 
     @Override
     public Integer call() throws IOException {
@@ -67,7 +53,7 @@ final class ClassImportCommand implements Callable<Integer> {
             absent.notes().forEach(store::say);
             Term.identityWarnings(grades.ledger()).forEach(store::say);
         } catch (UnusableDataException unfit) {
-            throw store.usage(unfit.getMessage());
+            throw usage(unfit.getMessage());
         }
         return ExitCode.HOLDS;
     }

@@ -5,13 +5,11 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
+import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
 import dev.assay.grader.cli.support.OutputFolder;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.course.gradebook.CourseFile;
 import dev.assay.grader.course.gradebook.Policy;
-import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.TextFile;
 import java.io.File;
 import java.io.IOException;
@@ -19,41 +17,23 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code assay class init}: writes a course file. */
 @Command(
         name = "init",
-        sortOptions = false,
         description = {
             "Writes course.json and its JSON Schema. Every class command, worker and similar"
                     + " then read their settings from it.",
             "All options may be left out and filled in with an editor; docs/how-to/grade-a-class.md lists the fields."
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  assay class init --time-zone Europe/Berlin --lab \"chat=2026-10-23 23:59\" --percent-per-day 10",
             "  assay class init --policy policy.json"
         })
-final class ClassInitCommand implements Callable<Integer> {
-    private final Terminal terminal;
-    private final Supplier<Installation> installation;
-
-    @Mixin
-    @SuppressWarnings("UnusedVariable") // read by picocli
-    private HelpOption help;
-
-    @Spec
-    private CommandSpec spec;
-
+final class ClassInitCommand extends AssayCommand {
     @Option(
             names = "--course",
             paramLabel = "FILE",
@@ -90,11 +70,6 @@ final class ClassInitCommand implements Callable<Integer> {
             paramLabel = "STORE",
             description = "A file or a PostgreSQL URL without a password (default: class.db).")
     private String store = "class.db";
-
-    ClassInitCommand(Terminal terminal, Supplier<Installation> installation) {
-        this.terminal = terminal;
-        this.installation = installation;
-    }
 
     @Override
     public Integer call() throws IOException {
@@ -186,9 +161,5 @@ final class ClassInitCommand implements Callable<Integer> {
         return (absolute.startsWith(folder) ? folder.relativize(absolute) : absolute)
                 .toString()
                 .replace(File.separatorChar, '/');
-    }
-
-    private ParameterException usage(String message) {
-        return new ParameterException(spec.commandLine(), message);
     }
 }

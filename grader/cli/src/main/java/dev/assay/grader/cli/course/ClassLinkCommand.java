@@ -1,8 +1,7 @@
 package dev.assay.grader.cli.course;
 
+import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.course.Action;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.Fact;
@@ -13,7 +12,6 @@ import dev.assay.grader.course.people.Person;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,23 +21,15 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "link",
         aliases = "merge",
-        sortOptions = false,
         description = {
             "Makes two ids one student, who keeps the id TO and has the submissions of both.",
             "FROM may be new: an id, an address, canvas:NUMBER or github:ACCOUNT becomes an alias of TO."
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  assay class link kv-ada ada",
             "  assay class merge 417 00417 --reason \"A spreadsheet dropped the zeros.\""
         })
-final class ClassLinkCommand implements Callable<Integer> {
-    private final Terminal terminal;
-
-    @Mixin
-    @SuppressWarnings("UnusedVariable") // read by picocli
-    private HelpOption help;
-
+final class ClassLinkCommand extends AssayCommand {
     @Parameters(index = "0", paramLabel = "FROM", description = "The unmatched or second id.")
     private String from;
 
@@ -51,10 +41,6 @@ final class ClassLinkCommand implements Callable<Integer> {
 
     @Mixin
     private StoreOption store;
-
-    ClassLinkCommand(Terminal terminal) {
-        this.terminal = terminal;
-    }
 
     @Override
     public Integer call() throws IOException {
@@ -76,7 +62,7 @@ final class ClassLinkCommand implements Callable<Integer> {
             }
             String targetKey = StoreOption.account(target, isSwapped ? from : to);
             if (key.equals(targetKey)) {
-                throw store.usage("%s and %s already name the same account".formatted(from, to));
+                throw usage("%s and %s already name the same account".formatted(from, to));
             }
             long number = grades.history().add(Action.of(Action.Kind.MERGE, key, targetKey, reason));
             Person merged = grades.ledger().classList().owner(key).orElseThrow();

@@ -1,8 +1,7 @@
 package dev.assay.grader.cli.course;
 
+import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.course.Action;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.UnusableDataException;
@@ -13,7 +12,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,7 +20,6 @@ import picocli.CommandLine.Parameters;
 /** {@code assay class points}: manual points for a rubric. */
 @Command(
         name = "points",
-        sortOptions = false,
         description = {
             "Adds manual points, such as for a report or an oral exam, from a CSV file with"
                     + " the columns student, item, points and reason. Students see the item and the"
@@ -30,15 +27,8 @@ import picocli.CommandLine.Parameters;
             "The student may be a group's name. A later row for the same student and item"
                     + " replaces the earlier one. The points are added after the late penalty."
         },
-        footerHeading = "%nExample:%n",
         footer = {"  assay class points reports.csv --lab chat"})
-final class ClassPointsCommand implements Callable<Integer> {
-    private final Terminal terminal;
-
-    @Mixin
-    @SuppressWarnings("UnusedVariable") // read by picocli
-    private HelpOption help;
-
+final class ClassPointsCommand extends AssayCommand {
     @Parameters(paramLabel = "FILE", description = "The table.")
     private Path file;
 
@@ -48,14 +38,10 @@ final class ClassPointsCommand implements Callable<Integer> {
     @Mixin
     private StoreOption store;
 
-    ClassPointsCommand(Terminal terminal) {
-        this.terminal = terminal;
-    }
-
     @Override
     public Integer call() throws IOException {
         if (!Files.isRegularFile(file)) {
-            throw store.usage("there is no file " + file);
+            throw usage("there is no file " + file);
         }
         try (ClassStore grades = store.openExisting()) {
             Set<String> labs = new TreeSet<>(grades.ledger().labs());
@@ -64,7 +50,7 @@ final class ClassPointsCommand implements Callable<Integer> {
             changes.forEach(grades.history()::add);
             terminal.out().println("%s: %d entries are new or changed".formatted(file, changes.size()));
         } catch (UnusableDataException unfit) {
-            throw store.usage(unfit.getMessage());
+            throw usage(unfit.getMessage());
         }
         return ExitCode.HOLDS;
     }

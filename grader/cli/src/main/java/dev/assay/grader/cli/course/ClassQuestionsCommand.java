@@ -2,10 +2,8 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.support.LabPacks;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.terminal.ProgressLine;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.GradingSettings;
 import dev.assay.grader.course.gradebook.Mark;
@@ -20,46 +18,29 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code assay class questions}: what to ask each student about the code that was handed in. */
 @Command(
         name = "questions",
-        sortOptions = false,
         description = {
             "Writes for each student a page with questions about the submission that counts, and apart from it a key for "
                     + "whoever asks. No two students get the same questions, even for the same code.",
             "docs/how-to/questions.md says how to use them: as a quiz, in an oral exam, or for a sample of the class."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:written", "2:there is no such lab or store, or nothing in it for this lab"},
-        footerHeading = "%nExamples:%n",
         footer = {
             "  assay class questions --lab raft-election --out questions",
             "  assay class questions --lab raft-election --student ada --student 4711 --count 5",
             "  assay class questions --lab raft-election --format moodle"
         })
-final class ClassQuestionsCommand implements Callable<Integer> {
+final class ClassQuestionsCommand extends LabCommand {
     /** Names the files of the last time, so that what is no longer true goes. */
     private static final String LIST = ".assay-questions";
     private static final int MOST_CHARS = 200;
-
-    private final Terminal terminal;
-    private final Supplier<Installation> installation;
-
-    @Mixin
-    private HelpOption help;
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = "--lab", paramLabel = "LAB", required = true, description = "A lab's id.")
     private String labId;
@@ -80,10 +61,7 @@ final class ClassQuestionsCommand implements Callable<Integer> {
     private StoreOption store;
 
     @Mixin
-    private final CourseChoices course = new CourseChoices();
-
-    @Mixin
-    private final LabPacks packs;
+    private CourseChoices course;
 
     @Option(
             names = "--out",
@@ -91,12 +69,6 @@ final class ClassQuestionsCommand implements Callable<Integer> {
             defaultValue = "questions",
             description = "Where it goes: a new folder, or that of the last time (default: ${DEFAULT-VALUE}).")
     private Path out;
-
-    ClassQuestionsCommand(Terminal terminal, Supplier<Installation> installation) {
-        this.terminal = terminal;
-        this.installation = installation;
-        this.packs = new LabPacks(terminal);
-    }
 
     @Override
     public Integer call() throws IOException {
@@ -106,7 +78,7 @@ final class ClassQuestionsCommand implements Callable<Integer> {
         if (objection.isPresent()) {
             throw usage("--out: " + objection.get());
         }
-        Installation program = packs.on(installation.get());
+        Installation program = program();
         Lab lab = course.on(program.labFolders().lab(labId), store.course());
         ProgressLine line = new ProgressLine(terminal, false);
         try (ClassStore grades = store.openExisting();
@@ -137,9 +109,5 @@ final class ClassQuestionsCommand implements Callable<Integer> {
         questions.silent().forEach((student, why) -> terminal.out().println("  %s: %s".formatted(
                 PrintableText.line(student.name(), MOST_CHARS), why.lines().findFirst().orElse(""))));
         terminal.say("wrote " + out);
-    }
-
-    private ParameterException usage(String message) {
-        return new ParameterException(spec.commandLine(), message);
     }
 }

@@ -3,10 +3,8 @@ package dev.assay.grader.cli.course;
 import dev.assay.grader.Grader;
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.support.LabPacks;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.terminal.ProgressLine;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.course.ClassGrading.Status;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.GradingSettings;
@@ -19,9 +17,7 @@ import dev.assay.grader.lab.Lab;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,28 +25,20 @@ import picocli.CommandLine.Option;
 /** {@code assay class regrade}: what a newer lab or grader makes of the grades. */
 @Command(
         name = "regrade",
-        sortOptions = false,
         description = {
             "Grades again what was graded by an older lab, grader or Java, from the sources in the store, and lists"
                     + " what has changed: a student a line, with the tests.",
             "From then on the new grades count. The old ones stay in the store."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:no grade has changed",
             "1:some have",
             "2:there is no such lab or store",
             "4:some were not graded again, and their old grades count; run it again"
         })
-final class ClassRegradeCommand implements Callable<Integer> {
+final class ClassRegradeCommand extends LabCommand {
     private static final int MOST_CHARS = 60;
     private static final int MOST_WORDS = 200;
-
-    private final Terminal terminal;
-    private final Supplier<Installation> installation;
-
-    @Mixin
-    private HelpOption help;
 
     @Option(names = "--lab", paramLabel = "LAB", required = true, description = "A lab's id.")
     private String labId;
@@ -59,23 +47,14 @@ final class ClassRegradeCommand implements Callable<Integer> {
     private StoreOption store;
 
     @Mixin
-    private final LabPacks packs;
-
-    @Mixin
-    private final CourseChoices course = new CourseChoices();
+    private CourseChoices course;
 
     @Option(names = "--verbose", description = "Print each submission on standard error.")
     private boolean verbose;
 
-    ClassRegradeCommand(Terminal terminal, Supplier<Installation> installation) {
-        this.terminal = terminal;
-        this.installation = installation;
-        this.packs = new LabPacks(terminal);
-    }
-
     @Override
     public Integer call() throws IOException {
-        Installation program = packs.on(installation.get());
+        Installation program = program();
         Lab lab = course.on(program.labFolders().lab(labId), store.course());
         ProgressLine line = new ProgressLine(terminal, verbose);
         try (ClassStore grades = store.openExisting();
@@ -110,8 +89,8 @@ final class ClassRegradeCommand implements Callable<Integer> {
     private static String words(Change change) {
         return "%s: %s -> %s, because of %s%s".formatted(
                 PrintableText.line(change.student().id(), MOST_CHARS),
-                ClassExportCommand.points(change.before().score()),
-                ClassExportCommand.points(change.after().score()),
+                StoredScore.points(change.before().score()),
+                StoredScore.points(change.after().score()),
                 change.cause(),
                 tests(change));
     }

@@ -1,23 +1,19 @@
 package dev.assay.grader.cli.course;
 
+import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.course.Attempt;
 import dev.assay.grader.course.ClassReport;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.CoursePage;
 import dev.assay.grader.course.gradebook.CourseFile;
 import dev.assay.grader.course.gradebook.Mark;
-import dev.assay.grader.lab.Installation;
 import dev.assay.grader.verify.KillMatrix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,22 +21,14 @@ import picocli.CommandLine.Option;
 /** {@code assay class report}: how the class has done, on one page. */
 @Command(
         name = "report",
-        sortOptions = false,
         description = {
             "Writes one HTML page about a lab: the spread of points, what each test has cost, mistakes that were made "
                     + "together, who has handed in nothing.",
             "Without --lab it writes the course page: students by labs, totals, lateness and what needs attention.",
             "It is for instructors: it tells which hidden tests failed by which rules."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:written", "2:there is no such store, or nothing in it for this lab"})
-final class ClassReportCommand implements Callable<Integer> {
-    private final Terminal terminal;
-    private final Supplier<Installation> installation;
-
-    @Mixin
-    private HelpOption help;
-
+final class ClassReportCommand extends AssayCommand {
     @Option(names = "--lab", paramLabel = "LAB", description = "A lab's id (default: the whole course).")
     private String labId;
 
@@ -59,11 +47,6 @@ final class ClassReportCommand implements Callable<Integer> {
             defaultValue = "class.html",
             description = "Where the page goes (default: ${DEFAULT-VALUE}).")
     private Path out;
-
-    ClassReportCommand(Terminal terminal, Supplier<Installation> installation) {
-        this.terminal = terminal;
-        this.installation = installation;
-    }
 
     @Override
     public Integer call() throws IOException {

@@ -1,14 +1,12 @@
 package dev.assay.grader.cli.course;
 
+import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.course.Action;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.Fact;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -17,17 +15,9 @@ import picocli.CommandLine.Parameters;
 /** {@code assay class retime}: fixes the time of a submission. */
 @Command(
         name = "retime",
-        sortOptions = false,
         description = {"Gives a submission another time. The new time stays when the same download is graded again."},
-        footerHeading = "%nExample:%n",
         footer = {"  assay class retime ada --lab chat --to \"2026-10-09 23:40\" --reason \"Sent by e-mail.\""})
-final class ClassRetimeCommand implements Callable<Integer> {
-    private final Terminal terminal;
-
-    @Mixin
-    @SuppressWarnings("UnusedVariable") // read by picocli
-    private HelpOption help;
-
+final class ClassRetimeCommand extends AssayCommand {
     @Parameters(paramLabel = "STUDENT", description = "The student's id, address or name.")
     private String student;
 
@@ -47,10 +37,6 @@ final class ClassRetimeCommand implements Callable<Integer> {
     @Mixin
     private StoreOption store;
 
-    ClassRetimeCommand(Terminal terminal) {
-        this.terminal = terminal;
-    }
-
     @Override
     public Integer call() throws IOException {
         try (ClassStore grades = store.openExisting()) {
@@ -59,7 +45,7 @@ final class ClassRetimeCommand implements Callable<Integer> {
                 if (grades.ledger()
                         .fact(one.labId(), one.person(), Fact.Kind.LOCAL_CLOCK)
                         .isPresent()) {
-                    throw store.usage(
+                    throw usage(
                             "the times of %s have no time zone; first grade the download again with --time-zone"
                                     .formatted(one.labId()));
                 }

@@ -1,15 +1,13 @@
 package dev.assay.grader.cli.course;
 
+import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.course.Action;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.people.ClassList;
 import dev.assay.grader.course.people.Identifier;
 import dev.assay.grader.course.people.Person;
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,17 +16,9 @@ import picocli.CommandLine.Parameters;
 /** {@code assay class separate}: two ids belong to different students. */
 @Command(
         name = "separate",
-        sortOptions = false,
         description = {"Keeps two accounts apart that were matched, or could be, by name, address or spelling."},
-        footerHeading = "%nExample:%n",
         footer = {"  assay class separate moodle:chat:12 ada --reason \"Two students have this name.\""})
-final class ClassSeparateCommand implements Callable<Integer> {
-    private final Terminal terminal;
-
-    @Mixin
-    @SuppressWarnings("UnusedVariable") // read by picocli
-    private HelpOption help;
-
+final class ClassSeparateCommand extends AssayCommand {
     @Parameters(index = "0", paramLabel = "ONE", description = "An account, as the warning about the match names it.")
     private String one;
 
@@ -41,10 +31,6 @@ final class ClassSeparateCommand implements Callable<Integer> {
     @Mixin
     private StoreOption store;
 
-    ClassSeparateCommand(Terminal terminal) {
-        this.terminal = terminal;
-    }
-
     @Override
     public Integer call() throws IOException {
         try (ClassStore grades = store.openExisting()) {
@@ -52,7 +38,7 @@ final class ClassSeparateCommand implements Callable<Integer> {
             String first = StoreOption.account(person, one);
             String second = StoreOption.account(store.person(grades, other, ""), other);
             if (first.equals(second)) {
-                throw store.usage("name two different accounts; %s has: %s"
+                throw usage("name two different accounts; %s has: %s"
                         .formatted(
                                 person.id(),
                                 person.accounts().stream()

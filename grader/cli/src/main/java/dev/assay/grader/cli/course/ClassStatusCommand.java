@@ -1,8 +1,7 @@
 package dev.assay.grader.cli.course;
 
+import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.course.Attempt;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.Ledger;
@@ -23,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -33,23 +31,17 @@ import picocli.CommandLine.Option;
 /** {@code assay class status}: who has which grade. */
 @Command(
         name = "status",
-        sortOptions = false,
         description = {
             "Without --lab, shows the term: students by labs, totals, free days left, and what needs attention. "
                     + "Without a course file, the submissions of every lab follow.",
             "With --lab, lists each submission with its score, time and digest, and the final grade."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:listed", "2:there is no such store"})
-final class ClassStatusCommand implements Callable<Integer> {
+final class ClassStatusCommand extends AssayCommand {
     private static final int MOST_CHARS = 90;
     private static final int DETAIL_INDENT = 37;
 
-    private final Terminal terminal;
     private final StringBuilder text = new StringBuilder();
-
-    @Mixin
-    private HelpOption help;
 
     @Option(names = "--lab", paramLabel = "LAB", description = "Only this lab.")
     private String labId;
@@ -59,10 +51,6 @@ final class ClassStatusCommand implements Callable<Integer> {
 
     @Mixin
     private StoreOption store;
-
-    ClassStatusCommand(Terminal terminal) {
-        this.terminal = terminal;
-    }
 
     @Override
     public Integer call() throws IOException {

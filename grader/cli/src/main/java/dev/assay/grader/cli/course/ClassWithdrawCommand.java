@@ -1,15 +1,13 @@
 package dev.assay.grader.cli.course;
 
+import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.course.Action;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.History;
 import dev.assay.grader.course.Ledger;
 import java.io.IOException;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -18,24 +16,16 @@ import picocli.CommandLine.Parameters;
 /** {@code assay class withdraw}: a submission or a whole run no longer counts. */
 @Command(
         name = "withdraw",
-        sortOptions = false,
         description = {
             "Withdraws a submission, or everything that a run has read. Nothing is deleted.",
             "A withdrawn submission stays withdrawn when the same download is graded again."
                     + " The submissions of a withdrawn run count again if another run reads them."
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  assay class withdraw ada --lab chat --reason \"Uploaded for the wrong lab.\"",
             "  assay class withdraw --run last --reason \"Graded with the wrong --lab.\""
         })
-final class ClassWithdrawCommand implements Callable<Integer> {
-    private final Terminal terminal;
-
-    @Mixin
-    @SuppressWarnings("UnusedVariable") // read by picocli
-    private HelpOption help;
-
+final class ClassWithdrawCommand extends AssayCommand {
     @Parameters(paramLabel = "STUDENT", arity = "0..1", description = "The student's id, address or name.")
     private String student;
 
@@ -54,14 +44,10 @@ final class ClassWithdrawCommand implements Callable<Integer> {
     @Mixin
     private StoreOption store;
 
-    ClassWithdrawCommand(Terminal terminal) {
-        this.terminal = terminal;
-    }
-
     @Override
     public Integer call() throws IOException {
         if ((student == null) == (run == null)) {
-            throw store.usage("name either a STUDENT with --lab, or a run with --run");
+            throw usage("name either a STUDENT with --lab, or a run with --run");
         }
         try (ClassStore grades = store.openExisting()) {
             if (run != null) {
@@ -85,7 +71,7 @@ final class ClassWithdrawCommand implements Callable<Integer> {
                         || (run.equals("last") && (one.submissions() > 0 || !one.isFinished())))
                 .findFirst()
                 .orElseThrow(() ->
-                        store.usage("--run %s: there is no such run that still counts; `assay class history` lists them"
+                        usage("--run %s: there is no such run that still counts; `assay class history` lists them"
                                 .formatted(run)));
         long before = counted(grades, meant.labId());
         long number = grades.withdrawRun(meant.number(), reason.text());

@@ -5,13 +5,11 @@ import dev.assay.grader.Grader.Graded;
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.FeedbackOption;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.support.LabPacks;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.OutputFolder;
+import dev.assay.grader.cli.support.SandboxLevelOption;
 import dev.assay.grader.cli.support.TraceFiles;
 import dev.assay.grader.cli.terminal.ProgressLine;
-import dev.assay.grader.cli.terminal.Terminal;
-import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SourceFile;
@@ -38,34 +36,26 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /** {@code assay grade}: grades one submission. */
 @Command(
         name = "grade",
-        sortOptions = false,
         description = {
             "Grades a submission: prints its scorecard, and writes score.json and report.html.",
             "Only the Java sources under src/main/java count (without such a folder, all). Build files, tests and "
                     + "class files that were handed in are never used."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:graded, whatever the score",
             "1:graded, and below --fail-under",
@@ -73,32 +63,20 @@ import picocli.CommandLine.TypeConversionException;
             "3:it cannot be graded; score.json says why",
             "4:Assay failed: no score.json, and never a zero"
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  assay grade raft-election my-solution",
             "  assay grade raft-election handed-in.zip --out results/alice",
             "  assay grade raft-election git:my-repository@main --fail-under 60",
             "  assay grade raft-election . --formats junit,markdown --audience instructor"
         })
-public final class GradeCommand implements Callable<Integer> {
+public final class GradeCommand extends LabCommand {
     private static final String RUN_JSON = "run.json";
     private static final BigDecimal MOST_POINTS = BigDecimal.valueOf(LabManifest.MAX_POINTS, 2);
 
-    private final Terminal terminal;
-    private final Supplier<Installation> installation;
-    private final Map<String, String> environment;
+    private final Map<String, String> environment = System.getenv();
 
     @Mixin
-    private HelpOption help;
-
-    @Mixin
-    private final LabPacks packs;
-
-    @Mixin
-    private final CourseChoices course = new CourseChoices();
-
-    @Spec
-    private CommandSpec spec;
+    private CourseChoices course;
 
     @Parameters(index = "0", paramLabel = "LAB", description = "A lab's id, as `assay labs` lists them.")
     private String labId;
@@ -142,7 +120,7 @@ public final class GradeCommand implements Callable<Integer> {
     private Reader reader;
 
     @Mixin
-    private final FeedbackOption feedback = new FeedbackOption();
+    private FeedbackOption feedback;
 
     @Option(
             names = "--after-due-date",
@@ -164,24 +142,11 @@ public final class GradeCommand implements Callable<Integer> {
     @Option(names = "--fail-under", paramLabel = "POINTS", description = "Exit with 1 when the score is lower.")
     private BigDecimal failUnder;
 
-    @Option(
-            names = "--require-level",
-            paramLabel = "LEVEL",
-            defaultValue = "0",
-            description = "Refuse to grade, with exit code 4, if the sandbox here isolates student code less than "
-                    + "this: "
-                    + "from 0 (not at all) to 3; `assay doctor` says what there is (default: ${DEFAULT-VALUE}).")
-    private int requiredLevel;
+    @Mixin
+    private SandboxLevelOption level;
 
     @Option(names = "--verbose", description = "Print each step on standard error.")
     private boolean verbose;
-
-    public GradeCommand(Terminal terminal, Supplier<Installation> installation, Map<String, String> environment) {
-        this.terminal = terminal;
-        this.installation = installation;
-        this.packs = new LabPacks(terminal);
-        this.environment = environment;
-    }
 
     /** Finds a format by its word. */
     static final class FormatReader implements ITypeConverter<ReportFormat> {
@@ -196,13 +161,13 @@ public final class GradeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         checkPoints();
-        checkLevel();
+        level.validate(spec);
         Audience audience = audience();
         Optional<Classroom50.Call> classroom50 = classroom50();
         if (publicTests && course.hasOverrides()) {
             throw usage("--overrides are about points, and public tests have none; leave one of the options out");
         }
-        Installation program = packs.on(installation.get());
+        Installation program = program();
         Lab onShelf = program.labFolders().lab(labId);
         Lab lab = publicTests ? onShelf.withPublicTests() : course.on(onShelf);
         OutputFolder folder = OutputFolder.asked(spec, out);
@@ -216,13 +181,12 @@ public final class GradeCommand implements Callable<Integer> {
         forget(folder, Set.of());
         TraceFiles.write(folder, new TreeMap<>());
         try (Grader grader = new Grader(program, line::announce)) {
-            Optional<String> tooLow =
-                    requiredLevel == 0 ? Optional.empty() : grader.sandboxStatus().shortOf(requiredLevel);
+            Optional<String> tooLow = level.shortfall(grader::sandboxStatus);
             if (tooLow.isPresent()) {
                 line.announce("nothing is graded: " + tooLow.get());
                 return ExitCode.TROUBLE;
             }
-            graded = grader.grade(lab, path, watcher(line));
+            graded = grader.grade(lab, path, line.watcher());
         } catch (Rejected rejected) {
             throw usage(rejected.getMessage());
         } finally {
@@ -348,12 +312,6 @@ public final class GradeCommand implements Callable<Integer> {
         }
     }
 
-    private void checkLevel() {
-        if (requiredLevel < 0 || requiredLevel > SandboxStatus.HIGHEST) {
-            throw usage("--require-level is %d; it must be from 0 to %d".formatted(requiredLevel, SandboxStatus.HIGHEST));
-        }
-    }
-
     private int exitCode(Scorecard card) {
         if (card.status() == Scorecard.Status.UNGRADABLE) {
             return ExitCode.UNGRADABLE;
@@ -363,33 +321,5 @@ public final class GradeCommand implements Callable<Integer> {
             return ExitCode.DOES_NOT_HOLD;
         }
         return ExitCode.HOLDS;
-    }
-
-    private ParameterException usage(String message) {
-        return new ParameterException(spec.commandLine(), message);
-    }
-
-    public static Grader.Watcher watcher(ProgressLine line) {
-        return new Grader.Watcher() {
-            @Override
-            public void enters(String room) {
-                line.show(room);
-            }
-
-            @Override
-            public void started(LabManifest.Test test, int index, int count) {
-                line.show("test %d of %d: %s %s".formatted(index + 1, count, test.id(), test.title()));
-            }
-
-            @Override
-            public void finished(LabManifest.Test test, Outcome outcome) {
-                line.detail("  %s %s".formatted(test.id(), outcome.status().name().toLowerCase(Locale.ROOT)));
-            }
-
-            @Override
-            public void again(String why) {
-                line.show("the child %s; once more".formatted(why));
-            }
-        };
     }
 }

@@ -2,11 +2,9 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.support.LabPacks;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.cli.terminal.ProgressLine;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SubmittedSources;
@@ -19,48 +17,31 @@ import dev.assay.grader.questions.Questioner.NothingToAsk;
 import dev.assay.grader.questions.format.QuestionFormat;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code assay questions}: what to ask a student about the code that was handed in. */
 @Command(
         name = "questions",
-        sortOptions = false,
         description = {
             "Writes questions about a submission, to be answered by whoever wrote it: what breaks if this line is left "
                     + "out, which of these lines keeps a rule, what the program does next.",
             "Every answer is computed: the program is changed a little, and the lab's tests say what goes wrong. Students "
                     + "get questions.html; key.html has the answers. docs/how-to/questions.md says how to use them."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:written",
             "2:there is no such lab or path",
             "3:nothing can be asked: the code does not compile, or no test notices a change of it",
             "4:Assay failed: nothing is written"
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  assay questions raft-election my-raft",
             "  assay questions raft-election my-raft --count 5 --student ada --format html,moodle --out ada"
         })
-public final class QuestionsCommand implements Callable<Integer> {
-    private final Terminal terminal;
-    private final Supplier<Installation> installation;
-
-    @Mixin
-    private HelpOption help;
-
-    @Spec
-    private CommandSpec spec;
-
+public final class QuestionsCommand extends LabCommand {
     @Parameters(index = "0", paramLabel = "LAB", description = "A lab's id.")
     private String labId;
 
@@ -85,10 +66,7 @@ public final class QuestionsCommand implements Callable<Integer> {
     private boolean withAllTests;
 
     @Mixin
-    private final CourseChoices course = new CourseChoices();
-
-    @Mixin
-    private final LabPacks packs;
+    private CourseChoices course;
 
     @Option(
             names = "--out",
@@ -97,17 +75,11 @@ public final class QuestionsCommand implements Callable<Integer> {
             description = "Where it goes (default: ${DEFAULT-VALUE}).")
     private Path out;
 
-    public QuestionsCommand(Terminal terminal, Supplier<Installation> installation) {
-        this.terminal = terminal;
-        this.installation = installation;
-        this.packs = new LabPacks(terminal);
-    }
-
     @Override
     public Integer call() throws IOException {
         int count = wanted.count();
         OutputFolder folder = OutputFolder.asked(spec, out);
-        Installation program = packs.on(installation.get());
+        Installation program = program();
         Lab lab = course.on(program.labFolders().lab(labId));
         ProgressLine line = new ProgressLine(terminal, false);
         QuestionSheet sheet;
@@ -120,7 +92,7 @@ public final class QuestionsCommand implements Callable<Integer> {
                     : questioner.ask(submission, student, key, count);
         } catch (Rejected rejected) {
             if (rejected.kind() == Rejected.Kind.USAGE) {
-                throw new ParameterException(spec.commandLine(), rejected.getMessage());
+                throw usage(rejected.getMessage());
             }
             return nothing(rejected.getMessage());
         } catch (NothingToAsk nothing) {

@@ -1,9 +1,7 @@
 package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.support.LabPacks;
-import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.course.Attempt;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.JPlag;
@@ -18,43 +16,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code assay similar}: whose submissions look alike. */
 @Command(
         name = "similar",
-        sortOptions = false,
         description = {
             "Compares the latest submissions for a lab, each with each, and says which look alike. `assay class report` "
                     + "shows it from then on.",
             "JPlag does the comparing. It is a program of its own: get the jar with dependencies from "
                     + "https://github.com/jplag/JPlag/releases (6.0 or newer). It gets numbers in place of names."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:compared", "2:there is no such lab, store or jar, or too few submissions", "4:JPlag fails"},
-        footerHeading = "%nExample:%n",
         footer = "  assay similar raft-election --jplag jplag.jar")
-public final class SimilarCommand implements Callable<Integer> {
+public final class SimilarCommand extends LabCommand {
     private static final int MOST_CHARS = 60;
     private static final int SHOWN = 10;
-
-    private final Terminal terminal;
-    private final Supplier<Installation> installation;
-
-    @Mixin
-    private HelpOption help;
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "LAB", description = "A lab's id.")
     private String labId;
@@ -73,18 +54,9 @@ public final class SimilarCommand implements Callable<Integer> {
                     + "(default: ${DEFAULT-VALUE}).")
     private Path out;
 
-    @Mixin
-    private final LabPacks packs;
-
-    public SimilarCommand(Terminal terminal, Supplier<Installation> installation) {
-        this.terminal = terminal;
-        this.installation = installation;
-        this.packs = new LabPacks(terminal);
-    }
-
     @Override
     public Integer call() throws IOException {
-        Installation program = packs.on(installation.get());
+        Installation program = program();
         program.labFolders().lab(labId);
         if (!Files.isRegularFile(jar)) {
             throw usage("there is no %s; https://github.com/jplag/JPlag/releases has it".formatted(jar));
@@ -134,9 +106,5 @@ public final class SimilarCommand implements Callable<Integer> {
 
     private static String shown(List<String> students) {
         return students.stream().map(id -> PrintableText.line(id, MOST_CHARS)).collect(Collectors.joining(", "));
-    }
-
-    private ParameterException usage(String message) {
-        return new ParameterException(spec.commandLine(), message);
     }
 }

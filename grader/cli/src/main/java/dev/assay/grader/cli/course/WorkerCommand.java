@@ -4,36 +4,28 @@ import dev.assay.grader.Grader;
 import dev.assay.grader.UserFacingException;
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.LabNames;
-import dev.assay.grader.cli.support.LabPacks;
-import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.cli.support.SandboxLevelOption;
 import dev.assay.grader.course.ClassGrading;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.GradingQueue;
 import dev.assay.grader.course.GradingQueue.Kind;
 import dev.assay.grader.course.StoreException;
-import dev.assay.grader.isolate.SandboxStatus;
 import dev.assay.grader.lab.Installation;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code assay worker}: one of many machines that grade a class. */
 @Command(
         name = "worker",
-        sortOptions = false,
         description = {
             "Grades what `assay class grade --workers` puts into a store, for as long as it runs. Any number of "
                     + "workers may "
@@ -42,27 +34,16 @@ import picocli.CommandLine.Spec;
                     + "recorded twice. They need the same Assay, JDK and course key as the command that fills the "
                     + "store, and leave work for another one to other workers."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:no submission waits (with --until-empty)", "4:the store or the sandbox fails"},
-        footerHeading = "%nExample:%n",
         footer = "  assay worker --store 'postgresql://grades.example.org/class?user=assay&password=...'")
-public final class WorkerCommand implements Callable<Integer> {
+public final class WorkerCommand extends LabCommand {
     private static final int LOOK_MILLIS = 1_000;
-
-    private final Terminal terminal;
-    private final Supplier<Installation> installation;
-
-    @Mixin
-    private HelpOption help;
-
-    @Spec
-    private CommandSpec spec;
 
     @Mixin
     private StoreOption store;
 
     @Mixin
-    private final JobsOption jobs = new JobsOption();
+    private JobsOption jobs;
 
     @Option(
             names = "--lab",
@@ -75,44 +56,24 @@ public final class WorkerCommand implements Callable<Integer> {
     private boolean isUntilEmpty;
 
     @Mixin
-    private final LabPacks packs;
+    private CourseChoices course;
 
     @Mixin
-    private final CourseChoices course = new CourseChoices();
-
-    @Option(
-            names = "--require-level",
-            paramLabel = "LEVEL",
-            defaultValue = "0",
-            description = "Do not start if the sandbox here isolates student code less than this: from 0 (not at "
-                    + "all) to 3; "
-                    + "`assay doctor` says what there is (default: ${DEFAULT-VALUE}).")
-    private int requiredLevel;
-
-    public WorkerCommand(Terminal terminal, Supplier<Installation> installation) {
-        this.terminal = terminal;
-        this.installation = installation;
-        this.packs = new LabPacks(terminal);
-    }
+    private SandboxLevelOption level;
 
     @Override
     public Integer call() throws InterruptedException {
         int atOnce = jobs.count(spec);
-        if (requiredLevel < 0 || requiredLevel > SandboxStatus.HIGHEST) {
-            throw new ParameterException(
-                    spec.commandLine(), "--require-level must be from 0 to " + SandboxStatus.HIGHEST);
-        }
+        level.validate(spec);
         if (course.hasOverrides() && labIds.size() != 1) {
-            throw new ParameterException(
-                    spec.commandLine(), "--overrides are those of one lab; name it, and no other, with --lab");
+            throw usage("--overrides are those of one lab; name it, and no other, with --lab");
         }
         List<String> wanted =
                 labIds.isEmpty() ? store.course().map(file -> List.copyOf(file.labs().keySet())).orElse(labIds) : labIds;
-        Installation program = packs.on(installation.get());
+        Installation program = program();
         try (ClassStore grades = store.openForWorker();
                 Grader grader = new Grader(program, terminal::say)) {
-            Optional<String> tooLow =
-                    requiredLevel == 0 ? Optional.empty() : grader.sandboxStatus().shortOf(requiredLevel);
+            Optional<String> tooLow = level.shortfall(grader::sandboxStatus);
             if (tooLow.isPresent()) {
                 terminal.say("nothing is graded: " + tooLow.get());
                 return ExitCode.TROUBLE;

@@ -2,11 +2,9 @@ package dev.assay.grader.cli.publish;
 
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.FeedbackOption;
-import dev.assay.grader.cli.support.HelpOption;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.LabNames;
-import dev.assay.grader.cli.support.LabPacks;
 import dev.assay.grader.cli.support.OutputFolder;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.publish.platform.GradescopePackage;
@@ -17,50 +15,30 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code assay publish gradescope}: autograders to upload. */
 @Command(
         name = "gradescope",
-        sortOptions = false,
         description = {
             "Writes an autograder for Gradescope, a zip a lab: upload it under Configure Autograder.",
             "It holds the hidden tests, so it is for instructors only; students see of them what the lab allows. "
                     + "Java is included, and nothing is downloaded when the platform builds its image."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:written",
             "2:there is no such lab, or --jdk names no JDK 25 for Linux",
             "4:it cannot be written"
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  assay publish gradescope raft-election --out autograders",
             "  assay publish gradescope --out autograders --jdk /opt/jdk-25"
         })
-public final class GradescopeCommand implements Callable<Integer> {
+final class GradescopeCommand extends LabCommand {
     private static final double MEGABYTE = 1e6;
-
-    private final Terminal terminal;
-    private final Supplier<Installation> installation;
-
-    @Mixin
-    private HelpOption help;
-
-    @Mixin
-    private final LabPacks packs;
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "LAB", arity = "0..*", description = "Labs by id; without any, all.")
     private List<String> labIds = List.of();
@@ -75,7 +53,7 @@ public final class GradescopeCommand implements Callable<Integer> {
     private Path jdk;
 
     @Mixin
-    private final FeedbackOption feedback = new FeedbackOption();
+    private FeedbackOption feedback;
 
     @Option(
             names = "--after-due-date",
@@ -83,29 +61,23 @@ public final class GradescopeCommand implements Callable<Integer> {
                     + "total score from students who fail a hidden test.")
     private boolean afterDueDate;
 
-    public GradescopeCommand(Terminal terminal, Supplier<Installation> installation) {
-        this.terminal = terminal;
-        this.installation = installation;
-        this.packs = new LabPacks(terminal);
-    }
-
     @Override
     public Integer call() throws IOException {
         List<String> gradeOptions = new ArrayList<>(feedback.gradeOptions());
         if (afterDueDate) {
             if (gradeOptions.isEmpty()) {
-                throw new ParameterException(spec.commandLine(), "--after-due-date needs --feedback full");
+                throw usage("--after-due-date needs --feedback full");
             }
             gradeOptions.add("--after-due-date");
         }
         OutputFolder.asked(spec, out);
-        Installation program = packs.on(installation.get());
+        Installation program = program();
         LabFolders labFolders = program.labFolders();
         JavaRuntime java;
         try {
             java = new JavaRuntime(Optional.ofNullable(jdk).orElseGet(() -> Path.of(System.getProperty("java.home"))));
         } catch (IllegalArgumentException e) {
-            throw new ParameterException(spec.commandLine(), "--jdk: " + e.getMessage());
+            throw usage("--jdk: " + e.getMessage());
         }
         if (!java.processor().equals("x86_64")) {
             terminal.say("this Java is for %s, and Gradescope's machines are x86_64; %s".formatted(

@@ -2,11 +2,9 @@ package dev.assay.grader.cli.publish;
 
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.FeedbackOption;
-import dev.assay.grader.cli.support.HelpOption;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.LabNames;
-import dev.assay.grader.cli.support.LabPacks;
 import dev.assay.grader.cli.support.OutputFolder;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
@@ -14,41 +12,22 @@ import dev.assay.grader.publish.platform.PrairieLearnCourse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code assay publish prairielearn}: questions and their external grader. */
 @Command(
         name = "prairielearn",
-        sortOptions = false,
         description = {
             "Writes questions for a PrairieLearn course, one a lab, and the external grader that they share.",
             "It holds the hidden tests, in a folder that PrairieLearn shows to no student: the course's repository"
                     + " must be private."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:written", "2:there is no such lab", "4:it cannot be written"},
-        footerHeading = "%nExample:%n",
         footer = "  assay publish prairielearn raft-election chat --out my-course")
-public final class PrairieLearnCommand implements Callable<Integer> {
-    private final Terminal terminal;
-    private final Supplier<Installation> installation;
-
-    @Mixin
-    private HelpOption help;
-
-    @Mixin
-    private final LabPacks packs;
-
-    @Spec
-    private CommandSpec spec;
-
+final class PrairieLearnCommand extends LabCommand {
     @Parameters(paramLabel = "LAB", arity = "0..*", description = "Labs by id; without any, all.")
     private List<String> labIds = List.of();
 
@@ -61,18 +40,12 @@ public final class PrairieLearnCommand implements Callable<Integer> {
     private Path out;
 
     @Mixin
-    private final FeedbackOption feedback = new FeedbackOption();
-
-    public PrairieLearnCommand(Terminal terminal, Supplier<Installation> installation) {
-        this.terminal = terminal;
-        this.installation = installation;
-        this.packs = new LabPacks(terminal);
-    }
+    private FeedbackOption feedback;
 
     @Override
     public Integer call() throws IOException {
         OutputFolder.asked(spec, out);
-        Installation program = packs.on(installation.get());
+        Installation program = program();
         LabFolders labFolders = program.labFolders();
         List<Lab> labs = LabNames.meant(labFolders, labIds).stream().map(labFolders::lab).toList();
         new PrairieLearnCourse(program).write(labs, out, feedback.gradeOptions());

@@ -1,10 +1,8 @@
 package dev.assay.grader.cli.publish;
 
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.support.LabPacks;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.terminal.ProgressLine;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.lab.LabManifest;
@@ -14,56 +12,35 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code assay publish handouts}: makes the site that students read. */
 @Command(
         name = "handouts",
-        sortOptions = false,
         description = {
             "Writes the handouts as a site: all labs, two guides, the API reference, and a search.",
             "It opens from a folder, without a server, and loads nothing from the internet. Its texts are "
                     + "those of handouts/ and docs/; the API reference is made of the sources of the kit and of the "
                     + "labs' contracts. Nothing hidden is in it."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:written",
             "1:a text has to be mended first, a link that leads nowhere, say; file and line are printed",
             "2:there can be no site in this folder"
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  assay publish handouts",
             "  assay publish handouts --out public     for a web server, or to be zipped"
         })
-public final class PublishHandoutsCommand implements Callable<Integer> {
-    private final Terminal terminal;
-    private final Supplier<Installation> installation;
-
-    @Mixin
-    private HelpOption help;
-
+final class PublishHandoutsCommand extends LabCommand {
     @Option(
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "assay-out/handouts",
             description = "Where to write it; an earlier site in there is replaced. Default: ${DEFAULT-VALUE}")
     private Path out;
-
-    @Mixin
-    private final LabPacks packs;
-
-    public PublishHandoutsCommand(Terminal terminal, Supplier<Installation> installation) {
-        this.terminal = terminal;
-        this.installation = installation;
-        this.packs = new LabPacks(terminal);
-    }
 
     @Override
     public Integer call() throws IOException {
@@ -73,7 +50,7 @@ public final class PublishHandoutsCommand implements Callable<Integer> {
             terminal.say("--out " + objection.get());
             return ExitCode.USAGE;
         }
-        Installation program = packs.on(installation.get());
+        Installation program = program();
         LabFolders labFolders = program.labFolders();
         List<LabManifest> labs = labFolders.ids().stream().map(id -> labFolders.lab(id).manifest()).toList();
         Path checkout = program.checkout();

@@ -1,9 +1,8 @@
 package dev.assay.grader.cli.publish;
 
+import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
 import dev.assay.grader.cli.support.OutputFolder;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.program.InstallableProgram;
@@ -11,61 +10,37 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code assay publish program}: Assay as an archive to unpack anywhere. */
 @Command(
         name = "program",
-        sortOptions = false,
         description = {
             "Writes Assay as an archive to unpack anywhere, as .zip and as .tar.gz: it needs a JDK 25 and no build.",
             "It holds the hidden tests, as classes, so it is for instructors; solutions are not in it."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:written",
             "2:this is an installed program already, or DIR cannot be written to",
             "4:it cannot be written"
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  assay publish program --out dist",
             "  tar xf dist/assay-0.1.0.tar.gz && assay-0.1.0/bin/assay labs"
         })
-public final class PublishProgramCommand implements Callable<Integer> {
+final class PublishProgramCommand extends AssayCommand {
     private static final double MEGABYTE = 1e6;
-
-    private final Terminal terminal;
-    private final Supplier<Installation> installation;
-
-    @Mixin
-    private HelpOption help;
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = "--out", paramLabel = "DIR", required = true, description = "Where assay-VERSION.zip and .tar.gz go.")
     private Path out;
-
-    public PublishProgramCommand(Terminal terminal, Supplier<Installation> installation) {
-        this.terminal = terminal;
-        this.installation = installation;
-    }
 
     @Override
     public Integer call() throws IOException {
         OutputFolder.asked(spec, out);
         Installation built = installation.get();
         if (built.project().isEmpty()) {
-            throw new ParameterException(spec.commandLine(),
-                    "this is an installed program; copy its folder, or publish from the project's repository");
+            throw usage("this is an installed program; copy its folder, or publish from the project's repository");
         }
         InstallableProgram program = new InstallableProgram(built);
         Bundle files = program.bundle();

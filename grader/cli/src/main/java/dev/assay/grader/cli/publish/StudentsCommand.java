@@ -2,10 +2,8 @@ package dev.assay.grader.cli.publish;
 
 import dev.assay.grader.EarlierSolution;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.LabNames;
-import dev.assay.grader.cli.support.LabPacks;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
@@ -20,20 +18,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code assay publish students}: what students work on, and with. */
 @Command(
         name = "students",
-        sortOptions = false,
         description = {
             "Writes what students get: for each lab a folder, and the same as a zip.",
             "In it are the skeleton, the public tests, the contract, the handout, and an Assay that runs them: with "
@@ -41,31 +32,17 @@ import picocli.CommandLine.Spec;
                     + "hidden tests.",
             "One exception: raft-key-value has the solution of raft-log, compiled. Hand it out after that lab is due."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:written",
             "2:there is no such lab, or DIR has something else where a lab would go",
             "4:a lab has to be mended first, or something cannot be written"
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  assay publish students --out handed-out",
             "  assay publish students raft-election chat --out handed-out"
         })
-public final class StudentsCommand implements Callable<Integer> {
+final class StudentsCommand extends LabCommand {
     private static final double MEGABYTE = 1e6;
-
-    private final Terminal terminal;
-    private final Supplier<Installation> installation;
-
-    @Mixin
-    private HelpOption help;
-
-    @Mixin
-    private final LabPacks packs;
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "LAB", arity = "0..*", description = "Labs by id; without any, all.")
     private List<String> labIds = List.of();
@@ -93,15 +70,9 @@ public final class StudentsCommand implements Callable<Integer> {
     @Option(names = "--no-stress", description = "Leave out the tests of `assay stress`.")
     private boolean noStress;
 
-    public StudentsCommand(Terminal terminal, Supplier<Installation> installation) {
-        this.terminal = terminal;
-        this.installation = installation;
-        this.packs = new LabPacks(terminal);
-    }
-
     @Override
     public Integer call() throws IOException {
-        Installation program = packs.on(installation.get());
+        Installation program = program();
         LabFolders labFolders = program.labFolders();
         List<String> meant = LabNames.meant(labFolders, labIds);
         Map<String, Lab> earlier = new HashMap<>();
@@ -112,8 +83,7 @@ public final class StudentsCommand implements Callable<Integer> {
             }
         }
         if (allowsOwn && earlier.isEmpty()) {
-            throw new ParameterException(
-                    spec.commandLine(), "--allow-own: none of these labs builds on another one; leave it out");
+            throw usage("--allow-own: none of these labs builds on another one; leave it out");
         }
         for (String id : meant) {
             StudentPackage.Contents contents = new StudentPackage.Contents(openTests, !noStress);
@@ -151,7 +121,7 @@ public final class StudentsCommand implements Callable<Integer> {
             objection = Optional.of("%s is in the way; take it away, or name a new folder".formatted(zip(id)));
         }
         if (objection.isPresent()) {
-            throw new ParameterException(spec.commandLine(), "--out: " + objection.get());
+            throw usage("--out: " + objection.get());
         }
     }
 }

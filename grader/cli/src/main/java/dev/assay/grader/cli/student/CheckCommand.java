@@ -7,13 +7,10 @@ import dev.assay.grader.OwnTests;
 import dev.assay.grader.TestChoice;
 import dev.assay.grader.cli.BackgroundPreparation;
 import dev.assay.grader.cli.OwnStart;
-import dev.assay.grader.cli.course.GradeCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.support.LabPacks;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.cli.terminal.ProgressLine;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
@@ -26,26 +23,19 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code assay check}: the public tests, for the student who is at work. */
 @Command(
         name = "check",
-        sortOptions = false,
         description = {
             "Runs a lab's public tests, and your own tests in src/test/java, on your project, in the sandbox that "
                     + "grades it. This is no grade: points that it shows are for practice.",
             "Without LAB, the project's pom.xml says which lab it is (<assay.lab>); without PATH, it is this folder."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:all public tests passed",
             "1:a test has failed, or was not run because one that it needs has failed",
@@ -53,30 +43,17 @@ import picocli.CommandLine.Spec;
             "3:it does not compile, or uses what a submission may not use",
             "4:Assay failed; that says nothing about your code"
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  assay check",
             "  assay check my-raft --watch",
             "  assay check raft-election my-raft"
         })
-public final class CheckCommand implements Callable<Integer> {
+public final class CheckCommand extends LabCommand {
     private static final String CLEAR_SCREEN = "\033[H\033[2J\033[3J";
     private static final String PAGE = "check.html";
 
-    private final Terminal terminal;
-    private final Supplier<Installation> installation;
-
     @Mixin
-    private HelpOption help;
-
-    @Mixin
-    private final LabPacks packs;
-
-    @Mixin
-    private final EarlierSolutionOption on = new EarlierSolutionOption();
-
-    @Spec
-    private CommandSpec spec;
+    private EarlierSolutionOption on;
 
     @Parameters(
             index = "0",
@@ -111,18 +88,12 @@ public final class CheckCommand implements Callable<Integer> {
     @Option(names = "--verbose", description = "Print each step on standard error.")
     private boolean verbose;
 
-    public CheckCommand(Terminal terminal, Supplier<Installation> installation) {
-        this.terminal = terminal;
-        this.installation = installation;
-        this.packs = new LabPacks(terminal);
-    }
-
     /** What is checked. */
     private record Subject(Installation program, Lab lab, String path, Optional<EarlierSolution> earlier) {}
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Installation program = packs.on(installation.get());
+        Installation program = program();
         LabAndPath named = LabAndPath.named(first, second, program.labFolders(), spec);
         Subject subject =
                 new Subject(program, named.lab(), named.path(), on.of(named.lab(), program.labFolders()));
@@ -161,10 +132,6 @@ public final class CheckCommand implements Callable<Integer> {
         }
     }
 
-    private ParameterException usage(String message) {
-        return new ParameterException(spec.commandLine(), message);
-    }
-
     // -------------------------------------------------------------------------------------------------------- check
 
     private int check(Grader grader, Subject subject, OutputFolder folder, ProgressLine line)
@@ -174,7 +141,7 @@ public final class CheckCommand implements Callable<Integer> {
             OwnTests own = noOwnTests ? OwnTests.NONE : OwnTests.in(subject.path(), subject.program(), subject.lab());
             graded = grader.check(
                     subject.lab(), subject.path(), new TestChoice(own, onlyTests), subject.earlier(),
-                    GradeCommand.watcher(line));
+                    line.watcher());
         } finally {
             line.clear();
         }

@@ -1,10 +1,9 @@
 package dev.assay.grader.cli.student;
 
 import dev.assay.grader.aot.AotCaches;
+import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
 import dev.assay.grader.cli.support.SearchPath;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.examine.DiscoveryFailed;
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.isolate.SandboxStatus;
@@ -18,10 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** {@code assay doctor}: looks at everything that grading stands on, and says what to do where it does not hold. */
 @Command(
@@ -31,21 +27,9 @@ import picocli.CommandLine.Mixin;
             "That is the JDK, Maven, the built program, the labs, the child process, the system. Exits with 1 when "
                     + "something is missing without which nothing can be graded."
         },
-        footerHeading = "%nExample:%n",
         footer = "  assay doctor")
-public final class DoctorCommand implements Callable<Integer> {
+public final class DoctorCommand extends AssayCommand {
     private static final int RELEASE = 25;
-
-    private final Terminal terminal;
-    private final Supplier<Installation> installation;
-
-    @Mixin
-    private HelpOption help;
-
-    public DoctorCommand(Terminal terminal, Supplier<Installation> installation) {
-        this.terminal = terminal;
-        this.installation = installation;
-    }
 
     /**
      * What was found about one thing.

@@ -1,10 +1,8 @@
 package dev.assay.grader.cli.student;
 
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.support.LabPacks;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.OutputFolder;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.explore.Branch;
 import dev.assay.grader.explore.PlayFolder;
 import dev.assay.grader.explore.PlayRefused;
@@ -20,51 +18,30 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code assay explore}: a student's code in the browser, where they are the network, the disk and the clock. */
 @Command(
         name = "explore",
-        sortOptions = false,
         description = {
             "Runs your code in the simulator, and lets you decide in the browser what the network, the disks and the "
                     + "clock do. Every step can be taken back.",
             "LAB and PATH are found as for `assay check`. It runs until Ctrl-C."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "2:there is no such lab, path, file or scenario, or nothing to play with",
             "3:the code does not compile, or uses what a submission may not use",
             "4:Assay failed; that says nothing about your code"
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  assay explore --watch",
             "  assay explore assay-out/traces/P6.json",
             "  assay explore raft-election my-raft --scenario two-votes"
         })
-public final class ExploreCommand implements Callable<Integer> {
-    private final Terminal terminal;
-    private final Supplier<Installation> installation;
-
-    @Mixin
-    private HelpOption help;
-
-    @Mixin
-    private final LabPacks packs;
-
-    @Spec
-    private CommandSpec spec;
-
+public final class ExploreCommand extends LabCommand {
     @Parameters(
             index = "0",
             arity = "0..1",
@@ -94,15 +71,9 @@ public final class ExploreCommand implements Callable<Integer> {
     @Option(names = "--no-browser", description = "Only print the address, as when no terminal is attached.")
     private boolean noBrowser;
 
-    public ExploreCommand(Terminal terminal, Supplier<Installation> installation) {
-        this.terminal = terminal;
-        this.installation = installation;
-        this.packs = new LabPacks(terminal);
-    }
-
     @Override
     public Integer call() throws InterruptedException {
-        Installation program = packs.on(installation.get());
+        Installation program = program();
         OutputFolder.asked(spec, out);
         return PlayErrors.explaining(terminal, spec, () -> {
             Optional<PlaySource> file = file(program.labFolders());
@@ -187,9 +158,5 @@ public final class ExploreCommand implements Callable<Integer> {
                 terminal.say("no browser could be started (%s); open the address yourself".formatted(e.getMessage()));
             }
         }
-    }
-
-    private ParameterException usage(String message) {
-        return new ParameterException(spec.commandLine(), message);
     }
 }

@@ -1,42 +1,20 @@
 package dev.assay.grader.cli.student;
 
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.support.LabPacks;
-import dev.assay.grader.cli.terminal.Terminal;
-import dev.assay.grader.lab.Installation;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.lab.LabManifest;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** {@code assay labs}: which labs there are. */
 @Command(
         name = "labs",
         description = "Lists the labs: id, title, and the parts with their points.",
-        footerHeading = "%nExample:%n",
         footer = {"  assay labs", "  assay labs --labs my-labs"})
-public final class LabsCommand implements Callable<Integer> {
-    private final Terminal terminal;
-    private final Supplier<Installation> installation;
-
-    @Mixin
-    private HelpOption help;
-
-    @Mixin
-    private final LabPacks packs;
-
-    public LabsCommand(Terminal terminal, Supplier<Installation> installation) {
-        this.terminal = terminal;
-        this.installation = installation;
-        this.packs = new LabPacks(terminal);
-    }
-
+public final class LabsCommand extends LabCommand {
     @Override
     public Integer call() {
-        LabFolders labFolders = packs.on(installation.get()).labFolders();
+        LabFolders labFolders = program().labFolders();
         for (String id : labFolders.ids()) {
             print(labFolders.lab(id).manifest());
         }

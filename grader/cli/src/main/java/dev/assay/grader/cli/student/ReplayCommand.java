@@ -5,10 +5,8 @@ import dev.assay.grader.ReplayResult;
 import dev.assay.grader.Replayer;
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.support.LabPacks;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.terminal.ProgressLine;
-import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.explore.PlayFile;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.lab.Installation;
@@ -25,27 +23,20 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code assay replay}: lets a recorded failure happen again. */
 @Command(
         name = "replay",
-        sortOptions = false,
         description = {
             "Repeats a recorded failure, on the code that failed or on a newer version of it.",
             "The answer is FIXED: no rule is broken any more in this run; REPRODUCED: it fails in the same way; or "
                     + "DIVERGED at step k: from there on the run goes another way, and it fails. Run `assay check` or "
                     + "`assay grade` after a FIXED: it speaks of one run."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:FIXED, HOLDS (a play that broke no rule still breaks none), or the steps were printed",
             "1:REPRODUCED or DIVERGED",
@@ -53,33 +44,20 @@ import picocli.CommandLine.Spec;
             "3:the code does not compile, or uses what a submission may not use",
             "4:Assay failed; that says nothing about the code"
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  assay replay assay-out/traces/P5.json",
             "  assay replay assay-out/traces/P5.json my-raft --steps",
             "  assay replay assay-out/traces/P5.json --steps      what the trace says, without running anything",
             "  assay replay assay-out/traces/P5.json my-raft --debug"
         })
-public final class ReplayCommand implements Callable<Integer> {
+public final class ReplayCommand extends LabCommand {
     private static final int MOST_DIAGNOSTICS = 20;
 
-    private final Terminal terminal;
-    private final Supplier<Installation> installation;
+    @Mixin
+    private CourseChoices course;
 
     @Mixin
-    private HelpOption help;
-
-    @Mixin
-    private final LabPacks packs;
-
-    @Mixin
-    private final CourseChoices course = new CourseChoices();
-
-    @Mixin
-    private final EarlierSolutionOption on = new EarlierSolutionOption();
-
-    @Spec
-    private CommandSpec spec;
+    private EarlierSolutionOption on;
 
     @Parameters(
             index = "0",
@@ -103,12 +81,6 @@ public final class ReplayCommand implements Callable<Integer> {
                     + "that you trust.")
     private boolean debug;
 
-    public ReplayCommand(Terminal terminal, Supplier<Installation> installation) {
-        this.terminal = terminal;
-        this.installation = installation;
-        this.packs = new LabPacks(terminal);
-    }
-
     @Override
     public Integer call() throws IOException, InterruptedException {
         byte[] bytes = bytes();
@@ -126,7 +98,7 @@ public final class ReplayCommand implements Callable<Integer> {
             print(trace.run());
             return ExitCode.HOLDS;
         }
-        Installation program = packs.on(installation.get());
+        Installation program = program();
         Lab lab = course.on(program.labFolders().lab(trace.lab().id()));
         return answer(trace, replay(program, lab, trace));
     }
@@ -139,7 +111,7 @@ public final class ReplayCommand implements Callable<Integer> {
             throw usage(
                     "%s is a play; to debug it, run the test that was saved beside it in your editor".formatted(file));
         }
-        Installation program = packs.on(installation.get());
+        Installation program = program();
         PlayReplay replay =
                 new PlayReplay(terminal, (PlaySource.Saved) PlaySource.read(file, program.labFolders(), spec));
         return path == null && steps
@@ -264,9 +236,5 @@ public final class ReplayCommand implements Callable<Integer> {
         ungradable.refusals().stream().limit(MOST_DIAGNOSTICS).forEach(one -> err.println(
                 "%s:%d: %s; %s".formatted(one.file(), one.line(), one.message(), one.instead())));
         err.println("assay: the code cannot be run; mend this first");
-    }
-
-    private ParameterException usage(String message) {
-        return new ParameterException(spec.commandLine(), message);
     }
 }

@@ -1,24 +1,16 @@
 package dev.assay.grader.cli.student;
 
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.support.LabPacks;
-import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.publish.student.StudentPackage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code assay start}: a project for a learner who has no course. */
 @Command(
@@ -27,44 +19,22 @@ import picocli.CommandLine.Spec;
             "Creates a project for self-study: the skeleton, the handout, the graded tests and the stress tests.",
             "The project needs a JDK 25 and nothing else."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:created", "2:there is no such lab, or DIR is not empty", "4:it cannot be written"},
-        footerHeading = "%nExample:%n",
         footer = "  assay start raft-election ~/my-raft")
-public final class StartCommand implements Callable<Integer> {
-    private final Terminal terminal;
-    private final Supplier<Installation> installation;
-
-    @Mixin
-    @SuppressWarnings("UnusedVariable") // read by picocli
-    private final HelpOption help = new HelpOption();
-
-    @Mixin
-    private final LabPacks packs;
-
-    @Spec
-    private CommandSpec spec;
-
+public final class StartCommand extends LabCommand {
     @Parameters(index = "0", paramLabel = "LAB", description = "A lab's id, as `assay labs` lists them.")
     private String labId;
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "DIR", description = "A new folder (default: my-LAB).")
     private Path dir;
 
-    public StartCommand(Terminal terminal, Supplier<Installation> installation) {
-        this.terminal = terminal;
-        this.installation = installation;
-        this.packs = new LabPacks(terminal);
-    }
-
     @Override
     public Integer call() throws IOException {
-        Installation program = packs.on(installation.get());
+        Installation program = program();
         Lab lab = program.labFolders().lab(labId);
         Path project = dir == null ? Path.of("my-" + labId) : dir;
         if (isTaken(project)) {
-            throw new ParameterException(
-                    spec.commandLine(), "%s exists and is not an empty folder; name a new one".formatted(project));
+            throw usage("%s exists and is not an empty folder; name a new one".formatted(project));
         }
         new StudentPackage(program, lab, new StudentPackage.Contents(true, true))
                 .bundle()

@@ -2,16 +2,16 @@ package dev.assay.grader.cli.student;
 
 import dev.assay.grader.Grader;
 import dev.assay.grader.Grader.Graded;
-import dev.assay.grader.PreparedSolution;
-import dev.assay.grader.SolutionExaminer;
 import dev.assay.grader.StressSearch;
+import dev.assay.grader.admit.Admission;
+import dev.assay.grader.admit.AdmissionCheck;
 import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.cli.support.HelpOption;
-import dev.assay.grader.cli.support.LabPacks;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.ExaminationProgress;
 import dev.assay.grader.examine.ExaminationRequest;
@@ -30,26 +30,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code assay stress}: a randomized search for bugs in the student's own code. */
 @Command(
         name = "stress",
-        sortOptions = false,
         description = {
             "Searches your project for bugs with random requests and injected faults, and checks the lab's general"
                     + " rules. It stops at the first failing run, and shrinks, explains and draws the failure.",
             "The search is deterministic: the same code and options give the same result. It gives no points."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:no bug was found",
             "1:a bug was found",
@@ -57,23 +49,9 @@ import picocli.CommandLine.Spec;
             "3:the project does not compile or cannot be run",
             "4:Assay failed; that says nothing about your code"
         },
-        footerHeading = "%nExamples:%n",
         footer = {"  assay stress", "  assay stress --seed 2 --runs 1000", "  assay stress raft-election my-raft"})
-public final class StressCommand implements Callable<Integer> {
+public final class StressCommand extends LabCommand {
     private static final int MAX_RUNS = 1_000_000;
-
-    private final Terminal terminal;
-    private final Supplier<Installation> installation;
-
-    @Mixin
-    @SuppressWarnings("UnusedVariable") // read by picocli
-    private final HelpOption help = new HelpOption();
-
-    @Mixin
-    private final LabPacks packs;
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(
             index = "0",
@@ -106,18 +84,12 @@ public final class StressCommand implements Callable<Integer> {
             description = "Where traces/ and stress.html go (default: ${DEFAULT-VALUE}).")
     private Path out;
 
-    public StressCommand(Terminal terminal, Supplier<Installation> installation) {
-        this.terminal = terminal;
-        this.installation = installation;
-        this.packs = new LabPacks(terminal);
-    }
-
     @Override
     public Integer call() throws IOException {
         if (runs < 1 || runs > MAX_RUNS) {
             throw usage("--runs is %d; it must be from 1 to %d".formatted(runs, MAX_RUNS));
         }
-        Installation program = packs.on(installation.get());
+        Installation program = program();
         LabAndPath named = LabAndPath.named(first, second, program.labFolders(), spec);
         Lab lab = named.lab().withStressTests();
         if (lab.manifest().tests().isEmpty()) {
@@ -131,14 +103,12 @@ public final class StressCommand implements Callable<Integer> {
             line.show("compiling");
             SubmittedSources sources =
                     new Intake().forPackage(lab.manifest().studentPackage()).read(named.path());
-            SolutionExaminer preparer = new SolutionExaminer(
-                    program, lab, compiler, request -> examiner.examine(request, ExaminationProgress.NONE));
-            if (preparer.prepare(sources) instanceof PreparedSolution.Fit fit) {
+            if (admit(sources, program, lab, compiler).orElse(null) instanceof Admission.Admitted fit) {
                 line.show("starting %d runs".formatted(runs));
                 Optional<StressSearch.Stop> stop = new StressSearch(
                                 seed, runs, Runtime.getRuntime().availableProcessors())
                         .search(
-                                ExaminationRequest.of(lab, fit.admitted()).tracing(),
+                                ExaminationRequest.of(lab, fit.classes()).tracing(),
                                 request -> examiner.examine(request, ExaminationProgress.NONE),
                                 passed -> line.show("%d of %d runs have passed".formatted(passed, runs)));
                 line.clear();
@@ -156,6 +126,18 @@ public final class StressCommand implements Callable<Integer> {
             examiner.endIdleChildren();
         }
         return explainUnfit(program, named, line);
+    }
+
+    /** The result of the allow-list check; empty if the sources do not compile. */
+    private static Optional<Admission> admit(
+            SubmittedSources sources, Installation program, Lab lab, Compiler compiler) {
+        LabManifest manifest = lab.manifest();
+        List<Path> classPath = List.of(lab.contractJar(), program.kitJar());
+        Compiler.Contract contract =
+                new Compiler.Contract(classPath, manifest.studentPackage(), manifest.entry(), manifest.solution());
+        return compiler.compile(sources, contract) instanceof Compiled.Classes classes
+                ? Optional.of(new AdmissionCheck(classPath, program.simulatorJar(), manifest.entry()).admit(classes))
+                : Optional.empty();
     }
 
     private int reportNothing(Lab lab, FailurePage page) {
@@ -199,9 +181,5 @@ public final class StressCommand implements Callable<Integer> {
         } catch (Rejected rejected) {
             throw usage(rejected.getMessage());
         }
-    }
-
-    private ParameterException usage(String message) {
-        return new ParameterException(spec.commandLine(), message);
     }
 }

@@ -6,7 +6,6 @@ import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.Overrides;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -17,8 +16,6 @@ import picocli.CommandLine.Spec;
 public final class CourseChoices {
     /** Names the file with the course's key where no option does. */
     static final String VARIABLE = "ASSAY_COURSE_KEY";
-
-    private final Map<String, String> environment;
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
@@ -42,14 +39,6 @@ public final class CourseChoices {
                     + "The sum is scaled to 100 points.")
     private Path overrides;
 
-    public CourseChoices() {
-        this(System.getenv());
-    }
-
-    public CourseChoices(Map<String, String> environment) {
-        this.environment = environment;
-    }
-
     /** Whether a key is given, in either way. */
     public boolean hasKey() {
         return keyFile().isPresent();
@@ -62,7 +51,7 @@ public final class CourseChoices {
 
     private Optional<Path> keyFile() {
         return Optional.ofNullable(courseKey)
-                .or(() -> Optional.of(environment.getOrDefault(VARIABLE, ""))
+                .or(() -> Optional.of(System.getenv().getOrDefault(VARIABLE, ""))
                         .filter(name -> !name.isBlank())
                         .map(Path::of));
     }

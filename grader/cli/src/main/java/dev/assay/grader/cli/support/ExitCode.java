@@ -17,5 +17,11 @@ public final class ExitCode {
     /** Our own trouble: no verdict about a submission, and never a zero. */
     public static final int TROUBLE = 4;
 
+    /** The line of {@link #USAGE} in the help of a command that has nothing more specific to say. */
+    public static final String USAGE_HELP = "2:An argument is invalid, or names something that does not exist.";
+
+    /** The same for {@link #TROUBLE}. */
+    public static final String ERROR_HELP = "4:Internal error, or a file could not be read or written.";
+
     private ExitCode() {}
 }

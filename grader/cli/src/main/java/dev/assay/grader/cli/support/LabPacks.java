@@ -7,7 +7,6 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -15,41 +14,30 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Labs from outside of this repository: what every command that takes a lab understands of them. */
-public final class LabPacks {
+final class LabPacks {
     /** Names packs too, separated like the folders of the system's PATH. */
     static final String VARIABLE = "ASSAY_LABS";
-
-    private final Terminal terminal;
-    private final Map<String, String> environment;
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
     @Option(
             names = "--labs",
+            order = 90,
             paramLabel = "PACK",
             description = "A project with labs of its own, as `assay new-lab --dir` makes it, or the labs that were "
                     + "built from one. Such a lab takes the place of one here that has the same id. May be given "
                     + "several times; the environment variable " + VARIABLE + " names packs too.")
     private List<Path> packs = List.of();
 
-    public LabPacks(Terminal terminal) {
-        this(terminal, System.getenv());
-    }
-
-    public LabPacks(Terminal terminal, Map<String, String> environment) {
-        this.terminal = terminal;
-        this.environment = environment;
-    }
-
     /**
      * The program with these labs. A pack whose sources are newer than what was built of them is built first.
      *
      * @throws ParameterException if there are no labs in one of the places
      */
-    public Installation on(Installation program) {
+    Installation on(Installation program, Terminal terminal) {
         List<Path> places = new ArrayList<>(packs);
-        for (String place : environment.getOrDefault(VARIABLE, "").split(File.pathSeparator)) {
+        for (String place : System.getenv().getOrDefault(VARIABLE, "").split(File.pathSeparator)) {
             if (!place.isBlank()) {
                 places.add(Path.of(place));
             }

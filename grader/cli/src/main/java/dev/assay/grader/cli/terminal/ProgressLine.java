@@ -1,6 +1,10 @@
 package dev.assay.grader.cli.terminal;
 
+import dev.assay.grader.Grader;
+import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.report.WorkflowCommands;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -101,5 +105,30 @@ public final class ProgressLine {
             terminal.err().print("\r\033[K");
             terminal.err().flush();
         }
+    }
+
+    /** Shows the steps of a grading run on this line. */
+    public Grader.Watcher watcher() {
+        return new Grader.Watcher() {
+            @Override
+            public void enters(String room) {
+                show(room);
+            }
+
+            @Override
+            public void started(LabManifest.Test test, int index, int count) {
+                show("test %d of %d: %s %s".formatted(index + 1, count, test.id(), test.title()));
+            }
+
+            @Override
+            public void finished(LabManifest.Test test, Outcome outcome) {
+                detail("  %s %s".formatted(test.id(), outcome.status().name().toLowerCase(Locale.ROOT)));
+            }
+
+            @Override
+            public void again(String why) {
+                show("the child %s; once more".formatted(why));
+            }
+        };
     }
 }

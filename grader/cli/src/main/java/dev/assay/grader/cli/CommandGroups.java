@@ -1,0 +1,99 @@
+package dev.assay.grader.cli;
+
+import dev.assay.grader.cli.author.HandoutsCommand;
+import dev.assay.grader.cli.author.NewLabCommand;
+import dev.assay.grader.cli.author.SkeletonCommand;
+import dev.assay.grader.cli.author.VerifyCommand;
+import dev.assay.grader.cli.course.ClassCommand;
+import dev.assay.grader.cli.course.GradeCommand;
+import dev.assay.grader.cli.course.QuestionsCommand;
+import dev.assay.grader.cli.course.SimilarCommand;
+import dev.assay.grader.cli.course.WorkerCommand;
+import dev.assay.grader.cli.publish.PublishCommand;
+import dev.assay.grader.cli.student.AllowedCommand;
+import dev.assay.grader.cli.student.CheckCommand;
+import dev.assay.grader.cli.student.DoctorCommand;
+import dev.assay.grader.cli.student.ExploreCommand;
+import dev.assay.grader.cli.student.LabsCommand;
+import dev.assay.grader.cli.student.ReplayCommand;
+import dev.assay.grader.cli.student.StartCommand;
+import dev.assay.grader.cli.student.StressCommand;
+import dev.assay.grader.cli.support.AssayCommand;
+import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.lab.Installation;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import picocli.CommandLine;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** The top-level commands, grouped by who uses them, in the order of {@code assay --help}. */
+final class CommandGroups {
+    private static final String STUDENTS = "Commands for students";
+    private static final String INSTRUCTORS = "Commands for instructors";
+    private static final String AUTHORS = "Commands for lab authors";
+
+    private final CommandLine root;
+    private final Map<String, List<CommandSpec>> groups = new LinkedHashMap<>();
+
+    /**
+     * Adds the commands to {@code root}.
+     *
+     * @param isComplete false in student and platform packages. They lack the modules for courses, publishing,
+     *     questions and authoring, so the commands that need those must not even be instantiated
+     */
+    CommandGroups(CommandLine root, boolean isComplete) {
+        this.root = root;
+        if (isComplete) {
+            add(STUDENTS, new StartCommand());
+        }
+        add(STUDENTS, new CheckCommand(), new StressCommand(), new ReplayCommand(), new ExploreCommand());
+        add(STUDENTS, new LabsCommand(), new AllowedCommand(), new DoctorCommand());
+        add(INSTRUCTORS, new GradeCommand());
+        if (isComplete) {
+            add(INSTRUCTORS, new PublishCommand(), new ClassCommand(), new WorkerCommand());
+            add(INSTRUCTORS, new QuestionsCommand(), new SimilarCommand());
+            add(AUTHORS, new NewLabCommand(), new VerifyCommand(), new SkeletonCommand(), new HandoutsCommand());
+        }
+    }
+
+    private void add(String heading, AssayCommand... commands) {
+        for (AssayCommand command : commands) {
+            CommandLine line = new CommandLine(command);
+            root.addSubcommand(line);
+            groups.computeIfAbsent(heading, _ -> new ArrayList<>()).add(line.getCommandSpec());
+        }
+    }
+
+    /** Gives all commands below {@code parent} their surroundings. */
+    static void connect(CommandLine parent, Terminal terminal, Supplier<Installation> installation) {
+        for (CommandLine line : parent.getSubcommands().values()) {
+            line.<AssayCommand>getCommand().connect(terminal, installation);
+            connect(line, terminal, installation);
+        }
+    }
+
+    /** The visible commands under their headings. A group without any is left out. */
+    Map<String, List<CommandSpec>> visible() {
+        Map<String, List<CommandSpec>> visible = new LinkedHashMap<>();
+        groups.forEach((heading, commands) -> commands.stream()
+                .filter(command -> !command.usageMessage().hidden())
+                .forEach(command ->
+                        visible.computeIfAbsent(heading, _ -> new ArrayList<>()).add(command)));
+        return visible;
+    }
+
+    /** The command list of {@code assay --help}. */
+    String render(Help help) {
+        StringBuilder text = new StringBuilder();
+        visible().forEach((heading, commands) -> {
+            text.append(help.createHeading("%n%s:%n", heading));
+            commands.forEach(command -> text.append("  %-10s %s%n"
+                    .formatted(command.name(), command.usageMessage().description()[0])));
+        });
+        return text.toString();
+    }
+}
