@@ -82,7 +82,7 @@ public final class Handout {
         for (Map.Entry<String, String> drawing : page.drawings().entrySet()) {
             Path file = folder.resolve(drawing.getKey());
             if (Files.exists(file) && !read(file).equals(drawing.getValue())) {
-                differences.add("%s: a run now looks different".formatted(inCheckout(drawing.getKey())));
+                differences.add("%s: the figure is out of date".formatted(inCheckout(drawing.getKey())));
             }
         }
         for (String image : page.images()) {
@@ -91,9 +91,9 @@ public final class Handout {
             }
         }
         figures().stream().filter(figure -> !page.images().contains(figure)).forEach(
-                figure -> differences.add("%s: no handout shows it; take it away".formatted(inCheckout(figure))));
+                figure -> differences.add("%s: no handout uses this figure; delete it".formatted(inCheckout(figure))));
         if (!differences.isEmpty()) {
-            differences.add("`assay handouts %s` writes what runs show anew".formatted(labId));
+            differences.add("run `assay handouts %s` to regenerate the transcripts and figures".formatted(labId));
         }
         return differences;
     }
@@ -101,7 +101,7 @@ public final class Handout {
     private HandoutText page() throws IOException, MalformedHandout {
         Path file = folder.resolve(name());
         if (!Files.exists(file)) {
-            throw new MalformedHandout(place, 1, "is not there; write it");
+            throw new MalformedHandout(place, 1, "the file does not exist; create it");
         }
         return new HandoutText(labId, place, read(file), trials);
     }

@@ -89,9 +89,8 @@ final class HandoutText {
     private int obey(String comment, int at) throws IOException, MalformedHandout {
         Matcher instruction = INSTRUCTION.matcher(comment);
         if (!instruction.matches()) {
-            throw malformed(at, "nobody understands this comment; write `run: check flawed/NAME [TEST...]`, "
-                    + "`run: steps flawed/NAME TEST`, `figure: flawed/NAME TEST[, N to M]` "
-                    + "or `history: flawed/NAME TEST`");
+            throw malformed(at, "unknown instruction in this comment; use `run: check flawed/NAME [TEST...]`, `run:"
+                    + " steps flawed/NAME TEST`, `figure: flawed/NAME TEST[, N to M]` or `history: flawed/NAME TEST`");
         }
         HandoutRun trial;
         try {
@@ -100,14 +99,14 @@ final class HandoutText {
             throw malformed(at, invalid.getMessage());
         }
         if (trial.card().status() == Scorecard.Status.UNGRADABLE) {
-            throw malformed(at, "flawed/%s cannot be graded any more; `assay verify %s` says why".formatted(
+            throw malformed(at, "flawed/%s can no longer be graded; run `assay verify %s` to see why".formatted(
                     instruction.group(2), labId));
         }
         if (instruction.group(4) != null) {
             int from = Integer.parseInt(instruction.group(4));
             int to = Integer.parseInt(instruction.group(5));
             if (from < 1 || to < from) {
-                throw malformed(at, "steps count from 1, and the smaller number comes first");
+                throw malformed(at, "invalid step range; write N to M with 1 <= N <= M");
             }
             trial = trial.withSteps(from, to);
         }
@@ -139,11 +138,12 @@ final class HandoutText {
     private int drawing(int at, HandoutRun trial, String test, boolean isHistory) throws MalformedHandout {
         Matcher image = IMAGE.matcher(at < lines.size() ? lines.get(at) : "");
         if (!image.matches()) {
-            throw malformed(at, "an image has to follow, ![what it shows](figures/%s/NAME.svg)".formatted(labId));
+            throw malformed(at, "the next line must be an image: ![description](figures/%s/NAME.svg)".formatted(labId));
         }
         String figure = recorded(at, trial, trial.figure(test, image.group(1)));
         drawings.put(image.group(2), !isHistory ? figure : trial.history(test, image.group(1))
-                .orElseThrow(() -> malformed(at, "the failure of %s is not about a history".formatted(test))));
+                .orElseThrow(() -> malformed(at, "the failure of %s has no client history; use"
+                        + " `figure:` instead".formatted(test))));
         return at;
     }
 
@@ -158,23 +158,24 @@ final class HandoutText {
 
     private String only(int at, List<String> tests) throws MalformedHandout {
         if (tests.size() != 1) {
-            throw malformed(at, "name one test, whose failure is shown");
+            throw malformed(at, "name exactly one test to show");
         }
         return tests.getFirst();
     }
 
     private <T> T recorded(int at, HandoutRun trial, Optional<T> made) throws MalformedHandout {
         return made.orElseThrow(() -> malformed(
-                at, "there is no recording of this failure; there are recordings of %s".formatted(
+                at, "this failure has no trace; these tests have one: %s".formatted(
                         trial.traces().keySet())));
     }
 
     private void compare(int at, List<String> present, List<String> wanted) {
         for (int i = 0; i < Math.max(present.size(), wanted.size()); i++) {
-            String is = i < present.size() ? present.get(i) : "nothing";
-            String now = i < wanted.size() ? wanted.get(i) : "nothing";
+            String is = i < present.size() ? present.get(i) : "(no line)";
+            String now = i < wanted.size() ? wanted.get(i) : "(no line)";
             if (!is.equals(now)) {
-                differences.add("%s:%d: here stands\n  %s\nand a run now shows\n  %s".formatted(
+                differences.add("%s:%d: the transcript is out of date. The page has\n    %s\nbut the command now"
+                        + " prints\n    %s".formatted(
                         place, at + i + 1, is, now));
                 return;
             }

@@ -60,10 +60,10 @@ class HandoutTest {
         message = "Three votes.";
         List<String> differences = handout.check();
         assertEquals(
-                ("handouts/sample.md:%d: here stands\n      M1    Two votes.\n"
-                        + "and a run now shows\n      M1    Three votes.").formatted(line),
+                ("handouts/sample.md:%d: the transcript is out of date. The page has\n      M1    Two votes.\n"
+                        + "but the command now prints\n      M1    Three votes.").formatted(line),
                 differences.getFirst());
-        assertEquals("`assay handouts sample` writes what runs show anew", differences.getLast());
+        assertEquals("run `assay handouts sample` to regenerate the transcripts and figures", differences.getLast());
         assertEquals(2, differences.size());
     }
 
@@ -87,7 +87,7 @@ class HandoutTest {
         assertEquals("Two votes", svg.getElementsByTagName("title").item(0).getTextContent());
         assertTrue(Files.readString(file).contains("prefers-color-scheme: dark"));
         Files.writeString(file, "another");
-        assertEquals("handouts/figures/sample/votes.svg: a run now looks different", handout.check().getFirst());
+        assertEquals("handouts/figures/sample/votes.svg: the figure is out of date", handout.check().getFirst());
     }
 
     @Test
@@ -95,7 +95,7 @@ class HandoutTest {
         int count = TRACE.run().events().size();
         handout("<!-- run: steps flawed/Wrong D2, %d to %d -->".formatted(count, count)).write();
         int last = TRACE.run().events().getLast().id();
-        assertTrue(text().contains("⋮ %d steps left out\n✗ ".formatted(last)), text());
+        assertTrue(text().contains("⋮ %d steps omitted\n✗ ".formatted(last)), text());
     }
 
     @Test
@@ -103,17 +103,17 @@ class HandoutTest {
         Handout handout = handout("# Story");
         Files.createDirectories(checkout.resolve("handouts/figures/sample"));
         Files.writeString(checkout.resolve("handouts/figures/sample/old.svg"), "");
-        assertEquals("handouts/figures/sample/old.svg: no handout shows it; take it away", handout.check().getFirst());
+        assertEquals("handouts/figures/sample/old.svg: no handout uses this figure; delete it", handout.check().getFirst());
     }
 
     @Test
     void what_cannot_be_made_is_told_with_its_line_and_the_way_out() throws Exception {
         Handout mistyped = handout("", "<!-- run: chekc flawed/Wrong -->");
         String told = assertThrows(MalformedHandout.class, mistyped::check).getMessage();
-        assertTrue(told.startsWith("handouts/sample.md:2: nobody understands this comment; write `run: check "), told);
+        assertTrue(told.startsWith("handouts/sample.md:2: unknown instruction in this comment; use `run: check "), told);
         Handout unrecorded = handout("<!-- run: steps flawed/Wrong A1 -->");
         told = assertThrows(MalformedHandout.class, unrecorded::check).getMessage();
-        assertEquals("handouts/sample.md:1: there is no recording of this failure; there are recordings of [D2]", told);
+        assertEquals("handouts/sample.md:1: this failure has no trace; these tests have one: [D2]", told);
         Handout open = handout(CHECK, "```console", "and on");
         told = assertThrows(MalformedHandout.class, open::check).getMessage();
         assertEquals("handouts/sample.md:2: this block is never closed; add a line ```", told);
@@ -122,6 +122,6 @@ class HandoutTest {
         assertEquals("handouts/sample.md:1: P99 does not fail in this solution", told);
         Handout turned = handout("<!-- run: steps flawed/Wrong D2, 9 to 3 -->");
         told = assertThrows(MalformedHandout.class, turned::check).getMessage();
-        assertEquals("handouts/sample.md:1: steps count from 1, and the smaller number comes first", told);
+        assertEquals("handouts/sample.md:1: invalid step range; write N to M with 1 <= N <= M", told);
     }
 }

@@ -34,7 +34,7 @@ public record RunReport(
         Optional<ExaminationResult> examined) {
 
     /** In place of what has gone wrong, where it may tell about hidden tests. */
-    public static final String FOR_INSTRUCTORS = "instructors learn more with --audience instructor";
+    public static final String FOR_INSTRUCTORS = "instructors can see the details with --audience instructor";
 
     /** The step in which student code runs. */
     private static final String EXAMINE = "examine";

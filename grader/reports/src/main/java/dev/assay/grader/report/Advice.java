@@ -38,11 +38,11 @@ public final class Advice {
 
     private static String where(Scorecard card, TestScore start) {
         if (failed(card).size() > 1) {
-            return "Start with %s: the other failures are often only its consequences.".formatted(id(start));
+            return "Start with %s. The other failures may have the same cause.".formatted(id(start));
         }
         boolean somethingWaits = card.tests().stream()
                 .anyMatch(test -> test.status() == TestStatus.SKIPPED && !test.isStretchGoal());
-        return (somethingWaits ? "Start with %s: what was not run waits for it." : "Only %s has failed.")
+        return (somethingWaits ? "Start with %s. The skipped tests will run once it passes." : "Only %s failed.")
                 .formatted(id(start));
     }
 

@@ -90,7 +90,7 @@ public final class Classroom50 {
 
     static byte[] bytes(ReportContent content) {
         Call call = content.classroom50().orElseThrow(
-                () -> new IllegalArgumentException("result.json is written for Classroom 50, which has not called"));
+                () -> new IllegalArgumentException("result.json can only be written inside Classroom 50's runner"));
         List<TestScore> tests =
                 content.card().tests().stream().filter(test -> !test.isStretchGoal()).toList();
         Function<TestScore, Worth> worth = content.card().max() == 0 ? Worth::ofPublic : Worth::of;

@@ -50,14 +50,14 @@ public final class FeedbackText {
                 card.tests().stream().filter(test -> test.hasFailed() && !test.isStretchGoal()).toList();
         Advice.start(card).ifPresent(first -> first(first, failed));
         line("");
-        paragraph(page + " has the whole report; open it in a browser.");
+        paragraph("Open " + page + " in a browser for the full report.");
     }
 
     private void ungradable(String page) {
         List<Finding> errors =
                 Finding.of(card).stream().filter(one -> one.level() == Finding.Level.ERROR).toList();
         line("");
-        paragraph("No test has run. Fix this first:");
+        paragraph("No tests were run. Fix this first:");
         for (Finding one : errors.subList(0, Math.min(errors.size(), MOST_FINDINGS))) {
             String place = one.file().isEmpty()
                     ? ""
@@ -65,12 +65,12 @@ public final class FeedbackText {
             indented(place + one.text());
         }
         line("");
-        paragraph("In your project's folder, this says whether it can be graded:");
+        paragraph("To check that your project can be graded, run this in its folder:");
         indented("./assay check");
         line("");
         paragraph(errors.size() > MOST_FINDINGS
-                ? "%s has %d more; open it in a browser.".formatted(page, errors.size() - MOST_FINDINGS)
-                : page + " shows the lines; open it in a browser.");
+                ? "%s lists %d more; open it in a browser.".formatted(page, errors.size() - MOST_FINDINGS)
+                : "Open " + page + " in a browser to see the source lines.");
     }
 
     private void first(TestScore first, List<TestScore> failed) {
@@ -81,22 +81,22 @@ public final class FeedbackText {
                 "at " + Sentences.line(file) + (first.line().isPresent() ? ":" + first.line().getAsInt() : "")));
         first.hint().ifPresent(hint -> indented("Hint: " + Sentences.lines(hint)));
         if (failed.size() > 1) {
-            paragraph("%d more %s failed, often only as a consequence.".formatted(
-                    failed.size() - 1, failed.size() == 2 ? "test has" : "tests have"));
+            paragraph("%d more %s, possibly for the same reason.".formatted(
+                    failed.size() - 1, failed.size() == 2 ? "test failed" : "tests failed"));
         }
         line("");
         Optional<TestScore> open = failed.stream().filter(test -> !test.isHidden()).findFirst();
         if (open.isPresent()) {
-            paragraph("In your project's folder, this lets %s fail again%s:".formatted(
+            paragraph("To reproduce the failure of %s%s, run this in your project folder:".formatted(
                     Sentences.line(open.get().id()),
-                    open.get().trace().isPresent() ? " and tells it step by step" : ""));
+                    open.get().trace().isPresent() ? " and print its trace" : ""));
             indented("./assay check");
             open.get().trace().ifPresent(trace -> steps(CHECKED + trace));
         } else {
             paragraph(Advice.forHidden(first));
             failed.stream().flatMap(test -> test.trace().stream()).findFirst().ifPresent(trace -> {
-                paragraph("One is recorded beside this text. Copy the recording to the same place in your project's "
-                        + "folder, and this tells it step by step:");
+                paragraph("A trace of a hidden failure is included with this feedback. Copy it to the same path in"
+                        + " your project folder, then print its steps with:");
                 steps(trace);
             });
         }

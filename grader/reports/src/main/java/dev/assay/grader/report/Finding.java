@@ -46,7 +46,7 @@ record Finding(
         return new Finding(
                 isError ? Level.ERROR : Level.WARNING,
                 one.file().isEmpty() ? INTAKE : COMPILER,
-                isError ? "It cannot be graded" : "Compiler warning",
+                isError ? "The submission cannot be graded" : "Compiler warning",
                 Sentences.lines(one.message()),
                 Optional.empty(),
                 one.file(),

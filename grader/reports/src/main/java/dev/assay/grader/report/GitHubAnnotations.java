@@ -22,7 +22,7 @@ final class GitHubAnnotations {
             String command = level == Level.ERROR ? "error" : "warning";
             ofLevel.subList(0, shown).forEach(finding -> commands.append(command(command, finding, content)));
             if (shown < ofLevel.size()) {
-                commands.append("::%s title=Assay::And %d more; score.json has them all.\n".formatted(
+                commands.append("::%s title=Assay::And %d more; see score.json for the full list.\n".formatted(
                         command, ofLevel.size() - shown));
             }
         }

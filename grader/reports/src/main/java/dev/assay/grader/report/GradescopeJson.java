@@ -90,7 +90,7 @@ final class GradescopeJson {
         int number = testNumbers.merge(test.part(), 1, Integer::sum);
         Json json = new Json()
                 .put("number", "%d.%d".formatted(partNumbers.getOrDefault(test.part(), 0), number))
-                .put("name", Sentences.name(test) + (test.isStretchGoal() ? " (stretch goal, for no points)" : ""));
+                .put("name", Sentences.name(test) + (test.isStretchGoal() ? " (stretch goal, no points)" : ""));
         if (test.max() > 0) {
             json.put("score", BigDecimal.valueOf(test.score(), 2)).put("max_score", BigDecimal.valueOf(test.max(), 2));
         }

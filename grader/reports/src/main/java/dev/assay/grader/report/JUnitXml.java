@@ -73,7 +73,7 @@ final class JUnitXml {
                                 : content.placeOf(finding.file()) + ":" + finding.line() + ": ")
                         + finding.text())
                 .collect(Collectors.joining("\n"));
-        String first = findings.isEmpty() ? "It cannot be graded." : findings.getFirst().text();
+        String first = findings.isEmpty() ? "The submission cannot be graded." : findings.getFirst().text();
         xml.append("    <testcase classname=\"%s.submission\" name=\"It can be graded\" time=\"%s\">\n".formatted(
                 escaped(lab), NO_TIME));
         xml.append("      <error message=\"%s\" type=\"ungradable\">%s</error>\n".formatted(
@@ -93,7 +93,7 @@ final class JUnitXml {
                     escaped(test.rule().map(Sentences::line).orElse(test.status().word())),
                     escaped(Sentences.whole(test))));
         } else if (isSkipped(test)) {
-            String why = test.hasFailed() ? "A stretch goal, for no points: not reached." : Sentences.verdict(test);
+            String why = test.hasFailed() ? "Stretch goal not reached (no points)." : Sentences.verdict(test);
             xml.append("><skipped message=\"%s\"/></testcase>\n".formatted(escaped(firstLine(why))));
         } else {
             xml.append("/>\n");

@@ -57,8 +57,8 @@ final class Markdown {
 
     private void ungradable() {
         line("");
-        line("No test has run. Mend what stands below, and try again.");
-        findings("What is wrong", Finding.of(card));
+        line("No tests were run. Fix the problems below and try again.");
+        findings("Problems", Finding.of(card));
     }
 
     private void parts() {
@@ -81,7 +81,7 @@ final class Markdown {
             return;
         }
         line("");
-        line("## What failed");
+        line("## Failed tests");
         for (TestScore test : failed) {
             String points = test.max() == 0 ? "" : " (%s)".formatted(Sentences.points(test.score(), test.max()));
             line("");
@@ -113,10 +113,10 @@ final class Markdown {
             return;
         }
         line("");
-        line("## Stretch goals, for no points");
+        line("## Stretch goals (no points)");
         line("");
         goals.forEach(goal -> line("- %s %s: %s".formatted(
-                goal.status() == TestStatus.PASSED ? "reached:" : "open:", plain(goal.id()), plain(goal.title()))));
+                goal.status() == TestStatus.PASSED ? "reached:" : "not reached:", plain(goal.id()), plain(goal.title()))));
     }
 
     private void findings(String title, List<Finding> findings) {
@@ -135,7 +135,7 @@ final class Markdown {
         });
         if (findings.size() > MOST_FINDINGS) {
             line("");
-            line("And %d more; score.json has them all.".formatted(findings.size() - MOST_FINDINGS));
+            line("And %d more; see score.json for the full list.".formatted(findings.size() - MOST_FINDINGS));
         }
     }
 

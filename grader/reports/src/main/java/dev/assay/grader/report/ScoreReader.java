@@ -22,7 +22,7 @@ final class ScoreReader {
         try {
             return card(JsonParser.parseString(new String(scoreJson, StandardCharsets.UTF_8)).getAsJsonObject());
         } catch (IllegalArgumentException | IllegalStateException | NullPointerException | JsonParseException e) {
-            throw new IllegalArgumentException("this is no score.json of the schema " + ScoreJson.SCHEMA, e);
+            throw new IllegalArgumentException("not a valid score.json (schema " + ScoreJson.SCHEMA + ")", e);
         }
     }
 

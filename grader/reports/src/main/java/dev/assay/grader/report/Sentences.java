@@ -15,7 +15,7 @@ import java.util.List;
  */
 final class Sentences {
     /** What a hidden test says that may say nothing. */
-    static final String NO_MORE = "This hidden test failed. Its title and hint say what it requires.";
+    static final String NO_MORE = "This hidden test failed. Its title and hint describe what it checks.";
 
     private static final int MOST_LINE_CHARS = 300;
     private static final int MOST_CHARS = 2_000;
@@ -94,7 +94,7 @@ final class Sentences {
                 yield test.message().map(message -> rule + lines(message)).orElse(NO_MORE);
             }
             case SKIPPED -> "Not run: " + test.message().map(Sentences::lines)
-                    .orElse("a test that it needs has not passed.");
+                    .orElse("it depends on a test that did not pass.");
             case UNGRADED -> "Not run: the submission cannot be graded.";
         };
     }
@@ -109,7 +109,7 @@ final class Sentences {
                     test.schedule().getAsInt() + 1, test.schedules()));
         }
         test.hint().ifPresent(hint -> details.add("Hint: " + lines(hint)));
-        test.trace().ifPresent(trace -> details.add("Recording: " + line(trace)));
+        test.trace().ifPresent(trace -> details.add("Trace: " + line(trace)));
         return details;
     }
 

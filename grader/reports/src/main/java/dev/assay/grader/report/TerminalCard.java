@@ -221,7 +221,7 @@ public final class TerminalCard {
         }
         test.message().ifPresent(message -> {
             String first = firstWithMessage.putIfAbsent(test.rule() + message, test.id());
-            indented(test.rule().orElse(""), first == null ? message : "The same as in " + first + ".", Colour.RED);
+            indented(test.rule().orElse(""), first == null ? message : "Same failure as " + first + ".", Colour.RED);
         });
         test.file().ifPresent(file -> indented(
                 "at", test.line().isPresent() ? file + ":" + test.line().getAsInt() : file, Colour.CYAN));
@@ -233,11 +233,11 @@ public final class TerminalCard {
         // Students cannot run a hidden test again, and instructors know how to. Not broken into lines: it is there to
         // be copied.
         test.trace().ifPresent(trace -> line(" ".repeat(INDENT)
-                + paint(Colour.CYAN, Cells.padEnd(test.isHidden() ? "steps" : "again", LABEL))
+                + paint(Colour.CYAN, Cells.padEnd(test.isHidden() ? "steps" : "rerun", LABEL))
                 + safe(test.isHidden() ? style.stepsOf(trace) : style.replayOf(trace))));
         // A test that simulates nothing has no recording. A stress run is repeated by its search.
         if (test.trace().isEmpty() && !test.isHidden() && !test.part().equals(Guidance.STRESS.id())) {
-            line(" ".repeat(INDENT) + paint(Colour.CYAN, Cells.padEnd("again", LABEL)) + safe(style.checkOf(test.id())));
+            line(" ".repeat(INDENT) + paint(Colour.CYAN, Cells.padEnd("rerun", LABEL)) + safe(style.checkOf(test.id())));
         }
     }
 
@@ -268,7 +268,7 @@ public final class TerminalCard {
         for (TestScore test : skipped) {
             String head = "%s %s  %s".formatted(style.isPlain() ? "-" : "○", safe(test.id()), safe(test.title()));
             line(paint(Colour.DIM, Cells.cut(head, width, ellipsis())));
-            indented("", "not run: " + test.message().orElse("a test that it needs has not passed."), Colour.DIM);
+            indented("", "not run: " + test.message().orElse("it depends on a test that did not pass."), Colour.DIM);
         }
     }
 
@@ -288,7 +288,7 @@ public final class TerminalCard {
             return;
         }
         line("");
-        line("Stretch goals, for no points:");
+        line("Stretch goals (no points):");
         for (TestScore goal : goals) {
             boolean isReached = goal.status() == TestStatus.PASSED;
             String mark = isReached ? (style.isPlain() ? "*" : "★") : (style.isPlain() ? "-" : "☆");
@@ -314,9 +314,9 @@ public final class TerminalCard {
         refusals();
         line("");
         String sentence = card.refusals().isEmpty()
-                ? "No test has run. Fix the problems above, and try again."
-                : "It compiles, but uses what a submission may not use, so no test has run. Fix the problems above, "
-                        + "and try again.";
+                ? "No tests were run. Fix the problems above and try again."
+                : "The code compiles, but it uses something that is not allowed, so no tests were run. Fix the"
+                    + " problems above and try again.";
         Cells.wrap(sentence, width).forEach(this::line);
     }
 
@@ -364,7 +364,7 @@ public final class TerminalCard {
     private void more(int count) {
         if (count > MOST_DIAGNOSTICS) {
             // Where there are no points, it may well be a check, which writes no score.json.
-            String where = card.max() == 0 ? "" : "; score.json has them all";
+            String where = card.max() == 0 ? "" : "; see score.json for the full list";
             line(paint(Colour.DIM, "and %d more%s".formatted(count - MOST_DIAGNOSTICS, where)));
         }
     }

@@ -89,7 +89,7 @@ public final class TraceText {
             text.append(" ".repeat(TIME_WIDTH + 2))
                     .append(isPlain ? "... " : "⋮ ")
                     .append(count == 1 ? "1 step" : count + " steps")
-                    .append(" left out\n");
+                    .append(" omitted\n");
         }
     }
 
@@ -150,7 +150,7 @@ public final class TraceText {
     private String came(Event event) {
         int lane = event.lane().orElse(-1);
         return switch (event.kind()) {
-            case BOOT -> down.remove(lane) ? "boots again" : "boots";
+            case BOOT -> down.remove(lane) ? "restarts" : "boots";
             case RECEIVE -> event.message().isEmpty()
                     ? "receives a message"
                     : run.message(event.message().getAsInt()).map(this::received).orElse("receives a message");
@@ -165,7 +165,7 @@ public final class TraceText {
     }
 
     private String received(Message message) {
-        String again = handled.add(message.id()) ? "" : ", once more";
+        String again = handled.add(message.id()) ? "" : " (duplicate)";
         String body = message.body().isEmpty() ? "" : " " + fields(message.body());
         return "%s from %s%s%s".formatted(
                 safe(message.type()), names.getOrDefault(message.from(), "?"), again, body.isEmpty() ? "" : ":" + body);
@@ -202,7 +202,7 @@ public final class TraceText {
         }
         List<String> words = new ArrayList<>();
         receivers.forEach((fate, to) -> words.add("%s to %s %s".formatted(
-                to.size() == 1 ? "the one" : "those", String.join(", ", to), inWords(fate))));
+                to.size() == 1 ? "message" : "messages", String.join(", ", to), inWords(fate))));
         return words;
     }
 
@@ -210,9 +210,9 @@ public final class TraceText {
         return switch (fate) {
             case ARRIVED -> "arrived";
             case LOST -> "lost";
-            case CUT -> "cut off";
-            case UNHEARD -> "unheard, nobody ran there";
-            case UNDER_WAY -> "still under way at the end";
+            case CUT -> "cut off by a partition";
+            case UNHEARD -> "dropped (node down)";
+            case UNDER_WAY -> "still in flight at the end";
         };
     }
 

@@ -30,23 +30,23 @@ class AdviceTest {
     @DisplayName("is told to begin with the first of several failures, and that a single one is all there is")
     void whereToStart() {
         assertEquals(Optional.empty(), after());
-        assertEquals(Optional.of("Only P1 has failed."), after("P1"));
+        assertEquals(Optional.of("Only P1 failed."), after("P1"));
         assertEquals(
-                Optional.of("Start with P1: the other failures are often only its consequences."), after("P1", "B1"));
+                Optional.of("Start with P1. The other failures may have the same cause."), after("P1", "B1"));
     }
 
     @Test
     @DisplayName("is told that a test is hidden, and how to reproduce its failure")
     void hidden() {
         String advice = after("B1").orElseThrow();
-        assertTrue(advice.startsWith("Only B1 has failed. B1 is a hidden test") && advice.contains("assay stress"));
+        assertTrue(advice.startsWith("Only B1 failed. B1 is a hidden test") && advice.contains("assay stress"));
     }
 
     @Test
     @DisplayName("is told what waits for a single failure")
     void waits() {
         assertEquals(
-                Optional.of("Start with A1: what was not run waits for it."),
+                Optional.of("Start with A1. The skipped tests will run once it passes."),
                 Advice.of(SampleOutcomes.SCORER.graded(
                         SampleOutcomes.SUBMISSION,
                         List.of(),

@@ -136,7 +136,7 @@ class InjectionTest {
         String own = card.replaceAll("\033\\[[0-9]+m", "");
         assertLegible(own, what);
         for (String line : own.split("\n", -1)) {
-            boolean isCommand = line.startsWith("    again ") || line.startsWith("    steps ");
+            boolean isCommand = line.startsWith("    rerun ") || line.startsWith("    steps ");
             assertTrue(isCommand || Cells.width(line) <= width, () -> what + " makes a line too wide: " + line);
             assertFalse(line.stripLeading().startsWith("::"), () -> what + " is a workflow command: " + line);
             assertFalse(line.matches(".*##\\w*\\[.*"), () -> what + " is an old workflow command: " + line);

@@ -62,7 +62,7 @@ class JUnitXmlTest {
         assertTrue(xml.contains("""
                     <testcase classname="sample.S" name="[S1] Title of S1" \
                 file="src/main/java/S0 voted for S1 &amp; S2." line="12" time="0.000">\
-                <skipped message="A stretch goal, for no points: not reached."/></testcase>
+                <skipped message="Stretch goal not reached (no points)."/></testcase>
                 """), xml);
     }
 

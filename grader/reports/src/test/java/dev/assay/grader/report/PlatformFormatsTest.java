@@ -52,7 +52,7 @@ class PlatformFormatsTest {
         assertEquals(new BigDecimal("10.00"), json.get("score").getAsBigDecimal());
         assertEquals(
                 "Sample lab: 10 / 100\n2 of 6 tests passed.\n"
-                        + "Start with P2: the other failures are often only its consequences.\n\nWrong.:3: Wrong.\n\nWrong.",
+                        + "Start with P2. The other failures may have the same cause.\n\nWrong.:3: Wrong.\n\nWrong.",
                 json.get("output").getAsString());
         JsonObject failed = tests(json).get(2);
         assertEquals("2.1", failed.get("number").getAsString());
@@ -64,7 +64,7 @@ class PlatformFormatsTest {
     @Test
     void gradescopeShowsAnOpenStretchGoalAsNeitherPassedNorFailed() {
         JsonObject open = tests(json(ReportFormat.GRADESCOPE, GRADED)).get(6);
-        assertEquals("[S1] Title of S1 (stretch goal, for no points)", open.get("name").getAsString());
+        assertEquals("[S1] Title of S1 (stretch goal, no points)", open.get("name").getAsString());
         assertFalse(open.has("status") || open.has("score"), open.toString());
     }
 
@@ -155,7 +155,7 @@ class PlatformFormatsTest {
                         + "title=P2%3A Title of P2::Wrong.: Wrong.%0Aat Wrong.:12%0Aschedule 3 of 10"));
         assertTrue(
                 text(ReportFormat.GITHUB, UNGRADABLE).startsWith("::error file=src/main/java/Not so.,line=3,col=9,"
-                        + "title=javac%3A It cannot be graded::Not so.\n"));
+                        + "title=javac%3A The submission cannot be graded::Not so.\n"));
     }
 
     @Test
@@ -170,8 +170,8 @@ class PlatformFormatsTest {
                 UNGRADABLE.parts(), UNGRADABLE.tests(), many, List.of());
         List<String> lines = text(ReportFormat.GITHUB, card).lines().toList();
         assertEquals(21, lines.size());
-        assertEquals("::error title=Assay::And 16 more; score.json has them all.", lines.get(9));
-        assertEquals("::warning title=Assay::And 16 more; score.json has them all.", lines.get(19));
+        assertEquals("::error title=Assay::And 16 more; see score.json for the full list.", lines.get(9));
+        assertEquals("::warning title=Assay::And 16 more; see score.json for the full list.", lines.get(19));
         assertEquals("::notice title=Sample lab::not graded", lines.get(20));
     }
 
@@ -247,7 +247,7 @@ class PlatformFormatsTest {
 
             2 of 6 tests passed.
 
-            ## What failed
+            ## Failed tests
 
             ### P2: Title of P2
 
@@ -256,7 +256,7 @@ class PlatformFormatsTest {
             at Wrong.:12
             schedule 3 of 10 was the first to fail
             Hint: Wrong.
-            Recording: Wrong.
+            Trace: Wrong.
             ```
             """), text);
         assertTrue(text.contains("\n- reached: S2: Title of S2\n"), text);

@@ -61,10 +61,10 @@ class TerminalCardTest {
 
             1 of 5 tests passed.
 
-            Start with A1: the other failures are often only its
-            consequences. A1 is a hidden test, so `./assay check` does
-            not run it. To reproduce the failure, run `./assay stress`
-            if your project has it, or write a test for this situation
+            Start with A1. The other failures may have the same cause.
+            A1 is a hidden test, so `./assay check` does not run it. To
+            reproduce the failure, run `./assay stress` if your project
+            has it, or write a test for this situation
             (docs/how-to/writing-tests.md).
             """, card);
     }
@@ -80,7 +80,7 @@ class TerminalCardTest {
                                 new Outcome("A1", Outcome.Status.SPENT, "FUEL", "Spent.", "", 0, 0, 1, 5, ""),
                                 new Outcome("B1", Outcome.Status.SPENT, "FUEL", "Spent.", "", 0, 0, 1, 5, ""))),
                 NARROW);
-        assertTrue(card.contains("    FUEL  The same as in A1.\n"), card);
+        assertTrue(card.contains("    FUEL  Same failure as A1.\n"), card);
     }
 
     @Test
@@ -91,7 +91,7 @@ class TerminalCardTest {
                 .contains("    steps assay replay assay-out/traces/A1.json --steps\n"));
         String elsewhere = TerminalCard.render(card, NARROW.of("my raft", "it's here"));
         assertTrue(elsewhere.contains("    steps assay replay 'it'\\''s here/traces/A1.json' --steps\n"), elsewhere);
-        assertTrue(elsewhere.contains("    again assay replay 'it'\\''s here/traces/A1.json' 'my raft'\n"), elsewhere);
+        assertTrue(elsewhere.contains("    rerun assay replay 'it'\\''s here/traces/A1.json' 'my raft'\n"), elsewhere);
     }
 
     @Test
@@ -124,7 +124,7 @@ class TerminalCardTest {
 
             ✓ All 3 tests passed.
 
-            Stretch goals, for no points:
+            Stretch goals (no points):
             ★ B1  Walks far
             ☆ B2  Walks farther
                 hint  Hint of B2.
@@ -166,8 +166,9 @@ class TerminalCardTest {
                 use   a timer of the context: context.setTimer(name,
                       delayMs)
 
-            It compiles, but uses what a submission may not use, so no
-            test has run. Fix the problems above, and try again.
+            The code compiles, but it uses something that is not
+            allowed, so no tests were run. Fix the problems above and
+            try again.
             """, card);
     }
 
@@ -182,7 +183,7 @@ class TerminalCardTest {
                 SampleOutcomes.SCORER.ungradable(Optional.of(SampleOutcomes.SUBMISSION), many, List.of()), NARROW);
         assertTrue(card.contains("error sample/Solution.java:20:5\n    cannot find symbol\n      symbol: x\n"), card);
         assertFalse(card.contains("Solution.java:21:5"), card);
-        assertTrue(card.contains("and 180 more; score.json has them all"), card);
+        assertTrue(card.contains("and 180 more; see score.json for the full list"), card);
         Scorer practice = new Scorer(SampleLab.MANIFEST.withPublicTests(), SampleOutcomes.IDENTITY, 1);
         String check = TerminalCard.render(
                 practice.ungradable(Optional.of(SampleOutcomes.SUBMISSION), many, List.of()), NARROW);
@@ -238,7 +239,7 @@ class TerminalCardTest {
     void scoreOnly() {
         String card = TerminalCard.render(Audience.STUDENT.of(mixed("Wrong."), SampleLab.MANIFEST), NARROW);
         assertFalse(card.contains("4711"));
-        assertTrue(card.contains("This hidden test failed. Its title and hint say"), card);
+        assertTrue(card.contains("This hidden test failed. Its title and hint"), card);
     }
 
     @Test

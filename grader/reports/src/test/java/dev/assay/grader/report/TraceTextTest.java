@@ -25,7 +25,7 @@ class TraceTextTest {
                       0.000  S0  RequestVote from S1: term=5 lastLogIndex=0 lastLogTerm=0 · HardState term=4 votedFor=-1
                                    crash inside the handler
                       0.000  S0  crashes
-                      0.000  S0  boots again · ⇒ role=FOLLOWER term=4
+                      0.000  S0  restarts · ⇒ role=FOLLOWER term=4
                 ✗     0.000  S0  RequestVote from S3: term=4 lastLogIndex=0 lastLogTerm=0 · HardState term=4 votedFor=3
                                    HardState term=4 votedFor=3
                 """,
@@ -36,7 +36,7 @@ class TraceTextTest {
     @DisplayName("says what is left out, who did not hear what, and never a line that is too wide")
     void all() {
         String text = TraceText.render(SampleTraces.of("zombie-vote-E3").run(), TerminalCard.Style.DEFAULT);
-        assertTrue(text.contains(" steps left out\n"), text);
+        assertTrue(text.contains(" steps omitted\n"), text);
         assertTrue(text.contains(" lost"), text);
         assertFalse(text.contains("asked by the tests"), text);
         assertTrue(text.lines().allMatch(line -> Cells.width(line) <= 80), text);

@@ -61,7 +61,7 @@ class CheckIT {
         assertTrue(result.out().contains("hint  Followers that hear nothing campaign in a new term."), result.out());
         assertFalse(result.out().contains("A1"), result.out());
         assertTrue(result.err().contains("traces/P8.json in assay-out cannot be replaced"), result.err());
-        assertTrue(result.out().contains("again assay replay assay-out/traces/P4.json "), result.out());
+        assertTrue(result.out().contains("rerun assay replay assay-out/traces/P4.json "), result.out());
         assertFalse(Files.exists(folder.resolve("scratch/assay-out/traces/P1.json")), "it has passed");
         String page = Files.readString(folder.resolve("scratch/assay-out/check.html"));
         assertTrue(page.contains("What happened in P4") && !page.contains("Score by part"), page);
@@ -107,7 +107,7 @@ class CheckIT {
         project.with("public void timer(String name)", "System.currentTimeMillis();");
         Program.Result result = assay.run("check", path());
         assertEquals(1, result.exitCode(), result.out() + result.err());
-        assertTrue(result.out().contains("may not use"), result.out());
+        assertTrue(result.out().contains("something that is not allowed"), result.out());
         assertTrue(result.out().contains("not allowed raft/RaftServer.java:"), result.out());
     }
 

@@ -43,7 +43,7 @@ class ClassFeedbackIT {
         Path own = folder.resolve("feedback/students/12");
         String text = Files.readString(own.resolve("feedback.txt"));
         assertTrue(text.contains("\nStart with ") && text.contains("./assay replay "), text);
-        assertTrue(Files.readString(own.resolve("report.html")).contains("How it happened, in "));
+        assertTrue(Files.readString(own.resolve("report.html")).contains("Trace of the failure ("));
         Function<String, List<String>> secrets = Secrets.of("raft-election").finder();
         try (Stream<Path> files = Files.walk(folder.resolve("feedback/students"))) {
             List<Path> all = files.filter(Files::isRegularFile).toList();

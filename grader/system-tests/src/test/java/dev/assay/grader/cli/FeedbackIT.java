@@ -141,7 +141,7 @@ class FeedbackIT {
             assertEquals(4, result.exitCode(), result.err());
             boolean tells = audience.equals("instructor");
             assertEquals(tells, result.err().contains("the child process has ended"), result.err());
-            assertEquals(!tells, result.err().contains("instructors learn more"), result.err());
+            assertEquals(!tells, result.err().contains("instructors can see the details"), result.err());
             String run = Files.readString(folder.resolve("scratch/out/run.json"));
             assertEquals(tells, run.contains("NoSuchFlag"), run);
         }

@@ -64,7 +64,7 @@ class PracticeIT {
         addBug();
         Program.Result found = assay("stress");
         assertEquals(1, found.exitCode(), found.out() + found.err());
-        Matcher again = Pattern.compile("again assay (replay \\S+)").matcher(found.out());
+        Matcher again = Pattern.compile("rerun assay (replay \\S+)").matcher(found.out());
         assertTrue(again.find(), found.out());
         assertTrue(Files.exists(folder.resolve("assay-out/stress.html")));
         Program.Result replay = assay(again.group(1).split(" "));

@@ -77,7 +77,7 @@ class StudentPackageIT {
         assertEquals(1, check.exitCode(), check.output());
         assertTrue(check.output().contains("0 of 8 tests passed."), check.output());
         assertTrue(check.output().contains("hint  Read your term from the disk"), check.output());
-        Matcher again = Pattern.compile("again \\./assay (replay \\S+)").matcher(check.output());
+        Matcher again = Pattern.compile("rerun \\./assay (replay \\S+)").matcher(check.output());
         assertTrue(again.find(), check.output());
         Run replay = assay(again.group(1).split(" "));
         assertTrue(replay.output().contains("REPRODUCED"), replay.output());

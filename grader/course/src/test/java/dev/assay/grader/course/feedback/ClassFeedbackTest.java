@@ -151,12 +151,12 @@ class ClassFeedbackTest {
                 Start with P1: Title of P1
                     M2: No vote.
                     Hint: Hint of P1
-                1 more test has failed, often only as a consequence.
+                1 more test failed, possibly for the same reason.
 
-                In your project's folder, this lets P1 fail again:
+                To reproduce the failure of P1, run this in your project folder:
                     ./assay check
 
-                report.html has the whole report; open it in a browser.
+                Open report.html in a browser for the full report.
                 """, text(files, "students/ann/feedback.txt"));
         assertTrue(text(files, "students/a_.._nn/feedback.txt").contains("A1 is a hidden test"));
         files.forEach((path, file) -> {

@@ -174,7 +174,7 @@ final class DiagramLayout {
                 boolean isCopy = words.isCopy(row.event());
                 handled.add(message.id());
                 int from = Math.min(start(message), row.y() - LEAST_ROW / 2);
-                String suffix = isCopy ? " again" : message.isDoubled() ? " (doubled)" : "";
+                String suffix = isCopy ? " (duplicate)" : message.isDoubled() ? " (duplicated)" : "";
                 Line line = new Line(lanes.get(message.from()), from, row.x(), row.y());
                 arrows.add(new Arrow(line, Fate.ARRIVED, isCopy, DiagramLabels.cut(message.type()) + suffix));
             }

@@ -76,9 +76,9 @@ final class EventWords {
     /** What happened at its node, in few words: in the diagram, where the arrows tell the rest. */
     String brief(Event event) {
         return switch (event.kind()) {
-            case BOOT -> restarts.contains(event.id()) ? "starts again" : "starts";
-            case RECEIVE -> event.isStruck() ? "crashes inside" : "";
-            case TIMER -> "timer " + event.what() + (event.isStruck() ? ", crashes inside" : "");
+            case BOOT -> restarts.contains(event.id()) ? "restarts" : "starts";
+            case RECEIVE -> event.isStruck() ? "crashes in handler" : "";
+            case TIMER -> "timer " + event.what() + (event.isStruck() ? ", crashes in handler" : "");
             case CRASH -> "down";
             case FAULT, CALL, REQUEST, REPLY -> event.what();
         };
@@ -87,13 +87,13 @@ final class EventWords {
     /** What happened, as a sentence without its subject and without a message. */
     String predicate(Event event) {
         return switch (event.kind()) {
-            case BOOT -> restarts.contains(event.id()) ? "starts again" : "starts";
+            case BOOT -> restarts.contains(event.id()) ? "restarts" : "starts";
             case RECEIVE -> "handles a message";
             case TIMER -> "handles its timer";
             case CRASH -> "crashes";
             case FAULT -> "The network changes:";
             case CALL -> "calls";
-            case REQUEST -> "is asked for";
+            case REQUEST -> "receives the request";
             case REPLY -> "answers";
         };
     }
@@ -104,8 +104,8 @@ final class EventWords {
             case ARRIVED -> "";
             case LOST -> "lost";
             case CUT -> "cut off";
-            case UNHEARD -> "unheard";
-            case UNDER_WAY -> "under way";
+            case UNHEARD -> "node down";
+            case UNDER_WAY -> "in flight";
         };
     }
 

@@ -37,18 +37,18 @@ final class FailureSection {
         run.events().forEach(event -> steps.add(step(event)));
         Element told = Element.of("div", "words").add(steps);
         if (run.verdict().event().isEmpty()) {
-            told.add(verdict("fails after that"));
+            told.add(verdict("fails after the last step"));
         }
         if (run.omitted() > 0) {
             told.text("p", "quiet", run.omitted() == 1
-                    ? "One more event of this run does not matter and is left out."
-                    : "%d more events of this run do not matter and are left out.".formatted(run.omitted()));
+                    ? "One unrelated event is omitted."
+                    : "%d unrelated events are omitted.".formatted(run.omitted()));
         }
         Element details = Element.of("details", "story");
         if (isOpen) {
             details.with("open", "");
         }
-        details.add(Element.of("summary").text("How it happened, in %d steps".formatted(run.events().size())));
+        details.add(Element.of("summary").text("Trace of the failure (%d steps)".formatted(run.events().size())));
         if (!run.verdict().history().isEmpty()) {
             details.add(history(id + "_history"));
         }
@@ -61,21 +61,21 @@ final class FailureSection {
 
     private Element history(String id) {
         return Element.of("div", "both wide")
-                .text("p", "quiet", "What clients were told: each bar goes from a call to its answer, and the filled"
-                        + " ones cannot all be true. What begins below a dashed line has to know of the answer"
-                        + " above it.")
+                .text("p", "quiet", "The client history. Each bar runs from a call to its response, and the filled"
+                        + " bars contradict each other. A call that starts below a dashed line must see the effect of"
+                        + " the response above that line.")
                 .add(Element.of("div", "drawing")
                         .with("tabindex", "0").with("role", "region").with("aria-label", "History of " + testId)
                         .add(new HistoryDiagram(run.verdict().history())
-                                .drawn(id, "What clients were told in " + testId)));
+                                .drawn(id, "Client history of " + testId)));
     }
 
     /** How to see it elsewhere. Who must not run it again can have its steps printed. */
     private Element again(String file) {
         return run.replay().isPresent()
-                ? Element.of("p", "again").text("Run it again: ").text("code", "", "assay replay " + file)
+                ? Element.of("p", "again").text("Replay it: ").text("code", "", "assay replay " + file)
                 : Element.of("p", "again")
-                        .text("In a terminal: ")
+                        .text("Print the steps in a terminal: ")
                         .text("code", "", "assay replay " + file + " --steps");
     }
 
@@ -104,7 +104,7 @@ final class FailureSection {
                 sentence.text(" ").text("code", "", event.what());
             }
         }
-        sentence.text(event.isStruck() ? ", and crashes before it is done" : "");
+        sentence.text(event.isStruck() ? ", and crashes inside the handler" : "");
         step.add(sentence);
         if (message != null && !message.body().isEmpty()) {
             step.text("p", "body", EventWords.fields(message.body()));

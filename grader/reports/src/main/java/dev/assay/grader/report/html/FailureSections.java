@@ -32,12 +32,13 @@ final class FailureSections {
         Element story = new FailureSection(test.id(), trace.run()).told(chars == 0, command);
         if (!command.isEmpty() && !trace.test().isHidden() && !test.id().startsWith(ExaminationOrder.OWN_PREFIX)) {
             story.add(Element.of("p", "again")
-                    .text("Step through it in the browser, and try other ways: ")
+                    .text("Step through it in the browser and try other schedules: ")
                     .text("code", "", "assay explore " + file));
         }
         int length = story.toString().length();
         if (chars + length > MOST_CHARS) {
-            return Element.of("p", "quiet").text("How it happened stands in ").text("code", "", file).text(".");
+            return Element.of("p", "quiet").text("The trace does not fit in this report."
+                    + " It is in ").text("code", "", file).text(".");
         }
         chars += length;
         return story;

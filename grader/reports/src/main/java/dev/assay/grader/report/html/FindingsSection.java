@@ -35,7 +35,7 @@ final class FindingsSection {
 
     /** Refusals, if there are any. */
     Optional<Element> refusals() {
-        return section("refusals", "Not allowed here", card.refusals().stream().limit(MOST).map(this::refusal).toList(),
+        return section("refusals", "Not allowed in a submission", card.refusals().stream().limit(MOST).map(this::refusal).toList(),
                 card.refusals().size());
     }
 
@@ -50,7 +50,7 @@ final class FindingsSection {
         }
         return one.instead().isEmpty()
                 ? finding
-                : finding.add(Element.of("p", "hint").text("strong", "kind", "Instead").text(" ").lines(one.instead()));
+                : finding.add(Element.of("p", "hint").text("strong", "kind", "Use instead").text(" ").lines(one.instead()));
     }
 
     private static Optional<Element> section(String id, String title, List<Element> shown, int count) {
@@ -62,7 +62,7 @@ final class FindingsSection {
                 .add(Element.of("h2").with("id", "said_" + id).text(title))
                 .add(shown);
         if (count > shown.size()) {
-            section.text("p", "quiet", "And %d more; score.json has them all.".formatted(count - shown.size()));
+            section.text("p", "quiet", "And %d more; see score.json for the full list.".formatted(count - shown.size()));
         }
         return Optional.of(section);
     }

@@ -93,7 +93,7 @@ final class HistoryDiagram {
     private String description() {
         return history.stream()
                 .filter(Operation::isContradicting)
-                .map(one -> "%s calls %s at %s ms and is answered %s at %s ms.".formatted(
+                .map(one -> "%s calls %s at %s ms and receives %s at %s ms.".formatted(
                         one.client(), one.request(), EventWords.millis(one.calledNanos()), one.answer(),
                         EventWords.millis(one.answeredNanos())))
                 .collect(Collectors.joining(" "));

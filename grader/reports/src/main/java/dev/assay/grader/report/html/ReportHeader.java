@@ -53,9 +53,9 @@ final class ReportHeader {
     private String summary() {
         if (card.status() == Scorecard.Status.UNGRADABLE) {
             return card.refusals().isEmpty()
-                    ? "No test has run. Fix the problems below, and try again."
-                    : "It compiles, but uses what a submission may not use, so no test has run. Fix the problems "
-                            + "below, and try again.";
+                    ? "No tests were run. Fix the problems below and try again."
+                    : "The code compiles, but it uses something that is not allowed, so no tests were run. Fix the"
+                        + " problems below and try again.";
         }
         List<TestScore> run = card.tests().stream()
                 .filter(test -> test.status() != TestStatus.UNGRADED && !test.isStretchGoal())

@@ -14,7 +14,7 @@ record Status(String sign, String word, String style) {
         return switch (status) {
             case PASSED -> new Status("✓", "passed", "passed");
             case FAILED -> new Status("✗", "failed", "failed");
-            case SPENT -> new Status("✗", "ran out", "failed");
+            case SPENT -> new Status("✗", "over budget", "failed");
             case SKIPPED -> new Status("○", "not run", "skipped");
             case UNGRADED -> new Status("–", "not graded", "skipped");
         };

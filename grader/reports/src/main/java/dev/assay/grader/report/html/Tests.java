@@ -38,7 +38,7 @@ final class Tests {
                 .filter(test -> isToMend(test))
                 .map(this::failure)
                 .toList();
-        return section("to_mend", "To fix", cards);
+        return section("to_mend", "Failed tests", cards);
     }
 
     private static boolean isToMend(TestScore test) {
@@ -49,10 +49,10 @@ final class Tests {
         Status status = Status.of(test.status());
         Element body = Element.of("dl", "facts");
         test.message().ifPresentOrElse(
-                message -> fact(body, test.rule().orElse("What"), Element.of("bdi", "said").lines(message)),
-                () -> fact(body, test.rule().orElse("What"),
+                message -> fact(body, test.rule().orElse("Failure"), Element.of("bdi", "said").lines(message)),
+                () -> fact(body, test.rule().orElse("Failure"),
                         Element.of("span", "quiet").text(
-                                "This hidden test failed. Its title and hint say what it requires.")));
+                                "This hidden test failed. Its title and hint describe what it checks.")));
         test.file().ifPresent(file -> fact(body, "Where", excerpt.of(file, test.line().orElse(0), 0)));
         test.schedule().ifPresent(schedule -> {
             if (test.schedules() > 1) {
@@ -62,7 +62,7 @@ final class Tests {
         });
         test.hint().ifPresent(hint -> fact(body, "Hint", Element.of("span", "hint").lines(hint)));
         if (test.isHidden()) {
-            fact(body, "Test", Element.of("span", "quiet").text("Hidden: it is not in the students' project."));
+            fact(body, "Test", Element.of("span", "quiet").text("Hidden: this test is not in the student project."));
         }
         Element article = Element.of("article", "failure " + status.style())
                 .with("id", Anchor.ofTest(test.id()))
@@ -115,7 +115,7 @@ final class Tests {
                     ? Element.of("a").with("href", "#" + Anchor.ofTest(need)).text(need)
                     : Element.of("span").text(need));
         }
-        why.text(unmet.size() == 1 ? ", which has not passed" : ", which have not passed");
+        why.text(unmet.size() == 1 ? ", which did not pass" : ", which did not pass");
         return Element.of("li")
                 .add(Status.of(test.status()).signOnly())
                 .text("span", "id", test.id())

@@ -66,8 +66,8 @@ class HtmlReportTest {
     void words() {
         String page = SamplePages.page(MESSAGE, List.of(SampleRuns.everything(), SampleRuns.everything()));
         for (String said : List.of(
-                "passed</span>", "failed</span>", "ran out</span>", "not run</span>", ", cut off<", ", lost<",
-                ", unheard<", ", under way<", " again<", "(doubled)<", ">starts again<", "crashes", "✗ M7",
+                "passed</span>", "failed</span>", "over budget</span>", "not run</span>", ", cut off<", ", lost<",
+                ", node down<", ", in flight<", " (duplicate)<", "(duplicated)<", ">restarts<", "crashes", "✗ M7",
                 "S2 is cut off",
                 "<strong class=\"who\">S1</strong> receives <code>RequestVote</code>", "your trace: ",
                 "I try to lead")) {
@@ -79,7 +79,7 @@ class HtmlReportTest {
     @DisplayName("says why a test was not run, and leads to the reason")
     void notRun() {
         String page = page(mixed());
-        assertTrue(page.contains(" needs <a href=\"#A1\">A1</a>, which has not passed"), page);
+        assertTrue(page.contains(" needs <a href=\"#A1\">A1</a>, which did not pass"), page);
     }
 
     @Test
@@ -115,7 +115,7 @@ class HtmlReportTest {
     void audience() {
         String page = page(Audience.STUDENT.of(mixed(), SampleLab.MANIFEST));
         assertFalse(page.contains("4711"), page);
-        assertTrue(page.contains("This hidden test failed. Its title and hint say"), page);
+        assertTrue(page.contains("This hidden test failed. Its title and hint describe"), page);
     }
 
     @Test
@@ -123,7 +123,7 @@ class HtmlReportTest {
     void unnamedRecording() {
         Map<String, TraceFile> traces = Map.of("A1", SampleRuns.file("A1", SampleRuns.doubleVote()));
         String page = new String(HtmlReport.bytes(mixed(), List.of(), traces), StandardCharsets.UTF_8);
-        assertFalse(page.contains("How it happened"), page);
+        assertFalse(page.contains("Trace of the failure"), page);
     }
 
     @Test
@@ -142,7 +142,7 @@ class HtmlReportTest {
         String page = SamplePages.page(MESSAGE, Collections.nCopies(30, SampleRuns.largest()));
         int bytes = page.getBytes(StandardCharsets.UTF_8).length;
         assertTrue(bytes <= MOST_BYTES, bytes + " bytes");
-        assertTrue(page.contains("How it happened stands in <code>traces/T30.json</code>."), "the last is left out");
+        assertTrue(page.contains("does not fit in this report. It is in <code>traces/T30.json</code>."), "the last is left out");
     }
 
     @Test
