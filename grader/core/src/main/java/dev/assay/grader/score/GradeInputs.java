@@ -1,6 +1,7 @@
 package dev.assay.grader.score;
 
 import dev.assay.grader.examine.ExaminationRequest;
+import dev.assay.grader.io.Sha256;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.Overrides;
@@ -10,7 +11,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -65,7 +65,7 @@ public record GradeInputs(String labDigest, String graderVersion, String jdk, Op
     }
 
     static String labDigest(Lab lab, long rootSeed, int seedFactor) {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.newDigest();
         digest.update(lab.digest().getBytes(StandardCharsets.US_ASCII));
         digest.update(ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
                 .putLong(rootSeed)
@@ -88,7 +88,7 @@ public record GradeInputs(String labDigest, String graderVersion, String jdk, Op
         installation.lib().stream()
                 .filter(jar -> DECIDING.stream().anyMatch(name -> name(jar).startsWith(name + "-")))
                 .forEach(jar -> jars.put(name(jar), jar));
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.newDigest();
         String release = "";
         try {
             for (Path jar : jars.values()) {
@@ -144,13 +144,5 @@ public record GradeInputs(String labDigest, String graderVersion, String jdk, Op
     private static void update(MessageDigest digest, byte[] bytes) {
         digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(bytes.length).array());
         digest.update(bytes);
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JDK has SHA-256", e);
-        }
     }
 }

@@ -1,9 +1,9 @@
 package dev.assay.grader.intake;
 
+import dev.assay.grader.io.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -11,13 +11,9 @@ import java.util.List;
 final class SourceDigests {
     private SourceDigests() {}
 
-    static String sha256(byte[] bytes) {
-        return HexFormat.of().formatHex(sha256().digest(bytes));
-    }
-
     /** Over path and text of all files in their order; lengths go in too, so that nothing can slide between them. */
     static String of(List<SourceFile> files) {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.newDigest();
         for (SourceFile file : files) {
             for (String part : List.of(file.path(), file.text())) {
                 byte[] bytes = part.getBytes(StandardCharsets.UTF_8);
@@ -26,13 +22,5 @@ final class SourceDigests {
             }
         }
         return HexFormat.of().formatHex(digest.digest());
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JDK has SHA-256", e);
-        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.assay.grader.intake;
 
+import dev.assay.grader.io.Sha256;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -12,6 +13,6 @@ import java.nio.charset.StandardCharsets;
 public record SourceFile(String path, String text, String digest) {
     /** A source whose text is clean already. */
     public static SourceFile of(String path, String text) {
-        return new SourceFile(path, text, SourceDigests.sha256(text.getBytes(StandardCharsets.UTF_8)));
+        return new SourceFile(path, text, Sha256.hex(text.getBytes(StandardCharsets.UTF_8)));
     }
 }

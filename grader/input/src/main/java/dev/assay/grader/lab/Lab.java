@@ -1,12 +1,12 @@
 package dev.assay.grader.lab;
 
+import dev.assay.grader.io.Sha256;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -100,7 +100,7 @@ public record Lab(
      */
     public String digest() {
         try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            MessageDigest digest = Sha256.newDigest();
             update(digest, MANIFEST.getBytes(StandardCharsets.UTF_8));
             update(digest, stated().json().getBytes(StandardCharsets.UTF_8));
             for (Path jar : List.of(contractJar(), publicJar(), hiddenJar(), referenceJar())) {
@@ -114,8 +114,6 @@ public record Lab(
                 digest.update(choice.getBytes(StandardCharsets.UTF_8));
             }
             return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JDK has SHA-256", e);
         } catch (IOException e) {
             throw new InvalidLab(List.of("%s: a jar of the lab cannot be read (%s); build again".formatted(
                     folder, e.getMessage())));

@@ -1,5 +1,8 @@
 package dev.assay.grader.trace;
 
+import dev.assay.grader.io.InvalidJson;
+import dev.assay.grader.io.JsonSyntax;
+import dev.assay.grader.io.JsonValue;
 import dev.assay.grader.trace.FailedRun.Event;
 import dev.assay.grader.trace.FailedRun.EventKind;
 import dev.assay.grader.trace.FailedRun.Fate;
@@ -8,9 +11,13 @@ import dev.assay.grader.trace.FailedRun.LaneKind;
 import dev.assay.grader.trace.FailedRun.Message;
 import dev.assay.grader.trace.FailedRun.Replay;
 import dev.assay.grader.trace.FailedRun.Verdict;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
 /** Turns the bytes of a trace file into a trace, or says the first thing that is wrong with them. */
@@ -19,114 +26,137 @@ final class TraceReader {
     private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{64}");
     private static final Pattern LAB = Pattern.compile("[a-z][a-z0-9]*(-[a-z0-9]+)*");
     private static final Pattern TEST = Pattern.compile("[A-Za-z0-9]+([-.][A-Za-z0-9]+)*");
-    private static final Pattern VISIBILITY = Pattern.compile("public|hidden");
-    private static final Pattern ANY = Pattern.compile("(?s).*");
 
     private TraceReader() {}
 
     static TraceFile read(byte[] bytes) throws MalformedTrace {
-        TraceFields root = TraceFields.parse(bytes);
-        root.only("schema", "lab", "test", "verdict", "lanes", "messages", "events", "omitted", "replay");
-        root.text("schema", Pattern.compile(Pattern.quote(TraceJson.SCHEMA)), '"' + TraceJson.SCHEMA + '"');
-        FailedRun run = new FailedRun(
-                verdict(root.object("verdict")),
-                root.objects("lanes", TraceReader::lane),
-                root.objects("messages", TraceReader::message),
-                root.objects("events", TraceReader::event),
-                root.number("omitted"),
-                root.isNull("replay") ? Optional.empty() : Optional.of(replay(root.object("replay"))));
-        TraceRules.check(run);
-        return new TraceFile(lab(root.object("lab")), test(root.object("test")), run);
+        if (bytes.length > TraceRules.MOST_FILE_BYTES) {
+            throw new MalformedTrace("it has %d bytes; the limit for a trace is %d".formatted(
+                    bytes.length, TraceRules.MOST_FILE_BYTES));
+        }
+        try {
+            String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+            TraceFile trace = JsonValue.read(text, JsonSyntax.STRICT, TraceReader::trace);
+            TraceRules.check(trace.run());
+            return trace;
+        } catch (CharacterCodingException e) {
+            throw new MalformedTrace("it is not UTF-8");
+        } catch (InvalidJson e) {
+            throw new MalformedTrace(e.getMessage());
+        }
     }
 
-    private static TraceFile.LabName lab(TraceFields lab) throws MalformedTrace {
+    private static TraceFile trace(JsonValue root) {
+        root.only("schema", "lab", "test", "verdict", "lanes", "messages", "events", "omitted", "replay");
+        root.get("schema").oneOf(TraceJson.SCHEMA);
+        FailedRun run = new FailedRun(
+                verdict(root.get("verdict")),
+                root.get("lanes").list(TraceReader::lane),
+                root.get("messages").list(TraceReader::message),
+                root.get("events").list(TraceReader::event),
+                number(root.get("omitted")),
+                root.get("replay").isNull() ? Optional.empty() : Optional.of(replay(root.get("replay"))));
+        return new TraceFile(lab(root.get("lab")), test(root.get("test")), run);
+    }
+
+    private static TraceFile.LabName lab(JsonValue lab) {
         lab.only("id", "version", "digest");
         return new TraceFile.LabName(
-                lab.text("id", LAB, "a lab's id"),
-                text(lab, "version"),
-                lab.text("digest", DIGEST, "64 hexadecimal digits"));
+                lab.get("id").string(LAB, "a lab id"),
+                lab.get("version").string(),
+                lab.get("digest").string(DIGEST, "64 hexadecimal digits"));
     }
 
-    private static TraceFile.TestName test(TraceFields test) throws MalformedTrace {
+    private static TraceFile.TestName test(JsonValue test) {
         test.only("id", "title", "visibility");
         return new TraceFile.TestName(
-                test.text("id", TEST, "a test's id"),
-                text(test, "title"),
-                test.text("visibility", VISIBILITY, "\"public\" or \"hidden\"").equals("hidden"));
+                test.get("id").string(TEST, "a test id"),
+                test.get("title").string(),
+                test.get("visibility").oneOf("public", "hidden").equals("hidden"));
     }
 
-    private static Verdict verdict(TraceFields verdict) throws MalformedTrace {
-        boolean hasHistory = verdict.has("history");
-        if (hasHistory) {
-            verdict.only("rule", "message", "schedule", "event", "history");
-        } else {
-            verdict.only("rule", "message", "schedule", "event");
-        }
+    private static Verdict verdict(JsonValue verdict) {
+        verdict.only("rule", "message", "schedule", "event", "history");
         return new Verdict(
-                text(verdict, "rule"),
-                text(verdict, "message"),
-                verdict.number("schedule"),
-                verdict.optional("event"),
-                hasHistory ? verdict.objects("history", TraceReader::operation) : List.of());
+                verdict.get("rule").string(),
+                verdict.get("message").string(),
+                number(verdict.get("schedule")),
+                optional(verdict.get("event")),
+                verdict.get("history").ifPresent().map(all -> all.list(TraceReader::operation)).orElse(List.of()));
     }
 
-    private static FailedRun.Operation operation(TraceFields operation) throws MalformedTrace {
+    private static FailedRun.Operation operation(JsonValue operation) {
         operation.only("client", "called", "answered", "request", "answer", "contradicting");
         return new FailedRun.Operation(
-                text(operation, "client"),
-                operation.big("called"),
-                operation.big("answered"),
-                text(operation, "request"),
-                text(operation, "answer"),
-                operation.flag("contradicting"));
+                operation.get("client").string(),
+                operation.get("called").longValue(0, Long.MAX_VALUE),
+                operation.get("answered").longValue(0, Long.MAX_VALUE),
+                operation.get("request").string(),
+                operation.get("answer").string(),
+                operation.get("contradicting").bool());
     }
 
-    private static Lane lane(TraceFields lane) throws MalformedTrace {
+    private static Lane lane(JsonValue lane) {
         lane.only("id", "name", "kind");
         return new Lane(
-                lane.number("id"), text(lane, "name"), lane.word("kind", LaneKind.values(), LaneKind::word));
+                number(lane.get("id")),
+                lane.get("name").string(),
+                lane.get("kind").oneOf(LaneKind.values(), LaneKind::word));
     }
 
-    private static Message message(TraceFields message) throws MalformedTrace {
+    private static Message message(JsonValue message) {
         message.only("id", "from", "to", "type", "body", "sentBy", "sent", "fate", "doubled");
         return new Message(
-                message.number("id"),
-                message.number("from"),
-                message.number("to"),
-                text(message, "type"),
-                message.fields("body"),
-                message.optional("sentBy"),
-                message.big("sent"),
-                message.word("fate", Fate.values(), Fate::word),
-                message.flag("doubled"));
+                number(message.get("id")),
+                number(message.get("from")),
+                number(message.get("to")),
+                message.get("type").string(),
+                fields(message.get("body")),
+                optional(message.get("sentBy")),
+                message.get("sent").longValue(0, Long.MAX_VALUE),
+                message.get("fate").oneOf(Fate.values(), Fate::word),
+                message.get("doubled").bool());
     }
 
-    private static Event event(TraceFields event) throws MalformedTrace {
+    private static Event event(JsonValue event) {
         event.only("id", "time", "lane", "kind", "what", "message", "journal", "remarks", "changes", "struck");
         return new Event(
-                event.number("id"),
-                event.big("time"),
-                event.optional("lane"),
-                event.word("kind", EventKind.values(), EventKind::word),
-                text(event, "what"),
-                event.optional("message"),
-                event.texts("journal", ANY, "a list of texts"),
-                event.texts("remarks", ANY, "a list of texts"),
-                event.fields("changes"),
-                event.flag("struck"));
+                number(event.get("id")),
+                event.get("time").longValue(0, Long.MAX_VALUE),
+                optional(event.get("lane")),
+                event.get("kind").oneOf(EventKind.values(), EventKind::word),
+                event.get("what").string(),
+                optional(event.get("message")),
+                event.get("journal").list(JsonValue::string),
+                event.get("remarks").list(JsonValue::string),
+                fields(event.get("changes")),
+                event.get("struck").bool());
     }
 
-    private static Replay replay(TraceFields replay) throws MalformedTrace {
+    private static Replay replay(JsonValue replay) {
         replay.only("seed", "acts", "steps", "course");
-        List<String> acts = replay.texts("acts", HEX, "a list of texts with 16 hexadecimal digits each");
         return new Replay(
-                HexFormat.fromHexDigitsToLong(replay.text("seed", HEX, "16 hexadecimal digits")),
-                acts.stream().map(HexFormat::fromHexDigitsToLong).toList(),
-                replay.number("steps"),
-                text(replay, "course"));
+                hex(replay.get("seed")),
+                replay.get("acts").list(TraceReader::hex),
+                number(replay.get("steps")),
+                replay.get("course").string());
     }
 
-    private static String text(TraceFields fields, String name) throws MalformedTrace {
-        return fields.text(name, ANY, "a text in quotes");
+    private static int number(JsonValue value) {
+        return value.intValue(0, Integer.MAX_VALUE);
+    }
+
+    private static OptionalInt optional(JsonValue value) {
+        return value.isNull() ? OptionalInt.empty() : OptionalInt.of(number(value));
+    }
+
+    private static long hex(JsonValue value) {
+        return HexFormat.fromHexDigitsToLong(value.string(HEX, "16 hexadecimal digits"));
+    }
+
+    private static List<FailedRun.Field> fields(JsonValue object) {
+        return object.fields().entrySet().stream()
+                .map(field -> new FailedRun.Field(field.getKey(), field.getValue().string()))
+                .toList();
     }
 }

@@ -201,14 +201,12 @@ class LabManifestTest {
                         .replace("\"schedules\": 4", "\"schedules\": 0")
                         .replace("\"points\": 40 }", "\"points\": 40.5 }")
                         .replace("\"visibility\": \"public\"", "\"visibility\": \"PUBLIC\""),
-                "labs/tiny/lab.json: the lab has an unknown field \"versoin\"; the fields are [closed, contract,"
-                    + " design, entry, fuelPerTest, id, parts, rules, schema, skeletonFloor, solution, stress,"
-                    + " studentPackage, tests, title, version]",
-                "labs/tiny/lab.json: the lab lacks the field \"version\"; add it",
-                "labs/tiny/lab.json: part \"B\" has points = 40.5; it must be a whole number from 0 to 100",
-                "labs/tiny/lab.json: test \"P1\" has visibility = \"PUBLIC\"; it must be \"public\" or \"hidden\" or "
+                "labs/tiny/lab.json: versoin is not a known field; did you mean \"version\"?",
+                "labs/tiny/lab.json: version is missing; it must be a string in quotes",
+                "labs/tiny/lab.json: parts[\"B\"].points is 40.5; it must be a whole number from 0 to 100",
+                "labs/tiny/lab.json: tests[\"P1\"].visibility is \"PUBLIC\"; it must be \"public\" or \"hidden\" or "
                         + "\"open\"",
-                "labs/tiny/lab.json: test \"A1\" has schedules = 0; it must be a whole number from 1 to 1000000");
+                "labs/tiny/lab.json: tests[\"A1\"].schedules is 0; it must be a whole number from 1 to 1000000");
     }
 
     @Test
@@ -216,7 +214,7 @@ class LabManifestTest {
         assertProblem(
                 "2000000000",
                 "1e999999999",
-                List.of("labs/tiny/lab.json: the lab has fuelPerTest = 1E+999999999; it must be a whole number from 1 "
+                List.of("labs/tiny/lab.json: fuelPerTest is 1E+999999999; it must be a whole number from 1 "
                         + "to 9223372036854775807"));
     }
 
@@ -225,7 +223,7 @@ class LabManifestTest {
         assertProblem(
                 "assay/lab/v1",
                 "assay/lab/v2",
-                List.of("labs/tiny/lab.json: schema is \"assay/lab/v2\", this grader reads \"assay/lab/v1\""));
+                List.of("labs/tiny/lab.json: schema is \"assay/lab/v2\"; it must be \"assay/lab/v1\""));
     }
 
     @Test
@@ -233,7 +231,7 @@ class LabManifestTest {
         assertProblem(
                 "\"skeletonFloor\": 0,",
                 "\"skeletonFloor\": 0, \"skeletonFloor\": 5000,",
-                List.of("labs/tiny/lab.json: \"skeletonFloor\" stands twice at $.skeletonFloor; keep one"));
+                List.of("labs/tiny/lab.json: duplicate field \"skeletonFloor\" at line 10 column 38; keep only one"));
     }
 
     @Test

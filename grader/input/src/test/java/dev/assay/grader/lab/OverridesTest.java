@@ -107,10 +107,10 @@ class OverridesTest {
     @Test
     void mistakes_name_the_file_the_place_and_the_way_out() throws IOException {
         assertEquals(
-                List.of("FILE: parts has an unknown field \"Z\"; the fields are [A, B, P]"),
+                List.of("FILE: parts.Z is not a known field; the fields are: P, A, B"),
                 problems(", \"parts\": { \"Z\": 5 }"));
         assertEquals(
-                List.of("FILE: parts has A = 2.5; it must be a whole number from 0 to 100"),
+                List.of("FILE: parts.A is 2.5; it must be a whole number from 0 to 100"),
                 problems(", \"parts\": { \"A\": 2.5 }"));
         assertEquals(
                 List.of("FILE: off names the test \"C7\", which tiny does not have; there are: P1, A1, A2, A3, B1"),
@@ -126,7 +126,7 @@ class OverridesTest {
                 problems(", \"parts\": { \"A\": 0, \"B\": 0 }"));
         InvalidLab other = assertThrows(
                 InvalidLab.class, () -> Overrides.read(file(""), SampleLab.MANIFEST));
-        assertTrue(other.getMessage().contains("lab is \"tiny\", the lab is \"" + SampleLab.MANIFEST.id()));
+        assertTrue(other.getMessage().contains("lab is \"tiny\"; it must be \"" + SampleLab.MANIFEST.id()));
         assertThrows(InvalidLab.class, () -> Overrides.read(temp.resolve("nowhere.json"), LAB));
     }
 

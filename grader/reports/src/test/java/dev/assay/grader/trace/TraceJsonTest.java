@@ -90,11 +90,12 @@ class TraceJsonTest {
         assertEquals(
                 "schema is \"assay/trace/v2\"; it must be \"assay/trace/v1\"",
                 refusalOf("assay/trace/v1", "assay/trace/v2"));
-        assertEquals("verdict.rule is missing", refusalOf("\"rule\": \"M2\",", ""));
-        assertEquals("lanes[1].colour is no field of a trace", refusalOf("\"id\": 1,\n      \"name\"", """
+        assertEquals("verdict.rule is missing; it must be a string in quotes", refusalOf("\"rule\": \"M2\",", ""));
+        assertEquals("lanes[1].colour is not a known field; the fields are: id, name, kind", refusalOf("\"id\": 1,\n      \"name\"", """
             "id": 1, "colour": "red", "name\"\
             """));
-        assertEquals("\"rule\" stands twice", refusalOf("\"rule\": \"M2\",", "\"rule\": \"M2\", \"rule\": \"M3\","));
+        assertTrue(refusalOf("\"rule\": \"M2\",", "\"rule\": \"M2\", \"rule\": \"M3\",")
+                .startsWith("duplicate field \"rule\" at line "));
         assertEquals(
                 "events[1].message is 7; there is no such message in it",
                 refusalOf("\"message\": 0,", "\"message\": 7,"));
@@ -104,8 +105,12 @@ class TraceJsonTest {
                 "events[0].kind is \"boom\"; it must be \"boot\" or \"receive\" or \"timer\" or \"crash\" or \"fault\""
                         + " or \"call\" or \"request\" or \"reply\"",
                 refusalOf("\"kind\": \"boot\"", "\"kind\": \"boom\""));
-        assertEquals("the number -1 is not whole, or too large", refusalOf("\"omitted\": 0", "\"omitted\": -1"));
-        assertEquals("the number 1e400 is not whole, or too large", refusalOf("\"omitted\": 0", "\"omitted\": 1e400"));
+        assertEquals(
+                "omitted is -1; it must be a whole number from 0 to 2147483647",
+                refusalOf("\"omitted\": 0", "\"omitted\": -1"));
+        assertEquals(
+                "omitted is 1E+400; it must be a whole number from 0 to 2147483647",
+                refusalOf("\"omitted\": 0", "\"omitted\": 1e400"));
         assertEquals(
                 "omitted is 10000001; it must be from 0 to 10000000",
                 refusalOf("\"omitted\": 0", "\"omitted\": 10000001"));
@@ -115,10 +120,10 @@ class TraceJsonTest {
         assertEquals(
                 "events[4].id is 0; it must be from 4 to 10000000",
                 refusalOf("\"id\": 4,\n      \"time\"", "\"id\": 0,\n      \"time\""));
-        assertTrue(refusal(SAMPLE + "{}").startsWith("it is not JSON"));
-        assertEquals("it ends too early", refusal(SAMPLE.substring(0, SAMPLE.length() / 2)));
-        assertEquals("it is no JSON object", refusal("[]"));
-        assertTrue(refusal("[".repeat(100_000)).startsWith("it is not JSON"));
+        assertTrue(refusal(SAMPLE + "{}").startsWith("invalid JSON at line "));
+        assertTrue(refusal(SAMPLE.substring(0, SAMPLE.length() / 2)).startsWith("the JSON ends too early"));
+        assertEquals("the top-level value is []; it must be an object in braces", refusal("[]"));
+        assertTrue(refusal("[".repeat(100_000)).startsWith("invalid JSON at line "));
         assertTrue(refusal(" ".repeat(TraceRules.MOST_FILE_BYTES + 1)).contains("bytes"));
     }
 

@@ -1,5 +1,6 @@
 package dev.assay.grader.aot;
 
+import dev.assay.grader.io.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -8,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -210,7 +210,7 @@ public final class AotCaches {
      * Digest of all that a cache depends on: the JDK's build and place, the options, every jar's path, size and time.
      */
     private static String key(JvmStart start) throws IOException {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.newDigest();
         add(digest, System.getProperty("java.runtime.version"));
         add(digest, System.getProperty("java.vm.vendor"));
         add(digest, System.getProperty("os.arch"));
@@ -229,13 +229,5 @@ public final class AotCaches {
     private static void add(MessageDigest digest, String text) {
         digest.update(text.getBytes(StandardCharsets.UTF_8));
         digest.update((byte) 0);
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JDK has no SHA-256", e);
-        }
     }
 }

@@ -1,19 +1,17 @@
 package dev.assay.grader.aot;
 
+import dev.assay.grader.io.Folders;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * Makes one cache: starts the JVM so that it records what it loads, gives it its rehearsal, and waits until it has
@@ -62,7 +60,7 @@ final class CacheTraining {
             Path draft = folder.resolve(scratch.getFileName() + ".draft");
             return Files.move(cache, draft);
         } finally {
-            delete(scratch);
+            Folders.delete(scratch);
         }
     }
 
@@ -155,13 +153,5 @@ final class CacheTraining {
                 .filter(line -> !line.isBlank() && !line.startsWith("Picked up JAVA_TOOL_OPTIONS"))
                 .reduce((first, second) -> second)
                 .orElse("it has said nothing");
-    }
-
-    private static void delete(Path scratch) {
-        try (Stream<Path> all = Files.walk(scratch)) {
-            all.sorted(Comparator.reverseOrder()).forEach(path -> path.toFile().delete());
-        } catch (IOException | UncheckedIOException e) {
-            // A few megabytes in a folder for generated files; the next build makes it anew.
-        }
     }
 }

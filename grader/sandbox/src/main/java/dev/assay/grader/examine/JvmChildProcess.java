@@ -2,6 +2,7 @@ package dev.assay.grader.examine;
 
 import dev.assay.grader.aot.CacheUse;
 import dev.assay.grader.aot.JvmStart;
+import dev.assay.grader.io.Folders;
 import dev.assay.grader.isolate.ProcessLimits;
 import dev.assay.grader.isolate.Sandbox;
 import java.io.BufferedInputStream;
@@ -9,16 +10,13 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * A child as a JVM of its own, of the JDK that we run on: without environment, in an empty folder, with its own jars,
@@ -105,7 +103,7 @@ final class JvmChildProcess implements ChildProcess {
         try {
             return new JvmChildProcess(startUnwalled(folder, start.command(more)), Optional.of(folder));
         } catch (IOException e) {
-            delete(folder);
+            Folders.delete(folder);
             throw e;
         }
     }
@@ -192,15 +190,6 @@ final class JvmChildProcess implements ChildProcess {
                 // What was yet to be written, nobody is there to read.
             }
         }
-        folder.ifPresent(JvmChildProcess::delete);
-    }
-
-    /** What cannot be deleted is left to the system: a few bytes in its folder for temporary files. */
-    private static void delete(Path folder) {
-        try (Stream<Path> all = Files.walk(folder)) {
-            all.sorted(Comparator.reverseOrder()).forEach(path -> path.toFile().delete());
-        } catch (IOException | UncheckedIOException e) {
-            // Gone already, or in use.
-        }
+        folder.ifPresent(Folders::delete);
     }
 }

@@ -1,5 +1,6 @@
 package dev.assay.grader.weave;
 
+import dev.assay.grader.io.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URISyntaxException;
@@ -8,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.LocalDateTime;
 import java.util.HexFormat;
 import java.util.List;
@@ -89,7 +89,7 @@ public record Library(Path jar, List<String> exports) {
 
     /** Digest of all that the copies depend on: the JDK's build, this package, the joining classes. */
     private static String key(ClassPath runtime) throws IOException {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.newDigest();
         Path modules = Path.of(System.getProperty("java.home"), "lib", "modules");
         String jdk = System.getProperty("java.runtime.version") + System.getProperty("java.vendor")
                 + System.getProperty("os.arch") + (Files.exists(modules) ? Files.size(modules) : 0);
@@ -105,14 +105,6 @@ public record Library(Path jar, List<String> exports) {
             return Path.of(Library.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         } catch (URISyntaxException e) {
             throw new IllegalStateException("the grader's own jar cannot be found", e);
-        }
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JDK has no SHA-256", e);
         }
     }
 }

@@ -174,7 +174,7 @@ class HouseTest {
     @DisplayName("what makes starts cheap knows nothing of what is started")
     void aot() {
         classes().that().resideInAPackage(room("aot"))
-                .should().onlyDependOnClassesThat().resideInAnyPackage(room("aot"), "java..")
+                .should().onlyDependOnClassesThat().resideInAnyPackage(room("aot"), room("io"), "java..")
                 .check(GRADER);
     }
 

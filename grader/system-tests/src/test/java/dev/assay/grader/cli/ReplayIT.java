@@ -189,7 +189,7 @@ class ReplayIT {
         String text = Files.readString(sound);
         record Wrong(String json, String word) {}
         for (Wrong wrong : List.of(
-                new Wrong("{", "is no trace: it ends too early"),
+                new Wrong("{", "the JSON ends too early"),
                 new Wrong(text.replace("\"raft-election\"", "\"moon-landing\""), "moon-landing"),
                 new Wrong(text.replace("\"version\": \"1\"", "\"version\": \"77\""), "version 77 of raft-election"),
                 new Wrong(text.replace("\"id\": \"D2\"", "\"id\": \"Z9\""), "test Z9"))) {
