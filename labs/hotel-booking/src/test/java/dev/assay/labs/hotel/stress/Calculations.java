@@ -293,38 +293,45 @@ final class Calculations {
     void costs(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("sizes");
-            int factor = 30 + random.nextInt(20);
+            int factor = 60 + random.nextInt(20);
             boolean ofOffers = random.chance(500);
             Work small = cost(solution, ofOffers, 1, 40);
             for (int hotels : new int[] {1, factor}) {
                 double ratio =
                         cost(solution, ofOffers, hotels, 40 * factor / hotels).stepsPerStepOf(small);
+                // A balanced tree is about twice as deep, and dates of different years collide in a hash table.
                 Require.that(
                         "cost",
-                        !small.isCounted() || ratio <= 3,
+                        !small.isCounted() || ratio <= 5,
                         "A change or an offer became much more expensive when the view contained more nights.",
                         (ofOffers ? "An offer costs " : "A change costs ") + Math.round(ratio) + " times as much with "
-                                + 40 * factor
-                                + " nights in " + hotels + " hotels as with 40 nights in one.");
+                                + 40 * factor + " nights in " + (hotels == 1 ? "one hotel" : hotels + " hotels")
+                                + " as with 40 nights in one hotel.");
             }
         });
     }
 
+    /** The cheapest of three batches. Costs are amortized: one batch may have to pay for growing a table. */
     private static Work cost(HotelSolution solution, boolean ofOffers, int hotels, int nights) {
         SearchView view = solution.search(0, solution.stays());
         for (int i = 0; i < hotels * nights; i++) {
             view.apply(new NightChanged(i / nights, 1, Hotel.TODAY.plusDays(i % nights), 9, 2, 9_000, 1));
         }
-        return Work.of(() -> {
-            for (int day = 10; day < 40; day++) {
-                LocalDate night = Hotel.TODAY.plusDays(day);
-                if (ofOffers) {
-                    view.offer(hotels / 2, 1, night.minusDays(5), night);
-                } else {
-                    view.apply(new NightChanged(hotels / 2, 1, night, 9, 3, 9_000, 2));
-                    view.apply(new NightChanged(hotels / 2, 1, night.minusYears(1), 9, 3, 9_000, 1));
+        List<Work> batches = new ArrayList<>();
+        for (int first = 10; first < 40; first += 10) {
+            int from = first;
+            batches.add(Work.of(() -> {
+                for (int day = from; day < from + 10; day++) {
+                    LocalDate night = Hotel.TODAY.plusDays(day);
+                    if (ofOffers) {
+                        view.offer(hotels / 2, 1, night.minusDays(5), night);
+                    } else {
+                        view.apply(new NightChanged(hotels / 2, 1, night, 9, 3, 9_000, 2));
+                        view.apply(new NightChanged(hotels / 2, 1, night.plusDays(nights - 10), 9, 3, 9_000, 1));
+                    }
                 }
-            }
-        });
+            }));
+        }
+        return Collections.min(batches, Comparator.comparingLong(Work::steps));
     }
 }
