@@ -146,7 +146,7 @@ class DiagramTest {
     void empty() {
         FailedRun run = SampleRuns.doubleVote();
         FailedRun none = new FailedRun(run.verdict(), run.lanes(), List.of(), List.of(), 3, run.replay());
-        assertTrue(new FailureSection("T", none).told(true, "").toString().contains("in 0 steps"));
+        assertTrue(new FailureSection("T", none).told(true, "").toString().contains("(0 steps)"));
     }
 
     @Test
