@@ -4,6 +4,7 @@ import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.aot.CacheUse;
 import dev.assay.grader.aot.JvmStart;
 import dev.assay.grader.intake.Diagnostic;
+import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -36,7 +37,7 @@ public final class Compiler implements AutoCloseable {
                     "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx512m", "-XX:-UsePerfData",
                     "-XX:+DisableAttachMechanism", "-XX:+DisplayVMOutputToStderr", "-Xlog:disable",
                     "-Duser.language=en", "-Duser.country=US", "-Dfile.encoding=UTF-8"),
-            List.of(ownClassPath()),
+            List.of(locationOf(CompilerMain.class), locationOf(SourceFile.class)),
             CompilerMain.class.getName());
 
     private static final Diagnostic TOO_MUCH_TIME = Diagnostic.error("",
@@ -193,10 +194,10 @@ public final class Compiler implements AutoCloseable {
         return java.start();
     }
 
-    /** Where this class is loaded from: all that the process needs besides the JDK. */
-    static Path ownClassPath() {
+    /** The jar or folder that a class is loaded from. */
+    static Path locationOf(Class<?> type) {
         try {
-            return Path.of(CompilerMain.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+            return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
         } catch (URISyntaxException e) {
             throw new IllegalStateException("the grader's own jar cannot be found", e);
         }

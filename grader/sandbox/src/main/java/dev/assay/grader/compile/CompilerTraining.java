@@ -21,7 +21,7 @@ final class CompilerTraining {
 
     static void with(Process process) throws IOException {
         CompilerProtocol.Order order = new CompilerProtocol.Order(
-                List.of(Compiler.ownClassPath().toString()),
+                List.of(Compiler.locationOf(CompilerMain.class).toString()),
                 PACKAGE,
                 PACKAGE + ".Entry",
                 PACKAGE + ".Solution",
