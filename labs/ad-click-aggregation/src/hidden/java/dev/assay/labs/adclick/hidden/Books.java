@@ -84,10 +84,11 @@ final class Books {
     @Test
     @Check(
             id = "F1",
-            title = "Every wrong count is found, and no right one",
+            title = "Every wrong count is reported, and no correct one",
             points = 4,
             schedules = 16,
-            hint = "What was served and is not true at all is wrong too. The input comes in any order.")
+            hint = "A served count also needs a correction if the log has no clicks for its key. The input can be in"
+                    + " any order.")
     void corrections(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("served");
@@ -161,9 +162,9 @@ final class Books {
     @Test
     @Check(
             id = "F2",
-            title = "Duplicates across partitions, and the edges of the range",
+            title = "Duplicates across partitions, and the boundaries of the range",
             points = 2,
-            hint = "Of several clicks of an impression the one with the smallest (timestamp, partition, offset)"
+            hint = "If an impression has several clicks, the one with the smallest (timestamp, partition, offset)"
                     + " counts.")
     void edges(AdClickSolution solution) {
         List<LogEntry<LogEvent>> log = List.of(

@@ -20,7 +20,7 @@ final class Capacity {
     }
 
     @Test
-    @Check(id = "Q1", title = "Clicks a second", points = 1, hint = "A day has 86,400 seconds.")
+    @Check(id = "Q1", title = "Clicks per second", points = 1, hint = "A day has 86,400 seconds.")
     void rates(AdClickSolution solution) {
         Estimates estimates = solution.estimates();
         near("averageQps", 2_893.52, estimates.averageQps(2.5e8));
@@ -48,7 +48,8 @@ final class Capacity {
             id = "Q3",
             title = "Bloom filters",
             points = 1,
-            hint = "ln(1/p) / (ln 2)^2 bits; with k whole hash functions (1 - e^(-k/b))^k.")
+            hint = "A false-positive rate of p needs ln(1/p) / (ln 2)^2 bits per element. With b bits and an integer"
+                    + " number k of hash functions, the rate is (1 - e^(-k/b))^k.")
     void bloom(AdClickSolution solution) {
         Estimates estimates = solution.estimates();
         near("bloomBitsPerElement", 9.58506, estimates.bloomBitsPerElement(0.01));
@@ -64,7 +65,8 @@ final class Capacity {
             id = "Q4",
             title = "Minutes with clicks, and catching up",
             points = 1,
-            hint = "A minute is empty with e^-mean. While you catch up, new records keep coming.")
+            hint = "A minute has no click with probability e^-mean. New records keep arriving while the worker catches"
+                    + " up.")
     void minutes(AdClickSolution solution) {
         Estimates estimates = solution.estimates();
         near(

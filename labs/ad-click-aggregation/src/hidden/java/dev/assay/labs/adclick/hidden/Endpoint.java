@@ -48,7 +48,8 @@ final class Endpoint {
             id = "D1",
             title = "A fault at any port call, with and without the cache",
             points = 5,
-            hint = "First the log, then the cache: what the cache knows must be true. No trouble costs the redirect.")
+            hint = "Write to the log first and to the cache afterwards, so that the cache never lists a click that is"
+                    + " not in the log. Redirect the browser whatever fails.")
     void faults(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             List<Fault> kinds = new ArrayList<>(Fault.COMMON);
@@ -179,10 +180,10 @@ final class Endpoint {
     @Test
     @Check(
             id = "D2",
-            title = "Tokens that are forged, old, or for something else",
+            title = "Tokens that are forged, expired or issued for a different ad",
             points = 2,
-            hint = "The signature covers the text; you still have to compare what the text says with the request and"
-                    + " the clock.")
+            hint = "A valid signature shows only that the token is authentic. You must still compare its fields with"
+                    + " the request and the clock.")
     void tokens(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             World world = new World(setup(solution, schedule));
@@ -313,10 +314,10 @@ final class Endpoint {
     @Test
     @Check(
             id = "D3",
-            title = "One append an impression, over all machines, as long as nothing goes wrong",
+            title = "Without faults, each impression is appended once across all machines",
             points = 3,
-            hint = "The shared cache knows what is in the log, for as long as a token is good. It may forget, and then"
-                    + " a second copy does no harm.")
+            hint = "Keep each logged impression in the shared cache for as long as its token is valid. The cache may"
+                    + " lose an entry; a second copy in the log is then harmless.")
     void economy(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             World world = new World(setup(solution, schedule));

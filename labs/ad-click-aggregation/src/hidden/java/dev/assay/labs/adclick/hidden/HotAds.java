@@ -29,11 +29,11 @@ final class HotAds {
     @Test
     @Check(
             id = "E1",
-            title = "All clicks of an impression meet in one partition, also across a change of the plan",
+            title = "All clicks of an impression go to one partition, even when the plan changes",
             points = 4,
             schedules = 12,
-            hint = "When the impression was served decides which split holds, not when it was clicked. A remainder"
-                    + " of a negative number is negative: Math.floorMod is not.")
+            hint = "Choose the split by the time at which the impression was served, not by the time of the click. The"
+                    + " % operator can return a negative number, so use Math.floorMod.")
     void together(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("plan");
@@ -152,9 +152,9 @@ final class HotAds {
     @Test
     @Check(
             id = "E2",
-            title = "Even shares, and bad plans refused",
+            title = "Load is spread evenly, and invalid plans are rejected",
             points = 2,
-            hint = "Names that count up must not end in the same place: mix the bits of the hash.")
+            hint = "Consecutive ids must not end up in the same partition, so mix the bits of the hash.")
     @Explore(exhaustive = 12)
     void even(AdClickSolution solution, Schedules schedules) {
         int[] ways = {1, 1, 1, 2, 2, 2, 16, 16, 16, 3, 4, 8};

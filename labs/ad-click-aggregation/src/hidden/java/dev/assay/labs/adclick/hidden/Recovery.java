@@ -28,9 +28,9 @@ final class Recovery {
     @Test
     @Check(
             id = "C5",
-            title = "Recovery does not need the whole log, nor a checkpoint that an old owner has put back",
+            title = "Recovery works with a truncated log, and an old owner does not roll back the checkpoint",
             points = 2,
-            hint = "Save checkpoints often enough, and never put an older one in a newer one's place.")
+            hint = "Save checkpoints often enough, and never replace a newer checkpoint with an older one.")
     void retention(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Scene scene = Scene.of(solution, schedule, 3_600);

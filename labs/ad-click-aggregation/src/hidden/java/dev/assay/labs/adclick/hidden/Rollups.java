@@ -25,10 +25,11 @@ final class Rollups {
     @Test
     @Check(
             id = "B1",
-            title = "Counts and lists stay right through corrections",
+            title = "Counts and top lists stay correct after corrections",
             points = 5,
             schedules = 12,
-            hint = "A correction changes a minute's hour and day by the difference, which may be negative.")
+            hint = "When a minute's count is corrected, change its hour and its day by the difference, which may be"
+                    + " negative.")
     void corrections(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("cube");
@@ -89,7 +90,8 @@ final class Rollups {
             title = "A long range takes few reads",
             points = 4,
             schedules = 4,
-            hint = "Minutes up to the next hour, hours up to the next day, days, and down again.")
+            hint = "Read minutes up to the next full hour, hours up to the next full day, and then days. Cover the"
+                    + " rest with hours and minutes.")
     void reads(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("ranges");
@@ -112,7 +114,8 @@ final class Rollups {
             id = "B3",
             title = "The winner of a range need not win any minute",
             points = 2,
-            hint = "Lists of minutes cannot be merged; counts can. They are longs, and so is their difference.")
+            hint = "You cannot merge per-minute top lists, so add up the counts first. Counts are longs, and their"
+                    + " difference may not fit in an int.")
     void winner(AdClickSolution solution) {
         ClickCube cube = solution.cube(new MemoryTable());
         for (int i = 0; i < 8; i++) {
@@ -153,9 +156,9 @@ final class Rollups {
     @Test
     @Check(
             id = "B4",
-            title = "Bad input is refused",
+            title = "Invalid input is rejected",
             points = 1,
-            hint = "A range that begins in the middle of a minute has no answer: say so.")
+            hint = "Reject a range whose start or end is not a whole minute.")
     void badInput(AdClickSolution solution) {
         MemoryTable table = new MemoryTable();
         ClickCube cube = solution.cube(table);

@@ -45,7 +45,8 @@ final class TopLists {
             title = "Top lists of ads that are spread over partitions",
             points = 4,
             schedules = 30,
-            hint = "Add up first, then look for the largest. A list of a partition has lost what the sum needs.")
+            hint = "Add up the counts of all partitions before you select the top ads. A per-partition top list drops"
+                    + " counts that the sum needs.")
     void tops(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("results");
@@ -131,11 +132,10 @@ final class TopLists {
     @Test
     @Check(
             id = "E4",
-            title = "A silent partition holds everything back until it says how far it is; the winner wins no"
-                    + " partition",
+            title = "A silent partition delays all windows, and the overall winner wins no partition",
             points = 2,
-            hint = "The slowest partition decides, also the one of which nothing was heard. Counts are longs, and so"
-                    + " is their difference.")
+            hint = "Wait for the slowest partition, including one that has not reported anything yet. Counts are"
+                    + " longs, and their difference may not fit in an int.")
     void silent(AdClickSolution solution) {
         Reducer reducer = solution.reducer(CONFIG, 3, 1);
         for (int partition = 0; partition < 3; partition++) {

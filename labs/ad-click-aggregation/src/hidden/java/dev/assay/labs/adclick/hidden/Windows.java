@@ -99,10 +99,11 @@ final class Windows {
     @Test
     @Check(
             id = "A1",
-            title = "Every record has the right verdict, and every row comes when it is due",
+            title = "Every record gets the right verdict, and every row is emitted when it is due",
             points = 6,
             schedules = 30,
-            hint = "Work on event time only: the watermark decides what is late and when a window's rows are due.")
+            hint = "Use only event time. The watermark determines which clicks are late and when a window's rows are"
+                    + " due.")
     void random(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             int partition = (int) (schedule.seed() & 3);
@@ -116,9 +117,10 @@ final class Windows {
     @Test
     @Check(
             id = "A2",
-            title = "Edges: of windows, of the watermark, of lateness",
+            title = "Boundary cases of windows, the watermark and lateness",
             points = 4,
-            hint = "[from, to): what is at the end of a window is in the next one. Equal is reached.")
+            hint = "Windows are half-open, so a click at the end of a window belongs to the next one. The watermark"
+                    + " has reached a time as soon as it equals that time.")
     void edges(AdClickSolution solution) {
         Require.equal(
                 "watermark",
@@ -198,9 +200,9 @@ final class Windows {
     @Test
     @Check(
             id = "A3",
-            title = "Impossible records change nothing",
+            title = "Invalid records change nothing",
             points = 3,
-            hint = "One machine with a wrong clock must not close everybody's windows. Compare with the log's"
+            hint = "One machine with a wrong clock must not close all windows. Compare the event time with the log's"
                     + " timestamp.")
     void impossible(AdClickSolution solution) {
         List<LogEntry<LogEvent>> log = new ArrayList<>();
@@ -251,7 +253,7 @@ final class Windows {
             id = "A4",
             title = "Heartbeats alone close windows",
             points = 2,
-            hint = "A source without clicks still says how far event time has come.",
+            hint = "A heartbeat advances the watermark even when there are no clicks.",
             keeps = "a stream that falls silent, apart from all others, so that its message is plain")
     void idle(AdClickSolution solution) {
         Hand hand = new Hand().click("a", 1_000).click("b", 2_000).click("c", 61_000);
@@ -269,11 +271,11 @@ final class Windows {
     @Test
     @Check(
             id = "A5",
-            title = "A snapshot holds everything, and nothing that changes later",
+            title = "A snapshot is complete and does not change afterwards",
             points = 4,
             schedules = 4,
-            hint = "Whatever accept() looks at belongs into it: counts, impressions and their times, the largest"
-                    + " time, the last offset. Copy them.")
+            hint = "Copy everything that accept() depends on into the snapshot: the counts, the impressions and their"
+                    + " times, the largest event time and the last offset.")
     void snapshots(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             List<LogEntry<LogEvent>> log = Traffic.log(schedule.stream("log"), 2, 150);
@@ -325,10 +327,10 @@ final class Windows {
     @Test
     @Check(
             id = "A6",
-            title = "What is no longer needed is forgotten, and a record costs the same after hours",
+            title = "Old state is dropped, and a record costs the same after hours",
             points = 3,
-            hint = "Impressions leave the state behind the horizon, windows when they are final. Do not look at"
-                    + " everything for each record.")
+            hint = "Drop an impression when it passes the horizon, and a window when it is final. Do not scan the"
+                    + " whole state for each record.")
     void bounded(AdClickSolution solution) {
         int records = 6_000;
         List<LogEntry<LogEvent>> log = new ArrayList<>();

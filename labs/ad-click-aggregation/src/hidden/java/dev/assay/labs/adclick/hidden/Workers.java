@@ -33,8 +33,9 @@ final class Workers {
             id = "C1",
             title = "A crash before or after any port call",
             points = 7,
-            hint = "Results and position go together. A checkpoint comes after its commit; what it does not know yet"
-                    + " is read again, and its results are kept to yourself.",
+            hint = "Commit the results and the offset together, and save a checkpoint only after its commit. After a"
+                    + " restart, reread the records since the checkpoint and suppress the results that were already"
+                    + " committed.",
             keeps = "every single crash, before chance chooses pairs of them")
     void crashes(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -47,9 +48,9 @@ final class Workers {
     @Test
     @Check(
             id = "C2",
-            title = "No answer, at any port call: it had its effect, it had none, or it has it later",
+            title = "A timeout at any port call, which took effect, had no effect, or takes effect later",
             points = 5,
-            hint = "Ask committed() before you commit again.")
+            hint = "Call committed() before you commit again.")
     void timeouts(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Scene scene = Scene.of(solution, schedule, 430);
@@ -67,10 +68,10 @@ final class Workers {
     @Test
     @Check(
             id = "C3",
-            title = "Many crashes and many time-outs",
+            title = "Many crashes and many timeouts",
             points = 4,
             schedules = 40,
-            hint = "A crash inside of the recovery is a crash like any other.")
+            hint = "The worker can also crash during recovery.")
     void storms(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Scene scene = Scene.of(solution, schedule, 450);
@@ -112,10 +113,10 @@ final class Workers {
     @Test
     @Check(
             id = "C4",
-            title = "An owner that was frozen wakes up and finds a newer one",
+            title = "A paused owner resumes after a newer owner has taken over",
             points = 6,
-            hint = "Fenced says that you are no longer the owner; then stop. VersionConflict says only that somebody"
-                    + " has saved a checkpoint: the newest owner goes on.")
+            hint = "Fenced means that you are no longer the owner, so stop. VersionConflict means only that another"
+                    + " worker has saved a checkpoint, so the newest owner must continue.")
     void zombies(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Scene scene = Scene.of(solution, schedule, 430);
@@ -172,9 +173,10 @@ final class Workers {
     @Test
     @Check(
             id = "C6",
-            title = "Economy: few checkpoints, few calls, and rows in time",
+            title = "Efficiency: few checkpoints, few calls, and rows on time",
             points = 2,
-            hint = "A checkpoint a batch is too many, one an hour too few. A batch need not be full to be committed.")
+            hint = "One checkpoint per batch is too many, and one per hour is too few. Commit a batch even if it is"
+                    + " not full.")
     void economy(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Scene scene = Scene.of(solution, schedule, 3_000);

@@ -136,9 +136,10 @@ final class Writers {
     @Test
     @Check(
             id = "W1",
-            title = "Rows in the database: a fault at any port call, late effects, two writers",
+            title = "Rows in the database: a fault at any port call, delayed writes, and two writers",
             points = 6,
-            hint = "Set, do not add. Whatever comes late must find a version that is no longer there.")
+            hint = "Set each count instead of adding to it. Make writes conditional on the version, so that a delayed"
+                    + " write fails.")
     void rows(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             // The commits come first; what goes wrong, goes wrong with a writer.
@@ -218,10 +219,10 @@ final class Writers {
     @Test
     @Check(
             id = "W2",
-            title = "From the click to the database and the books, in bad weather",
+            title = "End to end, from the click to the database and reconciliation, with faults",
             points = 2,
             schedules = 8,
-            hint = "Everything that you wrote works together here. Look at the parts first.",
+            hint = "This test runs all of your components together. Fix the failures in the other parts first.",
             keeps = "The parts are judged one by one elsewhere; here they have to fit together.")
     void together(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

@@ -79,8 +79,8 @@ final class AdClickTest {
     @Test
     @Check(
             id = "P1",
-            title = "Three windows, one of the clicks late but not too late",
-            hint = "A window takes clicks until the watermark is at its end and the allowed lateness.")
+            title = "Three windows, with one click that is late but still counts",
+            hint = "A window accepts clicks until the watermark reaches its end plus the allowed lateness.")
     void windows(AdClickSolution solution) {
         AdConfig config = new AdConfig(60_000, 5_000, 15_000, 300_000, 600_000, List.of());
         List<LogEvent> events = List.of(
@@ -106,7 +106,7 @@ final class AdClickTest {
     @Check(
             id = "P2",
             title = "An impression counts once",
-            hint = "Another time of the same impression does not make it another click.")
+            hint = "A second click on the same impression is a duplicate, even if its time is different.")
     void duplicates(AdClickSolution solution) {
         List<Effect> effects = effects(
                 solution.aggregator(AdConfig.standard(List.of()), 0),
@@ -126,7 +126,7 @@ final class AdClickTest {
     @Check(
             id = "P3",
             title = "Two filters that overlap",
-            hint = "Filter 0 counts all; what is null in a filter fits anything.")
+            hint = "Filter 0 counts all clicks. A null field in a filter matches any value.")
     void filters(AdClickSolution solution) {
         AdConfig config = AdConfig.standard(List.of(new Filter(1, "DE", null, null), new Filter(2, "DE", "u-2", null)));
         List<LogEvent> events = List.of(
@@ -143,8 +143,8 @@ final class AdClickTest {
     @Test
     @Check(
             id = "P4",
-            title = "An aggregator goes on from a snapshot",
-            hint = "Which impressions count already, how far the watermark is, what open windows hold.")
+            title = "An aggregator resumes from a snapshot",
+            hint = "The snapshot needs the counted impressions, the watermark and the counts of the open windows.")
     void snapshot(AdClickSolution solution) {
         AdConfig config = AdConfig.standard(List.of());
         ClickAggregator first = solution.aggregator(config, 0);
@@ -169,7 +169,7 @@ final class AdClickTest {
     @Check(
             id = "P5",
             title = "Counts over minutes and hours",
-            hint = "10:00 to 11:01 is an hour and a minute: two reads.")
+            hint = "The range from 10:00 to 11:01 is one hour plus one minute, so it takes two reads.")
     void rollups(AdClickSolution solution) {
         MemoryTable table = new MemoryTable();
         ClickCube cube = solution.cube(table);
@@ -189,7 +189,7 @@ final class AdClickTest {
     }
 
     @Test
-    @Check(id = "P6", title = "The most clicked ads of two minutes", hint = "Equal counts go by name.")
+    @Check(id = "P6", title = "The most clicked ads of two minutes", hint = "Sort ads with equal counts by their id.")
     void top(AdClickSolution solution) {
         ClickCube cube = solution.cube(new MemoryTable());
         cube.set("ad-3", NOON, 0, 4);
@@ -242,8 +242,8 @@ final class AdClickTest {
     @Test
     @Check(
             id = "P7",
-            title = "A worker commits what its aggregator tells",
-            hint = "Results and position in one commit.")
+            title = "A worker commits its aggregator's results",
+            hint = "Write the results and the input offset in one commit.")
     void worker(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> works(solution, schedule, false));
     }
@@ -251,14 +251,14 @@ final class AdClickTest {
     @Test
     @Check(
             id = "P8",
-            title = "A worker crashes in the middle, and goes on",
-            hint = "Go on from the checkpoint, and keep to yourself what was committed already.")
+            title = "A worker crashes and resumes",
+            hint = "Resume from the checkpoint, and suppress the results that were already committed.")
     void workerCrash(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> works(solution, schedule, true));
     }
 
     @Test
-    @Check(id = "P9", title = "A writer stores the highest tier of each row", hint = "FINAL takes the place of FAST.")
+    @Check(id = "P9", title = "A writer stores the highest tier of each row", hint = "A FINAL row replaces a FAST row.")
     void writer(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Site site =
@@ -305,8 +305,8 @@ final class AdClickTest {
     @Test
     @Check(
             id = "P10",
-            title = "A click is logged, and the browser goes on",
-            hint = "302 with the ad's address; 404 for an ad that is not there.")
+            title = "A click is logged, and the browser is redirected",
+            hint = "Respond with 302 and the ad's URL, or with 404 if the ad does not exist.")
     void endpoint(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Entrance entrance = new Entrance(solution, new World(setup(solution, schedule)), 1, 4, click -> 2);
@@ -322,8 +322,8 @@ final class AdClickTest {
     @Test
     @Check(
             id = "P11",
-            title = "A second click on the same showing is not logged again",
-            hint = "The cache says which impressions are in the log.")
+            title = "A second click on the same impression is not logged again",
+            hint = "Use the cache to record which impressions are in the log.")
     void doubleClick(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Entrance entrance = new Entrance(solution, new World(setup(solution, schedule)), 1, 4, click -> 2);
@@ -342,8 +342,8 @@ final class AdClickTest {
     @Test
     @Check(
             id = "P12",
-            title = "An impression stays in its partition",
-            hint = "Neither the time of a click nor its user decides.")
+            title = "All clicks of an impression go to the same partition",
+            hint = "The partition must not depend on the time of the click or on its user.")
     void partitions(AdClickSolution solution) {
         ClickPartitioner partitioner = solution.partitioner(8, List.of(new Split("ad-1", NOON, 4)));
         boolean[] used = new boolean[8];
@@ -363,7 +363,7 @@ final class AdClickTest {
     @Test
     @Check(
             id = "P13",
-            title = "A reducer adds partitions up",
+            title = "A reducer adds up the counts of all partitions",
             hint = "A window is complete when the slowest partition has passed it.")
     void reducer(AdClickSolution solution) {
         Reducer reducer = solution.reducer(AdConfig.standard(List.of()), 2, 2);
@@ -384,7 +384,10 @@ final class AdClickTest {
     }
 
     @Test
-    @Check(id = "P14", title = "A click that came too late is put right later", hint = "The batch knows everything.")
+    @Check(
+            id = "P14",
+            title = "The batch job corrects a click that arrived too late",
+            hint = "The reconciler counts the whole log, including late clicks.")
     void reconcile(AdClickSolution solution) {
         List<LogEntry<LogEvent>> log = List.of(
                 entry(0, click("a", "ad-1", NOON)),
@@ -402,8 +405,8 @@ final class AdClickTest {
     @Test
     @Check(
             id = "P15",
-            title = "The numbers of one billion clicks a day",
-            hint = "86,400 seconds; k = round(bits * ln 2).")
+            title = "Estimates for one billion clicks a day",
+            hint = "A day has 86,400 seconds. The number of hash functions is k = round(bits * ln 2).")
     void estimates(AdClickSolution solution) {
         Estimates estimates = solution.estimates();
         near("averageQps(1e9)", 11_574, estimates.averageQps(1e9));

@@ -143,7 +143,7 @@ final class Aggregation {
             id = "X3",
             title = "Reconciliation of random logs",
             schedules = 6,
-            hint = "Of the clicks of an impression that are not rejected, the one with the smallest (timestamp,"
+            hint = "If an impression has several clicks that are not rejected, the one with the smallest (timestamp,"
                     + " partition, offset) counts.")
     void reconciler(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

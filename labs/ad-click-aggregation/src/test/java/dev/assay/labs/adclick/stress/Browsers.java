@@ -59,7 +59,8 @@ final class Browsers {
             id = "X11",
             title = "Random clicks while the cache and the log fail",
             schedules = 8,
-            hint = "Check the token first, append next, and tell the cache last. No failure may cost the redirect.")
+            hint = "Check the token first, then append, and write to the cache last. Redirect the browser whatever"
+                    + " fails.")
     void clicks(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             boolean hasFaults = schedule.stream("mode").chance(600);

@@ -75,8 +75,8 @@ final class Pipeline {
             id = "X7",
             title = "A worker while ports fail, processes pause or crash, and newer owners take over",
             schedules = 6,
-            hint = "Commit results and position together, save a checkpoint only afterwards, and ask"
-                    + " committed() when a commit gets no answer.")
+            hint = "Commit the results and the offset together, save a checkpoint only afterwards, and call"
+                    + " committed() when a commit times out.")
     void workers(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("workers");
@@ -175,8 +175,8 @@ final class Pipeline {
             id = "X9",
             title = "An owner pauses at a random call while a newer one takes over",
             schedules = 2,
-            hint = "Open the partition before you load. After a VersionConflict go on, and never replace a newer"
-                    + " checkpoint with an older one.")
+            hint = "Open the partition before you load the checkpoint. Continue after a VersionConflict, and never"
+                    + " replace a newer checkpoint with an older one.")
     void takeover(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("takeover");

@@ -131,7 +131,7 @@ final class Rankings {
             id = "X5",
             title = "Random plans for a partitioner",
             schedules = 3,
-            hint = "The split in force when the impression was served decides. Mix the bits of a hash, and use"
+            hint = "Use the split that was in force when the impression was served. Mix the bits of the hash, and use"
                     + " Math.floorMod.")
     void partitioner(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

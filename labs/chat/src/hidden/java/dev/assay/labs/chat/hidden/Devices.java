@@ -57,12 +57,11 @@ final class Devices {
     @Test
     @Check(
             id = "B1",
-            title = "On and off, three times, half of them without anybody being told",
+            title = "Devices disconnect and reconnect three times, half of the time without notice",
             points = 5,
             schedules = 24,
-            hint = "A frame may be missing before this one. "
-                    + "Show what is next, keep what is early, ask for what is missing, and acknowledge. What is due"
-                    + " after a while is due then, whatever comes meanwhile.")
+            hint = "An earlier frame may have been lost. Show the next message, buffer early ones, fetch missing ones,"
+                    + " and acknowledge. New events must not postpone a timer that is already running.")
     void onAndOff(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("talk");
@@ -179,10 +178,11 @@ final class Devices {
     @Test
     @Check(
             id = "B2",
-            title = "The last message comes while the device connects, and then nobody writes",
+            title = "The last message arrives while the device is connecting",
             points = 4,
             schedules = 40,
-            hint = "Online at the look-up, gone at the push. What does a heartbeat's answer tell?")
+            hint = "A device can be online at the lookup and offline at the push. Use the reply to a heartbeat to find"
+                    + " missed messages.")
     void lastMessage(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("talk");
@@ -226,8 +226,8 @@ final class Devices {
             title = "Two users with three devices each: your servers and your devices together",
             points = 4,
             schedules = 12,
-            hint = "A session belongs to a device, not to a user. The sender has other devices, and they show what"
-                    + " this one sent. What is read on one is told to the others, each time.",
+            hint = "A connection belongs to a device, not to a user. The sender's other devices must show the message"
+                    + " too. Each time the user reads on one device, notify the others.",
             keeps = "several servers and several devices at once, where the parts have to fit together")
     void devices(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -274,11 +274,11 @@ final class Devices {
     @Test
     @Check(
             id = "B4",
-            title = "Devices crash, also in the middle of what they do, on a network that loses a tenth",
+            title = "Devices crash at any step, and the network loses a tenth of the traffic",
             points = 5,
             schedules = 40,
-            hint = "What must be on the disk before you do what cannot be undone? The history itself says where it"
-                    + " ends.")
+            hint = "What must be on disk before you take a step that cannot be undone? The history itself tells you"
+                    + " the last message that was shown.")
     void crashes(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("talk");
@@ -364,10 +364,11 @@ final class Devices {
     @Test
     @Check(
             id = "B5",
-            title = "137 messages missed: caught up in five seconds, page by page",
+            title = "A device catches up on 137 missed messages within five seconds, page by page",
             points = 3,
             schedules = 6,
-            hint = "A page says whether there is more, and from where. What its user may not see is a gap that stays.",
+            hint = "A page reports whether there are more messages and where to continue. Messages that the user may"
+                    + " not see leave a permanent gap.",
             keeps = "the length of a catch-up page by page, which no other test states")
     void catchUp(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -439,10 +440,10 @@ final class Devices {
     @Test
     @Check(
             id = "B6",
-            title = "Catching up while 40 % of all requests and answers are lost",
+            title = "Catching up while 40 % of all requests and replies are lost",
             points = 4,
             schedules = 24,
-            hint = "onFailed tells that nothing has come back. Whatever it was: again.")
+            hint = "onFailed means that no reply arrived. Retry the request, whatever its type.")
     void lossyCatchUp(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("talk");
@@ -510,11 +511,11 @@ final class Devices {
     @Test
     @Check(
             id = "B7",
-            title = "What comes late from an old connection changes nothing (your servers)",
+            title = "Late requests from an old connection have no effect (your servers)",
             points = 2,
             schedules = 12,
-            hint = "The newest connection of a device counts, and connections' names grow. What was closed stays"
-                    + " closed.")
+            hint = "Connection names increase, and only the newest connection of a device counts. A closed connection"
+                    + " never reopens.")
     void oldConnections(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("talk");
@@ -591,11 +592,11 @@ final class Devices {
     @Test
     @Check(
             id = "B8",
-            title = "One push is lost, another comes twice, a third too early",
+            title = "One push is lost, another is duplicated, and a third arrives early",
             points = 3,
             schedules = 24,
-            hint = "A gap is seen at the next frame. Ask at once, and do not show what comes after it before it is"
-                    + " filled.")
+            hint = "The next frame reveals a gap. Fetch the missing messages immediately, and show no later message"
+                    + " until the gap is filled.")
     void onePushLost(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("talk");

@@ -58,11 +58,11 @@ final class Groups {
     @Test
     @Check(
             id = "C1",
-            title = "People join, leave and come back while others write: everybody sees just their stays",
+            title = "Users join, leave and rejoin while others write, and see only the messages of their stays",
             points = 6,
             schedules = 30,
-            hint = "From the JOINED to the LEFT of each stay, both included. "
-                    + "Pages, frames and heads, also for a phone that was off meanwhile.")
+            hint = "A user sees the messages from the JOINED to the LEFT of each stay, including both. This applies to"
+                    + " pages, frames and heads, even for a phone that was offline in the meantime.")
     void comeAndGo(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("talk");
@@ -345,11 +345,13 @@ final class Groups {
     @Test
     @Check(
             id = "C2",
-            title = "Sixty members: what send, fan-out and sync cost, and that all connections are told",
+            title = "Sixty members: send, fanout and sync stay within their call limits, and all connections get the"
+                    + " push",
             points = 3,
             schedules = 2,
-            hint = "send writes a few rows, however many read them. A worker that was told of it does the rest, also"
-                    + " after an outage. Who connects meanwhile gets a push, or hears of it in the heads.")
+            hint = "send writes only a few rows, however large the group is. The fanout worker does the pushing, and"
+                    + " catches up after an outage. A device that connects in the meantime must get a push or find the"
+                    + " message in the heads.")
     void sixty(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Messenger messenger = new Messenger(setup(solution).withServers(0L, 0L, 0L, 0L, 0L), schedule);
@@ -498,10 +500,10 @@ final class Groups {
     @Test
     @Check(
             id = "C3",
-            title = "Groups made twice, the 101st member, and those who have no say",
+            title = "Repeated creation of a group, the 101st member, and requests from non-members",
             points = 3,
             schedules = 8,
-            hint = "Again the same: the same reply. The rules stand at each method of the contract.")
+            hint = "A repeated request gets the same reply. The contract lists the rules for each method.")
     void rules(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             int most = schedule.stream("limits").chance(500) ? 100 : 20;

@@ -18,7 +18,7 @@ final class Quiz {
     @Test
     @Check(
             id = "Q1",
-            title = "Messages a second",
+            title = "Messages per second",
             points = 1,
             hint = "A day has 86,400 seconds, and the peak is three times the average.")
     void messages(ChatSolution solution) {

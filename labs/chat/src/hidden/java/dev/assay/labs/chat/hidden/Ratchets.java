@@ -175,8 +175,8 @@ final class Ratchets {
             id = "E1",
             title = "Twelve envelopes, byte for byte",
             points = 3,
-            hint = "The contract lays down every byte: labels, salts, the order of root and chain, what is"
-                    + " authenticated.")
+            hint = "The contract specifies every byte: the labels, the salts, the order of root key and chain key, and"
+                    + " the associated data.")
     void vectors(ChatSolution solution) {
         byte[] secret = new byte[Crypto.KEY_BYTES];
         for (int i = 0; i < secret.length; i++) {
@@ -272,10 +272,11 @@ final class Ratchets {
     @Test
     @Check(
             id = "E2",
-            title = "Another implementation understands yours, and you understand it, in both roles",
+            title = "Your session interoperates with another implementation, in both roles",
             points = 3,
             schedules = 6,
-            hint = "Two sides of the same mistake understand each other. Compare with the contract line by line.",
+            hint = "Two sessions with the same bug can still talk to each other. Compare your code with the contract"
+                    + " line by line.",
             keeps = "the wire format, against messages that the solution has not made itself")
     void another(ChatSolution solution, Schedules schedules) {
         ChatSolution reference = Submission.reference(ChatSolution.class);
@@ -312,10 +313,11 @@ final class Ratchets {
     @Test
     @Check(
             id = "E3",
-            title = "Messages in any order, and some that never come",
+            title = "Messages arrive in any order, and some never arrive",
             points = 3,
             schedules = 5,
-            hint = "Keys of missing messages are kept: of this chain, and of the one before when a new one begins.",
+            hint = "Keep the keys of missing messages, both of the current chain and, when a new chain starts, of the"
+                    + " previous one.",
             keeps = "skipped keys by themselves, before anybody attacks")
     void anyOrder(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -347,11 +349,11 @@ final class Ratchets {
     @Test
     @Check(
             id = "E4",
-            title = "Forged messages are refused, and leave no trace",
+            title = "Forged messages are rejected and do not change the session",
             points = 4,
             schedules = 5,
-            hint = "Work on a copy of the state, and keep it only when the tag was right. Also for messages that were"
-                    + " skipped.")
+            hint = "Work on a copy of the state, and keep the copy only if the tag is valid. This also applies to the"
+                    + " keys of skipped messages.")
     void forged(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Pair pair = new Pair(solution, solution, schedule);
@@ -425,12 +427,12 @@ final class Ratchets {
     @Test
     @Check(
             id = "E5",
-            title = "Replays are refused, and so is a message after too many that are missing",
+            title = "Replays are rejected, and so is a message that skips too many others",
             points = 2,
             schedules = 4,
-            hint = "A key that has opened its message is gone. Nobody may make you compute a million keys: MAX_SKIP"
-                    + " messages may be missing before one that comes, one more may not, and each chain counts for"
-                    + " itself.")
+            hint = "Delete a key once it has decrypted its message. An attacker must not be able to make you compute a"
+                    + " million keys: MAX_SKIP messages may be missing before a message, but not one more. The limit"
+                    + " applies to each chain separately.")
     void replay(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Pair pair = new Pair(solution, solution, schedule);
@@ -508,11 +510,11 @@ final class Ratchets {
     @Test
     @Check(
             id = "E6",
-            title = "A stolen state opens nothing that was opened before",
+            title = "A stolen state cannot decrypt messages that were already read",
             points = 2,
             schedules = 4,
-            hint = "Forward secrecy is forgetting: message keys, chain keys, root keys. History is kept as text, not"
-                    + " as keys.")
+            hint = "Forward secrecy requires deleting used message keys, chain keys and root keys. The history is"
+                    + " stored as text, so it needs no keys.")
     void stolen(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Pair pair = new Pair(solution, solution, schedule);
@@ -580,10 +582,10 @@ final class Ratchets {
     @Test
     @Check(
             id = "E7",
-            title = "Who has stolen a state is shut out again after one round trip",
+            title = "An attacker with a stolen state is locked out after one round trip",
             points = 1,
             schedules = 3,
-            hint = "Every step of the DH ratchet needs a key pair that did not exist before.",
+            hint = "Generate a new key pair for every step of the DH ratchet.",
             keeps = "post-compromise security has no other test that states it")
     void healed(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

@@ -118,11 +118,11 @@ final class Receipts {
     @Test
     @Check(
             id = "D1",
-            title = "Ticks: everybody who may see a message has it, or has read it",
+            title = "Ticks show whether all recipients have received or read a message",
             points = 4,
             schedules = 12,
-            hint = "A mark a user, that only grows and never passes the newest message; its row is locked while it is"
-                    + " changed. Who was not there then has no say.")
+            hint = "Keep one position per user. It only increases and never exceeds the newest seq. Lock its row while"
+                    + " you change it. Users who may not see the message do not count.")
     void ticks(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("walk");
@@ -334,10 +334,10 @@ final class Receipts {
     @Test
     @Check(
             id = "D2",
-            title = "What is read on one device is read on the others",
+            title = "Reading on one device marks the messages as read on the others",
             points = 2,
             schedules = 10,
-            hint = "Those that are connected get a frame, the others a head.")
+            hint = "Connected devices get a frame. The others find the read position in the heads.")
     void readOnOne(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("read");
@@ -475,11 +475,11 @@ final class Receipts {
     @Test
     @Check(
             id = "D3",
-            title = "Online until offlineMillis after the last sign of any device, and last seen then",
+            title = "A user stays online for offlineMillis after the last activity of any device",
             points = 4,
             schedules = 8,
-            hint = "Somebody is there as long as one device is: connected, and heard of less than offlineMillis ago."
-                    + " What comes of a closed or an older connection is no sign.")
+            hint = "A user is online while at least one device is connected and was heard from less than offlineMillis"
+                    + " ago. Requests from a closed or older connection do not count as activity.")
     void presence(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("beats");
@@ -610,11 +610,11 @@ final class Receipts {
     @Test
     @Check(
             id = "D4",
-            title = "Clocks two seconds off, heartbeats that get lost, a server that restarts: nobody flickers",
+            title = "Presence is stable despite two seconds of clock skew, lost heartbeats and a server restart",
             points = 2,
             schedules = 8,
-            hint = "Below 55 s somebody is there, after 65 s gone, whichever server is asked. A server's memory does"
-                    + " not survive it.",
+            hint = "Every server must report a user as online for up to 55 s of silence, and as offline after 65 s. A"
+                    + " server loses its memory when it restarts.",
             keeps = "skewed clocks by themselves; others meet them among other troubles")
     void flicker(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

@@ -46,11 +46,11 @@ final class Sending {
     @Test
     @Check(
             id = "A1",
-            title = "Two users, twenty messages: in order, once, on both screens within half a second",
+            title = "Twenty messages between two users appear once, in order, on both screens within half a second",
             points = 4,
             schedules = 20,
-            hint = "send stores and tells the log; fanout pushes; sync gives what no push has brought. "
-                    + "The sender's devices get a push too.",
+            hint = "send stores the message and appends to the log, fanout pushes it, and sync returns the messages"
+                    + " that a device has missed. The sender's devices get a push too.",
             keeps = "the plain case: who fails it need not read on")
     void conversation(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -73,11 +73,10 @@ final class Sending {
     @Test
     @Check(
             id = "A2",
-            title = "Six senders at once on three servers: no gap, no number twice",
+            title = "Six concurrent senders on three servers get sequence numbers without gaps or duplicates",
             points = 5,
             schedules = 30,
-            hint = "Reading a counter and writing it back is two calls, and others come in between. Lock the row that"
-                    + " counts.",
+            hint = "Other requests can run between reading a counter and writing it back. Lock the counter's row.",
             keeps = "numbering under contention, without a network that could be to blame")
     void atOnce(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -103,11 +102,10 @@ final class Sending {
     @Test
     @Check(
             id = "A3",
-            title = "A network that loses a quarter and does a third twice",
+            title = "The network loses a quarter of the traffic and duplicates a third",
             points = 5,
             schedules = 30,
-            hint = "A request that comes again has to find what became of the first one, on every server and at any"
-                    + " time.",
+            hint = "A repeated request must find the result of the first one, on any server and at any later time.",
             keeps = "losses and copies, without a server that dies")
     void badNetwork(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -127,11 +125,10 @@ final class Sending {
     @Test
     @Check(
             id = "A4",
-            title = "A database and a log that fail one call in twenty",
+            title = "One in twenty calls to the database and the log fails",
             points = 4,
             schedules = 30,
-            hint = "What belongs together belongs into one transaction. Accepted means that the commit has come"
-                    + " through.")
+            hint = "Write related rows in one transaction. Reply Accepted only after the commit has succeeded.")
     void badDatabase(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Messenger messenger =
@@ -163,9 +160,10 @@ final class Sending {
     @Test
     @Check(
             id = "A5",
-            title = "A server dies before or after any call, or does not hear its answer",
+            title = "A server crashes before or after any call, or the call times out",
             points = 4,
-            hint = "Between two calls of yours the process can end. What has to be true then?",
+            hint = "The process can crash between any two of your calls. Is the stored state consistent at each of"
+                    + " those points?",
             keeps = "every single death in turn, with the call that it follows in its message")
     void deaths(ChatSolution solution) {
         Schedule schedule = Schedule.of(5);
@@ -207,12 +205,12 @@ final class Sending {
     @Test
     @Check(
             id = "A6",
-            title = "One id three times at once, one id of several devices, strangers, nonsense, and page by page",
+            title = "Repeated and shared message ids, non-members, invalid requests, and paging",
             points = 2,
             schedules = 12,
-            hint = "A clientMessageId is unique for its device only. A repeated request is answered as the first was."
-                    + " What is refused, and in which order that is looked for, stands at send. A page says how far it"
-                    + " covers.")
+            hint = "A clientMessageId is unique only per device. A repeated request gets the same reply as the first."
+                    + " The contract of send lists the reasons for rejection in order. A page must report the range"
+                    + " that it covers.")
     void ids(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             boolean isUsual = schedule.stream("limits").chance(500);

@@ -35,7 +35,7 @@ final class ChatTest {
             id = "P1",
             title = "Two devices and ten messages",
             schedules = 3,
-            hint = "send, fanout, and a device that shows what is next.")
+            hint = "This test needs send, fanout, and a device that shows each message in order.")
     void tenMessages(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Messenger messenger = new Messenger(Messenger.Setup.of(solution, solution), schedule);
@@ -53,8 +53,11 @@ final class ChatTest {
     }
 
     @Test
-    @Check(id = "P2", title = "An answer is lost, and the message is stored once", schedules = 3,
-            hint = "The same clientMessageId, the same reply.")
+    @Check(
+            id = "P2",
+            title = "A reply is lost, and the message is stored only once",
+            schedules = 3,
+            hint = "A request with the same clientMessageId must get the same reply.")
     void lostAnswer(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Messenger messenger = new Messenger(Messenger.Setup.of(solution, solution), schedule);
@@ -81,9 +84,9 @@ final class ChatTest {
     @Test
     @Check(
             id = "P3",
-            title = "A device was away, and catches up",
+            title = "A device catches up after being offline",
             schedules = 3,
-            hint = "A heartbeat's answer tells what is new.")
+            hint = "The reply to a heartbeat has the newest seq of each conversation.")
     void reconnect(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Messenger messenger = new Messenger(Messenger.Setup.of(solution, solution), schedule);
@@ -104,8 +107,11 @@ final class ChatTest {
     }
 
     @Test
-    @Check(id = "P4", title = "A third user joins, and sees what comes from then on", schedules = 3,
-            hint = "JOINED is a message with a seq of its own.")
+    @Check(
+            id = "P4",
+            title = "A third user joins and sees only the later messages",
+            schedules = 3,
+            hint = "JOINED is a message and has its own seq.")
     void join(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Messenger messenger = new Messenger(Messenger.Setup.of(solution, solution), schedule);
@@ -125,8 +131,11 @@ final class ChatTest {
     }
 
     @Test
-    @Check(id = "P5", title = "Sent, delivered, read", schedules = 3,
-            hint = "One mark a user for what was delivered, one for what was read.")
+    @Check(
+            id = "P5",
+            title = "Sent, delivered, read",
+            schedules = 3,
+            hint = "For each user, store one seq for what was delivered and one for what was read.")
     void ticks(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Messenger messenger = new Messenger(Messenger.Setup.of(solution, solution), schedule);
@@ -156,8 +165,11 @@ final class ChatTest {
     }
 
     @Test
-    @Check(id = "P6", title = "A push is lost, and the next one shows it", schedules = 3,
-            hint = "seq has no gaps: whoever gets 3 after 1 knows.")
+    @Check(
+            id = "P6",
+            title = "A push is lost, and the next push reveals the gap",
+            schedules = 3,
+            hint = "seq has no gaps. A device that receives 3 after 1 must fetch 2.")
     void lostPush(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             int[] pushes = new int[1];
@@ -178,7 +190,10 @@ final class ChatTest {
     }
 
     @Test
-    @Check(id = "P7", title = "Two envelopes there, one back", hint = "The contract of Session lays down every byte.")
+    @Check(
+            id = "P7",
+            title = "Two envelopes in one direction, and one in reply",
+            hint = "The contract of Session specifies every byte.")
     void envelopes(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             try {

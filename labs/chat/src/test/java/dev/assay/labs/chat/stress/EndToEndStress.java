@@ -36,7 +36,8 @@ final class EndToEndStress {
             id = "X2",
             title = "Users write, read, go offline and crash while calls, pushes and servers fail",
             schedules = 6,
-            hint = "Every message is stored once and shown in order. A device retries whatever had no answer.")
+            hint = "Every message must be stored once and shown in order. A device must retry every request that got"
+                    + " no reply.")
     void conversations(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream swarm = schedule.stream("swarm");

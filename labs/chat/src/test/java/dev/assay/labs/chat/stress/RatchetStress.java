@@ -22,7 +22,7 @@ final class RatchetStress {
             id = "X3",
             title = "Envelopes are reordered, lost, replayed and forged, and sessions are saved and restored",
             schedules = 2,
-            hint = "A genuine envelope opens exactly once. A decrypt that fails leaves the session as it was.")
+            hint = "A genuine envelope can be decrypted exactly once. A failed decrypt must not change the session.")
     void conversation(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RatchetDriver driver = new RatchetDriver(solution, schedule.stream("keys"));

@@ -22,9 +22,9 @@ final class Agents {
     @Test
     @Check(
             id = "D7",
-            title = "A connected device asks seldom, and at once when it is told to",
+            title = "A connected device polls rarely, and syncs immediately when it is notified",
             points = 2,
-            hint = "Wait for an event, with a time-out of ten minutes.")
+            hint = "Wait for an event, with a timeout of ten minutes.")
     void economy(FileStorageSolution solution) {
         Lounge lounge = new Lounge(solution, Schedule.of(1));
         Require.that("agent", !lounge.during(SOON).isEmpty(), "A device that starts does not synchronise.");
@@ -54,9 +54,10 @@ final class Agents {
     @Test
     @Check(
             id = "D8",
-            title = "An event is lost; the line is cut; the line is back",
+            title = "An event is lost, the connection drops, and the connection returns",
             points = 2,
-            hint = "Ten minutes while connected, one minute while not, at once when the connection is back.")
+            hint = "Sync every ten minutes while connected, every minute while disconnected, and immediately when the"
+                    + " connection returns.")
     void cut(FileStorageSolution solution) {
         Lounge lounge = new Lounge(solution, Schedule.of(1));
         lounge.during(10_000);
@@ -92,10 +93,10 @@ final class Agents {
     @Test
     @Check(
             id = "D9",
-            title = "Events come twice and in a hurry, the engine fails or takes long",
+            title = "Events arrive twice or in bursts, and the engine fails or is slow",
             points = 2,
-            hint = "A port's exception is no reason to end, nor to try a thousand times. Who was told while he was"
-                    + " busy looks again.")
+            hint = "After a port's exception, keep running, but wait before you retry. If an event arrives during a"
+                    + " sync, sync again.")
     void trouble(FileStorageSolution solution) {
         Lounge lounge = new Lounge(solution, Schedule.of(1));
         lounge.during(10_000);

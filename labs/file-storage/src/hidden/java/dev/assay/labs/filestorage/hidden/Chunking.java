@@ -82,11 +82,11 @@ final class Chunking {
     @Test
     @Check(
             id = "A1",
-            title = "Chunks are as long as they should be, for every input",
+            title = "Chunk sizes are within their bounds for every input",
             points = 4,
             schedules = 2,
-            hint = "No bytes, one byte, all zeros, bytes above 127. The same bytes are cut the same, whatever came"
-                    + " before.")
+            hint = "Check empty data, a single byte, all zeros, and bytes above 127. The same data must be cut the"
+                    + " same way, regardless of earlier calls.")
     void bounds(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("inputs");
@@ -143,10 +143,10 @@ final class Chunking {
     @Test
     @Check(
             id = "A2",
-            title = "On random data chunks have about the average size, and not all the same",
+            title = "On random data, chunk sizes vary and have about the right average",
             points = 1,
             schedules = 1,
-            hint = "One byte in avg ends a chunk: how many bits must be zero?")
+            hint = "One byte in avg should end a chunk. How many bits of the hash must be zero for that?")
     void mean(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             byte[] data = Cuts.random(schedule.stream("data"), 2 << 20);
@@ -188,9 +188,10 @@ final class Chunking {
     @Test
     @Check(
             id = "A3",
-            title = "An edit of one byte makes one or two new chunks",
+            title = "Editing one byte creates one or two new chunks",
             points = 4,
-            hint = "Behind the edit the old cuts must be found again: nothing may depend on the position in the file.",
+            hint = "After the edit, the chunker must find the old cuts again. So a cut must not depend on the position"
+                    + " in the file.",
             keeps = "the promise of content-defined chunking by itself, measured as its users feel it")
     void edits(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -239,9 +240,9 @@ final class Chunking {
     @Test
     @Check(
             id = "A4",
-            title = "A large file, one byte put before it and a kilobyte behind it",
+            title = "A large file with one byte prepended and a kilobyte appended",
             points = 2,
-            hint = "The chunks in the middle are the same.",
+            hint = "The chunks in the middle must stay the same.",
             keeps = "the same at a size at which a slow chunker cannot hide")
     void large(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -275,10 +276,11 @@ final class Chunking {
     @Test
     @Check(
             id = "A5",
-            title = "Chunking takes at most 120 units of work a byte",
+            title = "Chunking takes at most 120 instructions per byte",
             points = 2,
             schedules = 1,
-            hint = "A rolling hash is carried from byte to byte; what leaves the window is taken out of it.",
+            hint = "Update the rolling hash for each byte instead of recomputing it: add the new byte, and drop the"
+                    + " one that leaves the window.",
             keeps = "a budget of work a byte, which no other test states")
     void work(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -298,9 +300,10 @@ final class Chunking {
     @Test
     @Check(
             id = "A6",
-            title = "What two files have in common is found, wherever it stands",
+            title = "Content that two files share is found at any offset",
             points = 2,
-            hint = "Half a megabyte that stands in another file begins to be cut the same after a chunk or two.",
+            hint = "If half a megabyte also occurs in another file, the cuts in the two copies must agree after a"
+                    + " chunk or two.",
             keeps = "deduplication between files; the other tests edit one file")
     void shared(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -337,9 +340,9 @@ final class Chunking {
     @Test
     @Check(
             id = "A7",
-            title = "What makes no sense is refused",
+            title = "Invalid arguments are rejected",
             points = 1,
-            hint = "IllegalArgumentException for sizes, NullPointerException for no data.")
+            hint = "Throw IllegalArgumentException for an invalid size, and NullPointerException for null data.")
     void refusals(FileStorageSolution solution) {
         Require.refused("A chunk size of 0", IllegalArgumentException.class, () -> solution.fixedChunker(0));
         Require.refused("A chunk size of -5", IllegalArgumentException.class, () -> solution.fixedChunker(-5));

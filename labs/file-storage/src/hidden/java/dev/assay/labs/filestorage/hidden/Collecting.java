@@ -113,10 +113,10 @@ final class Collecting {
     @Test
     @Check(
             id = "E1",
-            title = "An upload stands still while others collect, and a collection while others upload",
+            title = "An upload pauses during collections, and a collection pauses during uploads",
             points = 6,
-            hint = "An upload can stand still between any two calls, for minutes. Abort, list, mark, sweep: what does"
-                    + " each step know of those before?")
+            hint = "An upload can pause for minutes between any two calls. The collector aborts, lists, marks and"
+                    + " sweeps. What can change between those steps?")
     void races(FileStorageSolution solution) {
         races(solution, reference(), Office.setup(solution, Schedule.of(1)));
         lastMoment(solution);
@@ -219,9 +219,9 @@ final class Collecting {
     @Test
     @Check(
             id = "E2",
-            title = "A collection dies or is left without an answer at every call: the next ones finish the job",
+            title = "A collection crashes or times out at any call, and later ones finish the job",
             points = 2,
-            hint = "Keep nothing from one collection to the next.",
+            hint = "Keep no state from one collection to the next.",
             keeps = "every single interruption of a collection, with the call in its message")
     void interrupted(FileStorageSolution solution) {
         World.Setup setup = Office.setup(solution, Schedule.of(1));
@@ -244,10 +244,10 @@ final class Collecting {
     @Test
     @Check(
             id = "E3",
-            title = "Three devices, naps, old contents saved anew, and a collection every half minute",
+            title = "Three devices that pause and save old contents again, with a collection every half minute",
             points = 3,
             schedules = 8,
-            hint = "A chunk that is garbage now may be needed in a second.")
+            hint = "A chunk that is garbage now may be in use again a second later.")
     void chance(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("users");
@@ -314,9 +314,9 @@ final class Collecting {
     @Test
     @Check(
             id = "E4",
-            title = "Pages of at most 100, three passes, and nothing is deleted twice",
+            title = "Pages have at most 100 entries, three passes suffice, and nothing is deleted twice",
             points = 2,
-            hint = "A list has a next page when this one is full.")
+            hint = "If a page is full, read the next one.")
     void calls(FileStorageSolution solution) {
         World world = new World(Office.setup(solution, Schedule.of(1)));
         Cloud cloud = new Cloud(world, Schedule.of(1));
@@ -384,9 +384,9 @@ final class Collecting {
     @Test
     @Check(
             id = "E5",
-            title = "Chunks of versions that were replaced or deleted are garbage, those that another file has are not",
+            title = "Chunks of replaced or deleted versions are garbage, unless another file uses them",
             points = 1,
-            hint = "The journal keeps no chunk, and a tombstone has none.",
+            hint = "Journal entries do not keep chunks alive, and a tombstone has no chunks.",
             keeps = "what garbage is, without races")
     void replaced(FileStorageSolution solution) {
         Cloud cloud = new Cloud(new World(Office.setup(solution, Schedule.of(1))), Schedule.of(1));

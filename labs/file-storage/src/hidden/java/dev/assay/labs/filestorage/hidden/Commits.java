@@ -70,10 +70,11 @@ final class Commits {
     @Test
     @Check(
             id = "C1",
-            title = "What a commit answers: a table of cases",
+            title = "The result of a commit in each case",
             points = 4,
-            hint = "Denied, known, Conflict, UploadExpired, MissingChunks, QuotaExceeded: in this order. A tombstone"
-                    + " counts as a version. Whoever needs no more than before is never over the quota.")
+            hint = "Check in this order: Denied, a known opId, Conflict, UploadExpired, MissingChunks, QuotaExceeded."
+                    + " A tombstone counts as a version. A commit that does not increase the usage never exceeds the"
+                    + " quota.")
     void table(FileStorageSolution solution) {
         Office office = office(solution, Office.setup(solution, Schedule.of(1)), 1_000);
         String text = "0123456789";
@@ -235,7 +236,8 @@ final class Commits {
             title = "Four instances commit to two files at the same time",
             points = 5,
             schedules = 25,
-            hint = "What you read may have changed when you write. Check all of it, in the transaction that writes.")
+            hint = "Anything that you have read may change before you write. Check all of it in the transaction that"
+                    + " writes.")
     void stress(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Office office =
@@ -338,7 +340,8 @@ final class Commits {
             id = "C4",
             title = "Owners, editors, viewers and strangers",
             points = 2,
-            hint = "Viewers read. Whoever is no longer an editor may not even learn that his commit was known.")
+            hint = "Viewers may only read. Check access first: a former editor gets Denied even for an opId that was"
+                    + " committed.")
     void roles(FileStorageSolution solution) {
         Office office = office(solution, Office.setup(solution, Schedule.of(1)), 1_000);
         office.cloud().share("eve", Role.EDITOR).share("vic", Role.VIEWER);
@@ -419,10 +422,11 @@ final class Commits {
     @Test
     @Check(
             id = "C5",
-            title = "Readers go through the journal while others commit: every change once, in order",
+            title = "Readers see every journal entry once and in order, while others commit",
             points = 1,
             schedules = 12,
-            hint = "A number that is given before its commit becomes visible is passed by.",
+            hint = "If you assign a seq outside the commit's transaction, a reader can pass that seq before the entry"
+                    + " becomes visible.",
             keeps = "readers beside writers, where most mistakes of a journal are met first")
     void readers(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -471,9 +475,9 @@ final class Commits {
     @Test
     @Check(
             id = "C6",
-            title = "A commit takes eight calls and one for each chunk, changes one scan",
+            title = "commit makes at most eight calls plus one per chunk, and changes makes one scan",
             points = 2,
-            hint = "What belongs together is written in one round trip. Who listens is told.")
+            hint = "Write all related rows in one round trip. Notify the subscribers after the commit.")
     void calls(FileStorageSolution solution) {
         Office office = office(solution, Office.setup(solution, Schedule.of(1)), 1L << 30);
         office.cloud().share("eve", Role.EDITOR);
@@ -524,9 +528,10 @@ final class Commits {
     @Test
     @Check(
             id = "C7",
-            title = "What makes no sense is refused, and what never works is told",
+            title = "Invalid arguments are rejected, and persistent failures are reported",
             points = 1,
-            hint = "IllegalArgumentException; and after eight tries the port's exception.")
+            hint = "Throw IllegalArgumentException for invalid arguments. Let the port's exception propagate after"
+                    + " eight attempts.")
     void refusals(FileStorageSolution solution) {
         Office office = office(solution, Office.setup(solution, Schedule.of(1)), 1_000);
         office.asks("misuse", service -> {
@@ -579,10 +584,10 @@ final class Commits {
     @Test
     @Check(
             id = "C8",
-            title = "An upload stands still while a collector works, and the other way round",
+            title = "An upload pauses while a collector runs, and vice versa",
             points = 2,
-            hint = "A chunk that is there now may be garbage to somebody. An upload that was open when you looked may"
-                    + " be aborted when you write.")
+            hint = "A chunk that exists now may already be marked as garbage by a collector. An upload that was open"
+                    + " when you checked may be aborted before you write.")
     void collected(FileStorageSolution solution) {
         Collecting.races(
                 Submission.reference(FileStorageSolution.class), solution, Office.setup(solution, Schedule.of(1)));

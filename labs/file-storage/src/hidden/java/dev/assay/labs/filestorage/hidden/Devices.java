@@ -45,10 +45,10 @@ final class Devices {
     @Test
     @Check(
             id = "D1",
-            title = "Users edit one after the other, devices die now and then: no copies, and nothing is lost",
+            title = "Users edit in turn and devices crash: no conflict copies appear, and nothing is lost",
             points = 3,
             schedules = 24,
-            hint = "What if the device dies right after it has written a file, or right after a commit?",
+            hint = "What happens if the device crashes right after it has written a file, or right after a commit?",
             keeps = "the everyday case with deaths, before two devices work at once")
     void sequential(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -124,11 +124,11 @@ final class Devices {
     @Test
     @Check(
             id = "D2",
-            title = "Two or three devices edit the same files, online and offline: all end with the same files, and"
-                    + " nothing is lost",
+            title = "Two or three devices edit the same files, online and offline: they converge, and nothing is lost",
             points = 4,
             schedules = 24,
-            hint = "The user saves while you download. Who replaces a file must say what he thinks is there.",
+            hint = "The user can save while you download. When you replace a file, pass the revision that you expect"
+                    + " it to have.",
             keeps = "the whole of a device against the whole of a service: the parts have to fit together")
     void concurrent(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> together(solution, schedule, new Trouble(schedule, 0, 0)));
@@ -173,10 +173,10 @@ final class Devices {
     @Test
     @Check(
             id = "D3",
-            title = "Devices edit the same files while they die and answers are lost",
+            title = "Devices edit the same files while they crash and responses are lost",
             points = 5,
             schedules = 16,
-            hint = "What you are about to do stands on the disk before you do it; what you have done, after.")
+            hint = "Save each step to disk before you carry it out, and save its result afterwards.")
     void hostile(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> together(solution, schedule, new Trouble(schedule, 10, 10)));
         for (Fault death : List.of(new Fault.CrashBefore(), new Fault.CrashAfter())) {
@@ -192,11 +192,11 @@ final class Devices {
     @Test
     @Check(
             id = "D4",
-            title = "One edits, one reads, devices die and answers are lost: the device does not fight with itself",
+            title = "With one writer, crashes and lost responses do not make a device conflict with itself",
             points = 3,
             schedules = 24,
-            hint = "A commit without an answer may have happened. Repeat it, with the same opId, before you look what"
-                    + " is new.")
+            hint = "A commit that timed out may have taken effect. Repeat it with the same opId before you fetch"
+                    + " remote changes.")
     void alone(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("users");
@@ -238,8 +238,8 @@ final class Devices {
             id = "D5",
             title = "The user saves or deletes at any moment of a download or an upload",
             points = 4,
-            hint = "Between reading a file and replacing it others can write. What was saved while you uploaded is"
-                    + " still to be uploaded.")
+            hint = "The user can write a file between your read and your replace. A save during an upload still has to"
+                    + " be uploaded.")
     void meanwhile(FileStorageSolution solution) {
         new SyncScripts(solution).survivesVanishingCopy();
         for (Scene scene : Scene.values()) {
@@ -313,9 +313,9 @@ final class Devices {
     @Test
     @Check(
             id = "D6",
-            title = "Damaged chunks are fetched again, and chunks that are gone are passed over",
+            title = "Corrupted chunks are downloaded again, and versions with deleted chunks are skipped",
             points = 3,
-            hint = "Compare every chunk with its hash. Gone means that there is a newer version.")
+            hint = "Check every chunk against its hash. If a chunk is gone, a newer version of the file exists.")
     void damaged(FileStorageSolution solution) {
         for (int k = 0; k < 12; k++) {
             int[] reads = new int[1];

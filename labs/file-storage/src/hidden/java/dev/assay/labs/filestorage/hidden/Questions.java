@@ -21,7 +21,7 @@ final class Questions {
     }
 
     @Test
-    @Check(id = "Q1", title = "All bytes of all users", points = 1, hint = "It does not fit into an int.")
+    @Check(id = "Q1", title = "Total storage of all users", points = 1, hint = "The result does not fit in an int.")
     void bytes(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();
         percent("100 million users with 100 files of 1 MB", 1e16, estimates.totalBytes(100_000_000, 100, 1_000_000));
@@ -32,7 +32,7 @@ final class Questions {
     }
 
     @Test
-    @Check(id = "Q2", title = "Edits a second", points = 1, hint = "A day has 86,400 seconds.")
+    @Check(id = "Q2", title = "Edits per second", points = 1, hint = "A day has 86,400 seconds.")
     void writes(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();
         percent("1 million users with 100 edits a day", 1_157.4, estimates.metadataWritesPerSecond(1_000_000, 100));
@@ -64,9 +64,9 @@ final class Questions {
     @Test
     @Check(
             id = "Q4",
-            title = "The chunk that an edit strikes",
+            title = "The length of the chunk that an edit hits",
             points = 1,
-            hint = "Long chunks are struck more often than short ones.")
+            hint = "Long chunks are hit more often than short ones.")
     void struck(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();
         within(
@@ -87,7 +87,7 @@ final class Questions {
     }
 
     @Test
-    @Check(id = "Q5", title = "The index of all chunks", points = 1, hint = "An entry a chunk.")
+    @Check(id = "Q5", title = "The index of all chunks", points = 1, hint = "The index has one entry per chunk.")
     void index(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();
         percent("10 PB in chunks of 8 KiB, 48 bytes an entry", 5.86e13, estimates.chunkIndexBytes(1e16, 8_192, 48));
@@ -102,7 +102,8 @@ final class Questions {
             id = "Q6",
             title = "Two chunks with the same hash",
             points = 1,
-            hint = "n squared by twice the number of hashes; take logarithms before it is too small for a double.")
+            hint = "For n chunks, the probability is n squared divided by twice the number of possible hashes. Work"
+                    + " with logarithms, because it can be too small for a double.")
     void collision(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();
         within(

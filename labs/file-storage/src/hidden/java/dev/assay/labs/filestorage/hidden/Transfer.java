@@ -85,10 +85,10 @@ final class Transfer {
     @Test
     @Check(
             id = "B1",
-            title = "A plan makes the new file, and sends only what the old one does not have",
+            title = "A plan produces the new file and uploads only the chunks that the old file lacks",
             points = 4,
             schedules = 150,
-            hint = "A chunk that has moved is still there. The old file's last chunk may be short.")
+            hint = "A chunk that has moved can still be copied. The old file's last chunk may be short.")
     void minimum(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("files");
@@ -113,10 +113,10 @@ final class Transfer {
     @Test
     @Check(
             id = "B2",
-            title = "10,000 parts, 5 MiB, 5 GiB: every plan keeps to the limits",
+            title = "Every plan respects the limits of 10,000 parts, 5 MiB and 5 GiB",
             points = 3,
-            hint = "60 GiB are 12,288 chunks of 5 MiB: neighbours go together. Where a long run is split, no piece"
-                    + " may become too small.")
+            hint = "60 GiB is 12,288 chunks of 5 MiB, so merge adjacent chunks. When you split a long run, no part may"
+                    + " become too small.")
     void limits(FileStorageSolution solution) {
         int c = 5 << 20;
         List<FileChunk> large = IntStream.range(0, 12_288).mapToObj(i -> new FileChunk("c" + i, c)).toList();
@@ -247,10 +247,10 @@ final class Transfer {
     @Test
     @Check(
             id = "B3",
-            title = "An upload that is interrupted sends only what had not arrived",
+            title = "A resumed upload sends only the chunks that had not arrived",
             points = 3,
-            hint = "Ask what is missing before you send. A call without an answer is tried again, up to three times"
-                    + " in all.")
+            hint = "Ask which chunks are missing before you send any. Retry a call that times out, with up to three"
+                    + " attempts in total.")
     void interrupted(FileStorageSolution solution) {
         Chunker chunker = reference().fixedChunker(4_096);
         byte[] content = Cuts.random(Schedule.of(5).stream("content"), 40_000);
@@ -272,9 +272,10 @@ final class Transfer {
     @Test
     @Check(
             id = "B4",
-            title = "What is stored already is not sent again",
+            title = "Chunks that are already stored are not sent again",
             points = 2,
-            hint = "Chunks are known by what is in them: in another file, or twice in the same one.")
+            hint = "A chunk is identified by its content. It may be stored for another file, or occur twice in the"
+                    + " same file.")
     void once(FileStorageSolution solution) {
         World.Setup setup = World.Setup.quiet(Schedule.of(1), solution.getClass().getPackageName());
         Chunker fixed = reference().fixedChunker(1_000);
@@ -358,10 +359,10 @@ final class Transfer {
     @Test
     @Check(
             id = "B5",
-            title = "Each call is tried three times, and no more",
+            title = "Each call is attempted three times, and no more",
             points = 1,
-            hint = "Two failures are nothing to speak of; after the third the caller is told. That holds for questions"
-                    + " as for chunks.")
+            hint = "Retry after the first two failures, and let the third propagate. This applies to missing() as well"
+                    + " as to putChunk().")
     void patience(FileStorageSolution solution) {
         byte[] content = Cloud.bytes("abcdefgh");
         for (boolean isRefusing : new boolean[] {false, true}) {
@@ -389,9 +390,9 @@ final class Transfer {
     @Test
     @Check(
             id = "B6",
-            title = "Plans and uploads of nothing sensible are refused",
+            title = "Plans and uploads with invalid arguments are rejected",
             points = 1,
-            hint = "IllegalArgumentException.")
+            hint = "Throw IllegalArgumentException.")
     void refusals(FileStorageSolution solution) {
         List<FileChunk> none = List.of();
         Require.refused(

@@ -36,10 +36,11 @@ final class UnknownOutcomes {
     @Test
     @Check(
             id = "C3",
-            title = "A commit is repeated until there is an answer, whatever goes wrong: it happens once",
+            title = "A commit takes effect once, even when it is retried after any fault",
             points = 5,
-            hint = "No answer is not no. Look whether this opId was committed before you try again, and look for it"
-                    + " last: an earlier attempt can come through while you read the rest.")
+            hint = "A commit that timed out may have taken effect. Before you retry, check whether its opId was"
+                    + " committed. Read that row last, because an earlier attempt can take effect while you read the"
+                    + " others.")
     void once(FileStorageSolution solution) {
         List<Fault> faults = new ArrayList<>(Fault.COMMON);
         faults.add(new Fault.LateEffect(1_015));

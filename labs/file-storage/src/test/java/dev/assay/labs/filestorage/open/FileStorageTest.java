@@ -81,7 +81,7 @@ final class FileStorageTest {
     @Check(
             id = "P1",
             title = "Ten bytes in chunks of four",
-            hint = "The last chunk is what is left. No bytes, no chunk.")
+            hint = "The last chunk contains the remaining bytes. Empty data has no chunks.")
     void fixed(FileStorageSolution solution) {
         Require.equal(
                 "cuts",
@@ -95,8 +95,8 @@ final class FileStorageTest {
     @Test
     @Check(
             id = "P2",
-            title = "Content decides where chunks end",
-            hint = "Not before min, not after max; the last chunk may be shorter.")
+            title = "The content determines where chunks end",
+            hint = "A chunk has at least min and at most max bytes. Only the last one may be shorter.")
     void content(FileStorageSolution solution) {
         byte[] data = new byte[400_000];
         long state = 1;
@@ -118,8 +118,8 @@ final class FileStorageTest {
     @Test
     @Check(
             id = "P3",
-            title = "One new chunk between two old ones: three parts",
-            hint = "What is there is copied, at whatever offset it stands.")
+            title = "One new chunk between two old ones gives three parts",
+            hint = "Copy every chunk that the old file has, at whatever offset.")
     void plan(FileStorageSolution solution) {
         int size = 5 << 20;
         List<FileChunk> before = List.of(new FileChunk("a", size), new FileChunk("b", size), new FileChunk("c", 100));
@@ -134,8 +134,8 @@ final class FileStorageTest {
     @Test
     @Check(
             id = "P4",
-            title = "An upload sends what is missing, and tries again",
-            hint = "A call that goes wrong is tried three times in all.")
+            title = "An upload sends the missing chunks and retries failed calls",
+            hint = "Make up to three attempts at each call.")
     void upload(FileStorageSolution solution) {
         Map<String, byte[]> stored = new HashMap<>();
         int[] calls = new int[1];
@@ -173,8 +173,8 @@ final class FileStorageTest {
     @Test
     @Check(
             id = "P5",
-            title = "Two commits, and what the journal says",
-            hint = "Versions count for each file, the journal for the namespace.")
+            title = "Two commits and their journal entries",
+            hint = "Versions are numbered per file, and journal entries per namespace.")
     void commits(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Cloud cloud = cloud(solution, schedule);
@@ -200,8 +200,8 @@ final class FileStorageTest {
     @Test
     @Check(
             id = "P6",
-            title = "Who commits on an old version is told so",
-            hint = "Last writer wins means that the first one loses his work.")
+            title = "A commit based on an old version gets a conflict",
+            hint = "If the last writer simply wins, the first writer's edit is lost.")
     void conflict(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Cloud cloud = cloud(solution, schedule);
@@ -218,9 +218,9 @@ final class FileStorageTest {
     @Test
     @Check(
             id = "P7",
-            title = "What one device saves, the other one shows",
+            title = "A file saved on one device appears on the other",
             schedules = 5,
-            hint = "First pull, then push.")
+            hint = "First fetch the remote changes, and then commit the local ones.")
     void twoDevices(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Cloud cloud = cloud(solution, schedule);
@@ -239,8 +239,11 @@ final class FileStorageTest {
     }
 
     @Test
-    @Check(id = "P8", title = "Two edit the same file while one is offline: a copy is kept", schedules = 5,
-            hint = "The version there keeps the path. What was here gets another name first.")
+    @Check(
+            id = "P8",
+            title = "Two devices edit the same file while one is offline, and a conflict copy is kept",
+            schedules = 5,
+            hint = "The remote version keeps the path. Save the local content under a different name first.")
     void offline(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Cloud cloud = cloud(solution, schedule);
@@ -272,8 +275,8 @@ final class FileStorageTest {
     @Test
     @Check(
             id = "P9",
-            title = "A chunk that nobody needs is collected, one that a file has is not",
-            hint = "Old, unneeded, and as you saw it.")
+            title = "An unused chunk is collected, and a chunk in use is kept",
+            hint = "Delete a chunk only if it is old, is unused, and has not changed since you listed it.")
     void collect(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Cloud cloud = cloud(solution, schedule);
@@ -294,7 +297,7 @@ final class FileStorageTest {
     @Check(
             id = "P10",
             title = "1,000,000 users edit 100 times a day",
-            hint = "The post says 115,000 a second. Divide again.")
+            hint = "The post says 115,000 per second. Check its division.")
     void writes(FileStorageSolution solution) {
         double writes = solution.estimates().metadataWritesPerSecond(1_000_000, 100);
         Require.that("estimate", Math.abs(writes - 1_157.4) < 11.5,
@@ -303,7 +306,7 @@ final class FileStorageTest {
     }
 
     @Test
-    @Check(id = "P11", title = "10,000 parts of 5 MiB", hint = "An exact number.")
+    @Check(id = "P11", title = "10,000 parts of 5 MiB", hint = "The answer must be exact.")
     void parts(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();
         Require.equal(

@@ -116,7 +116,7 @@ final class TransferStress {
             id = "X3",
             title = "Plans for random files under random limits",
             schedules = 200,
-            hint = "A plan keeps to the limits, makes the new file, and copies whatever it can.")
+            hint = "A plan must respect the limits, produce the new file, and copy every chunk that it can.")
     void plans(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("input");

@@ -51,10 +51,10 @@ final class Cancellations {
     @Test
     @Check(
             id = "D5",
-            title = "The guest cancels at any moment of his payment",
+            title = "The guest cancels at any step of the payment",
             points = 4,
-            hint = "The capture may arrive before your void, or after it. What the provider says to the void tells"
-                    + " which. Write a step down only if nobody else has written one since you read the last.")
+            hint = "The capture may reach the provider before or after your void, and the response to the void tells"
+                    + " you which. Record a step only if the payment has not changed since you read it.")
     void cancelMeetsPayment(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             canceledBy(1, schedule, trigger -> opened(solution, schedule, trigger, LOST_CAPTURE), stage ->
@@ -180,10 +180,10 @@ final class Cancellations {
     @Test
     @Check(
             id = "D6",
-            title = "Canceled twice, at a provider that fails every other call: one refund",
+            title = "A repeated cancellation refunds once, although every other provider call fails",
             points = 2,
             schedules = 30,
-            hint = "A refund has one key, whoever asks for it and however often.",
+            hint = "All instances must use the same idempotency key for all attempts at a refund.",
             keeps = "refunds at a provider that fails")
     void refundedOnce(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -268,11 +268,11 @@ final class Cancellations {
     @Test
     @Check(
             id = "D7",
-            title = "Free of charge until a day before check-in, this moment included",
+            title = "Cancellation is free up to and including one day before check-in",
             points = 2,
             schedules = 2,
-            hint = "Too late: the hotel keeps the money, and still takes what it has not captured. If the bank refuses"
-                    + " that, the rooms are free already.")
+            hint = "After the free period the hotel keeps the money, and still captures it if it has not done so yet."
+                    + " If the bank refuses that capture, do not release the rooms a second time.")
     void deadline(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (long after : new long[] {-1_000, 0, 1, 1_000}) {
@@ -365,10 +365,10 @@ final class Cancellations {
     @Test
     @Check(
             id = "D8",
-            title = "A database that fails one call in sixteen, from the hold to the refund",
+            title = "One database call in sixteen fails, from the hold to the refund",
             points = 2,
             schedules = 40,
-            hint = "A commit without an answer has happened, or has not. Both must be right.",
+            hint = "A commit that times out may or may not have taken effect. Your code must be correct in both cases.",
             keeps = "commits without an answer, from the hold to the refund")
     void unreliableStore(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

@@ -21,9 +21,9 @@ final class Capacity {
     @Test
     @Check(
             id = "Q1",
-            title = "Bookings a day and a second",
+            title = "Bookings per day and per second",
             points = 1,
-            hint = "As many guests come as go: rooms taken by nights a stay.")
+            hint = "Arrivals equal departures, so divide the occupied rooms by the nights per stay.")
     void bookings(HotelSolution solution) {
         Estimates estimates = solution.estimates();
         within(700_000 / 3.0, 0.04 * 700_000 / 3, estimates.bookingsPerDay(),
@@ -33,8 +33,11 @@ final class Capacity {
     }
 
     @Test
-    @Check(id = "Q2", title = "Rows of the inventory, and how many change a day", points = 1,
-            hint = "A row a night; a booking changes one for each of its nights.")
+    @Check(
+            id = "Q2",
+            title = "Rows of the inventory, and rows changed per day",
+            points = 1,
+            hint = "There is one row per room type and night. A booking changes one row for each of its nights.")
     void rows(HotelSolution solution) {
         Estimates estimates = solution.estimates();
         within(73_000_000, 730_000, estimates.inventoryRows(),
@@ -44,8 +47,11 @@ final class Capacity {
     }
 
     @Test
-    @Check(id = "Q3", title = "Answers kept ready, and a row that is split", points = 1,
-            hint = "Count stays by their length. Round each shard down.")
+    @Check(
+            id = "Q3",
+            title = "Precomputed availability, and a row that is split over shards",
+            points = 1,
+            hint = "Count the stays of each length. Round the capacity of each shard down.")
     void ready(HotelSolution solution) {
         Estimates estimates = solution.estimates();
         within(21_465, 214.65, estimates.readyStaysPerRoomType(),
@@ -61,7 +67,7 @@ final class Capacity {
             id = "Q4",
             title = "Guests without a room, and rooms without a guest",
             points = 1,
-            hint = "A binomial sum, and Little's law.")
+            hint = "The first question is a binomial sum. The second is Little's law.")
     void chances(HotelSolution solution) {
         Estimates estimates = solution.estimates();
         within(0.13666, 0.01, estimates.probabilityOfAWalk(),

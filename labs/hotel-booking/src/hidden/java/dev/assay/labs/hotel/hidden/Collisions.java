@@ -31,9 +31,9 @@ final class Collisions {
     @Test
     @Check(
             id = "B5",
-            title = "A process dies while it holds rooms",
+            title = "A process crashes during a hold",
             points = 4,
-            hint = "All that a hold writes is written at once, or nothing of it.",
+            hint = "Write all rows of a hold in one transaction.",
             keeps = "a process that dies at every moment of a hold, with clients that ask again and with clients that"
                     + " give up")
     void crash(HotelSolution solution, Schedules schedules) {
@@ -78,9 +78,10 @@ final class Collisions {
     @Test
     @Check(
             id = "B6",
-            title = "One guest gives back the last rooms while another takes them",
+            title = "One guest releases the last rooms while another takes them",
             points = 3,
-            hint = "Who gives back writes the same rows as who takes.",
+            hint = "Releasing rooms writes the same rows as holding them, so it needs the same protection against"
+                    + " races.",
             keeps = "every moment at which a hold and a cancellation can meet; the others meet by chance")
     void lastRooms(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> lastRooms(solution, schedule));
@@ -143,9 +144,9 @@ final class Collisions {
     @Test
     @Check(
             id = "B7",
-            title = "Rooms close for maintenance while guests take them",
+            title = "Rooms are closed for maintenance while guests book them",
             points = 3,
-            hint = "A change of the total must not write back an old number of reserved rooms.")
+            hint = "When you change the total, do not write back a stale number of reserved rooms.")
     void maintenance(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> maintenance(solution, schedule));
     }
@@ -231,10 +232,10 @@ final class Collisions {
     @Test
     @Check(
             id = "B8",
-            title = "Six guests leave and six come, over the same nights",
+            title = "Six guests cancel and six book the same nights",
             points = 2,
             schedules = 30,
-            hint = "Take row locks in one order, or begin again when the database ends your transaction.")
+            hint = "Take row locks in a fixed order, or retry when the database aborts your transaction.")
     void comeAndGo(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("guests");

@@ -36,9 +36,9 @@ final class Counting {
     @Test
     @Check(
             id = "A1",
-            title = "How many rooms may be sold, and which nights a stay has",
+            title = "The capacity of a night, and the nights of a stay",
             points = 5,
-            hint = "Whole numbers, rounded down. A stay ends on the morning of its check-out.")
+            hint = "Use integer arithmetic, and round down. A stay ends on the morning of the check-out date.")
     void capacityAndNights(HotelSolution solution) {
         Stays stays = solution.stays();
         for (int overbookBp : BASIS_POINTS) {
@@ -125,7 +125,8 @@ final class Counting {
             title = "Rooms left, price and guests without a room",
             points = 4,
             schedules = 100,
-            hint = "A stay can be sold as often as its fullest night allows, whatever the sum says.")
+            hint = "The night with the fewest rooms left limits how often a stay can be sold. Do not add up the"
+                    + " nights.")
     void staysAsAWhole(HotelSolution solution, Schedules schedules) {
         Stays stays = solution.stays();
         List<NightRow> three = List.of(new NightRow(10, 3, 100), new NightRow(5, 0, 300), new NightRow(20, 12, 200));
@@ -206,10 +207,10 @@ final class Counting {
     @Test
     @Check(
             id = "A3",
-            title = "The daily job: complete, careful, twice at a time, and again after a crash",
+            title = "The daily job: alone, on two instances at once, and after a crash",
             points = 5,
             schedules = 16,
-            hint = "Insert what is missing, touch nothing else, and count what you have inserted yourself.")
+            hint = "Insert the missing nights and change nothing else. Count only the rows that this call inserted.")
     void roll(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("window");

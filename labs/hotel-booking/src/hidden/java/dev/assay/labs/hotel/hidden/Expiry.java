@@ -41,12 +41,11 @@ final class Expiry {
     @Test
     @Check(
             id = "C1",
-            title = "What nobody pays for is free again ten seconds after its end, and looking for it costs next to"
-                    + " nothing",
+            title = "Unpaid holds are released within ten seconds of expiry, and an idle tick is cheap",
             points = 4,
             schedules = 30,
-            hint = "Keep a table in the order of time, of holds that end and of payments to go on with. Look at its"
-                    + " beginning, and take out what is done.")
+            hint = "Keep a table of expiring holds and unfinished payments, sorted by due time. Read only its first"
+                    + " rows, and delete the entries that are done.")
     void sweeper(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("guests");
@@ -161,10 +160,11 @@ final class Expiry {
     @Test
     @Check(
             id = "C2",
-            title = "Guests who pay two seconds before the end, or two after it, at a provider that is slow",
+            title = "Guests pay two seconds before or after expiry, and the provider is slow",
             points = 4,
             schedules = 40,
-            hint = "As long as the row says that it is a hold, it can expire. Change that before you ask for money.",
+            hint = "A reservation can expire for as long as its status is PENDING_HOLD. Change the status before you"
+                    + " call the provider.",
             keeps = "the end of a hold together with a provider that takes its time")
     void closeCall(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

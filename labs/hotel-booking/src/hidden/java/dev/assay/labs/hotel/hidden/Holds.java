@@ -34,7 +34,8 @@ final class Holds {
             title = "More guests than rooms: the night is sold exactly to its capacity",
             points = 6,
             schedules = 40,
-            hint = "A lost race is no reason to say sold out, and the look and the write must be one.")
+            hint = "Losing a race does not mean that the night is sold out, so retry. Checking a night and writing it"
+                    + " must be atomic.")
     void rush(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("guests");
@@ -99,7 +100,7 @@ final class Holds {
             title = "Groups of up to four rooms",
             points = 3,
             schedules = 40,
-            hint = "There must be as many rooms as are asked for, on every night.",
+            hint = "Every night must have as many free rooms as the request asks for.",
             keeps = "groups of several rooms who rush for few")
     void groups(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -149,11 +150,11 @@ final class Holds {
     @Test
     @Check(
             id = "B4",
-            title = "Every request twice, and a database that fails one call in twenty",
+            title = "Every request is sent twice, and one database call in twenty fails",
             points = 4,
             schedules = 50,
-            hint = "The reservation's id is the key: the same request again finds what it did before. With any other"
-                    + " field different it is another request.")
+            hint = "The reservation id is the idempotency key: a repeated request must find the result of the first."
+                    + " If any other field differs, it is a different request.")
     void twice(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("guests");

@@ -34,10 +34,10 @@ final class LatePayments {
     @Test
     @Check(
             id = "C3",
-            title = "The sweeper comes by at every moment of a payment, long after the hold's end",
+            title = "The sweeper runs at every step of a payment, long after the hold would have expired",
             points = 5,
-            hint = "Whether it is still a hold is decided when the row is changed, not when it was read. So is whether"
-                    + " a payment still stands where you left it: another instance may have gone on with it.",
+            hint = "Check that the reservation is still a hold in the transaction that changes it. Check the state of"
+                    + " a payment in the same way, because another instance may have continued it.",
             keeps = "every moment at which a payment and the sweeper can meet; the others meet by chance")
     void sweeperMeetsPayment(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -127,11 +127,11 @@ final class LatePayments {
     @Test
     @Check(
             id = "C4",
-            title = "Nobody swept, and the guest pays too late",
+            title = "A guest pays too late, before the sweeper has run",
             points = 3,
             schedules = 4,
-            hint = "The end of a hold counts, not whether somebody has swept it. Whoever finds one that has ended can"
-                    + " let it expire at once, with its rooms.")
+            hint = "A hold ends at expiresAt, whether or not it has been swept. A request that finds such a hold can"
+                    + " expire it immediately and release its rooms.")
     void tooLate(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (long late : new long[] {-1, 0, 1, 10_000}) {

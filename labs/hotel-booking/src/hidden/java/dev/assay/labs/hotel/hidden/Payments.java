@@ -57,11 +57,11 @@ final class Payments {
     @Test
     @Check(
             id = "D1",
-            title = "A provider that loses requests, loses answers and is late",
+            title = "The provider loses requests, loses responses and acts late",
             points = 5,
             schedules = 60,
-            hint = "No answer is no refusal: what you have asked for can still happen minutes later. Ask again with the"
-                    + " same key until you know.")
+            hint = "A timeout does not mean that the payment was declined: the request can still take effect minutes"
+                    + " later. Retry with the same key until you know the outcome.")
     void unreliable(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             if (schedule.stream("late").chance(200)) {

@@ -38,10 +38,10 @@ final class Recoveries {
     @Test
     @Check(
             id = "D2",
-            title = "A process dies at any moment of a payment, or of a refund",
+            title = "A process crashes at any step of a payment or a refund",
             points = 5,
-            hint = "Write down first what you are about to do, and when somebody else has to go on. tick() goes on from"
-                    + " there. After a day the provider has forgotten your keys: look first what it knows.")
+            hint = "Before each step, record the step and the time at which tick() should take over. The provider"
+                    + " forgets a key after a day, so call find first if the payment is that old.")
     void crash(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (String card : List.of("visa", CardBank.DECLINED, CardBank.REFUSED)) {
@@ -200,9 +200,10 @@ final class Recoveries {
     @Test
     @Check(
             id = "D3",
-            title = "Whoever goes on where another died can die too",
+            title = "The instance that recovers a payment crashes too",
             points = 3,
-            hint = "A recovery needs what a payment needs: something in the store that says that it is not done.",
+            hint = "Recovery can be interrupted just like the payment. Until it has finished, keep a row in the store"
+                    + " that marks the payment as unfinished.",
             keeps = "a second crash at every moment of a recovery")
     void secondCrash(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

@@ -133,8 +133,9 @@ final class Searching {
             title = "Offers, and hotels with rooms",
             points = 4,
             schedules = 40,
-            hint = "The fullest night decides. If one night is not on sale there is no offer; if one night has no rooms"
-                    + " there is an offer with none left. All nights and rooms of a stay are of one room type.")
+            hint = "The night with the fewest rooms left determines the offer. If a night is not on sale, there is no"
+                    + " offer. If a night is sold out, there is an offer with 0 rooms left. All nights and rooms of a"
+                    + " stay must be of one room type.")
     void offers(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("changes");
@@ -181,10 +182,10 @@ final class Searching {
     @Test
     @Check(
             id = "E2",
-            title = "A stream that repeats itself, changes its order and begins anew",
+            title = "The stream of changes has duplicates, is reordered and restarts",
             points = 4,
             schedules = 40,
-            hint = "The version says what is newer, not the order of arrival.")
+            hint = "Use the version to decide which change is newer, not the order of arrival.")
     void disorder(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("changes");
@@ -227,10 +228,10 @@ final class Searching {
     @Test
     @Check(
             id = "E3",
-            title = "A view of a house that sells, two seconds behind",
+            title = "The view follows a live inventory with a delay of two seconds",
             points = 2,
             schedules = 12,
-            hint = "It shows what the inventory shows, a little later.",
+            hint = "Once it has received all changes, the view must agree with the inventory.",
             keeps = "the view together with a service and a stream that lags: what the other tests show apart")
     void live(HotelSolution solution, Schedules schedules) {
         HotelSolution reference = Submission.reference(HotelSolution.class);
@@ -297,9 +298,9 @@ final class Searching {
     @Test
     @Check(
             id = "E4",
-            title = "An offer costs the same whether there is one hotel or forty",
+            title = "An offer costs the same with one hotel as with forty",
             points = 2,
-            hint = "Keep the nights so that one is found by its hotel, room type and date, without a look at others.")
+            hint = "Index the nights by hotel, room type and date, so that a lookup does not scan other nights.")
     void costs(HotelSolution solution) {
         SearchView small = view(solution, 0);
         SearchView large = view(solution, 0);

@@ -43,8 +43,8 @@ final class SingleHolds {
             title = "Holds one at a time: nights, price, expiry, and invalid requests",
             points = 3,
             schedules = 12,
-            hint = "Every night of the stay and not the day of check-out. The first night without enough rooms is"
-                    + " named. A request that cannot be right is rejected before anything is read.")
+            hint = "Reserve every night of the stay, but not the check-out date. SoldOut names the first night without"
+                    + " enough rooms. Reject an invalid request before you read from the store.")
     void alone(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("stay");

@@ -50,15 +50,20 @@ final class HotelBookingTest {
     }
 
     @Test
-    @Check(id = "P1", title = "10 % more than 15 rooms are 16", hint = "Round down, in whole numbers.")
+    @Check(
+            id = "P1",
+            title = "15 rooms with 10 % overbooking give a capacity of 16",
+            hint = "Use integer arithmetic, and round down.")
     void capacity(HotelSolution solution) {
         Require.equal("capacity", "capacity(15, 1000)", 16, solution.stays().capacity(15, 1_000));
         Require.equal("capacity", "capacity(10, 0)", 10, solution.stays().capacity(10, 0));
     }
 
     @Test
-    @Check(id = "P2", title = "Two nights from the 27th of February 2026",
-            hint = "The night of the check-out date is not slept in the hotel.")
+    @Check(
+            id = "P2",
+            title = "The nights of a two-night stay from 27 February 2026",
+            hint = "The night of the check-out date is not part of the stay.")
     void nights(HotelSolution solution) {
         LocalDate checkIn = LocalDate.of(2026, 2, 27);
         Require.equal(
@@ -69,7 +74,10 @@ final class HotelBookingTest {
     }
 
     @Test
-    @Check(id = "P3", title = "7, 5 and 8 rooms left: five stays", hint = "The fullest night decides.")
+    @Check(
+            id = "P3",
+            title = "With 7, 5 and 8 rooms left, a stay can be sold five times",
+            hint = "The night with the fewest rooms left determines the result.")
     void roomsLeft(HotelSolution solution) {
         Stays stays = solution.stays();
         List<NightRow> nights =
@@ -80,7 +88,10 @@ final class HotelBookingTest {
     }
 
     @Test
-    @Check(id = "P4", title = "The daily job makes what is missing", hint = "What is there stays as it is.")
+    @Check(
+            id = "P4",
+            title = "The daily job creates the missing nights",
+            hint = "Do not change nights that already exist.")
     void roll(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Hotel hotel = hotel(solution, schedule, setup(solution, schedule), 3).open();
@@ -94,7 +105,10 @@ final class HotelBookingTest {
     }
 
     @Test
-    @Check(id = "P5", title = "A hold of three nights", hint = "All nights, and not the one of the check-out date.")
+    @Check(
+            id = "P5",
+            title = "A hold of three nights",
+            hint = "Reserve every night of the stay, but not the night of the check-out date.")
     void oneHold(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Hotel hotel = hotel(solution, schedule, setup(solution, schedule), 3).open();
@@ -120,7 +134,7 @@ final class HotelBookingTest {
             id = "P6",
             title = "Five guests want three rooms at the same time",
             schedules = 20,
-            hint = "Two who read the same row must not both write it. Who loses tries again.")
+            hint = "If two requests read the same version of a row, only one may write it. The other must retry.")
     void fiveGuests(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Hotel hotel = hotel(solution, schedule, setup(solution, schedule), 3).open();
@@ -135,7 +149,10 @@ final class HotelBookingTest {
     }
 
     @Test
-    @Check(id = "P7", title = "A hold that nobody pays for ends", hint = "tick() looks for what is due.")
+    @Check(
+            id = "P7",
+            title = "An unpaid hold expires",
+            hint = "tick() must find the holds that are due and expire them.")
     void expiry(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Hotel hotel = hotel(solution, schedule, setup(solution, schedule), 3).open();
@@ -151,8 +168,10 @@ final class HotelBookingTest {
     }
 
     @Test
-    @Check(id = "P8", title = "One guest pays, another one's card is declined",
-            hint = "Authorize, confirm, capture. A declined card frees the rooms.")
+    @Check(
+            id = "P8",
+            title = "One guest pays, and another guest's card is declined",
+            hint = "Authorize, then confirm, then capture. If the card is declined, release the rooms.")
     void payment(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Hotel hotel = hotel(solution, schedule, setup(solution, schedule), 3).open();
@@ -181,8 +200,8 @@ final class HotelBookingTest {
     @Test
     @Check(
             id = "P9",
-            title = "A process dies while it takes a payment",
-            hint = "Write down what you are about to do before you do it. tick() goes on where somebody died.")
+            title = "A process crashes during a payment",
+            hint = "Record each step before you carry it out, so that tick() can resume the payment after a crash.")
     void crash(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int k = 0; k < 8; k++) {
@@ -217,7 +236,10 @@ final class HotelBookingTest {
     }
 
     @Test
-    @Check(id = "P10", title = "Six changes and an offer", hint = "The largest version counts, not the last to come.")
+    @Check(
+            id = "P10",
+            title = "An offer after six changes",
+            hint = "Keep the change with the highest version, not the one that arrived last.")
     void search(HotelSolution solution) {
         SearchView view = solution.search(0, solution.stays());
         view.apply(new NightChanged(1, 1, FIRST, 10, 0, 10_000, 1));

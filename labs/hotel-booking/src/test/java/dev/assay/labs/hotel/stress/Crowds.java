@@ -57,8 +57,8 @@ final class Crowds {
             id = "X7",
             title = "Guests while the store and the provider fail and processes pause or crash",
             schedules = 14,
-            hint = "A call without an answer may still take effect. Store what is left to do before you"
-                    + " call, so that tick() can finish it.")
+            hint = "A call that times out may still take effect. Before you call, store what remains to be done, so"
+                    + " that tick() can finish it.")
     void faults(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("faults");

@@ -226,7 +226,7 @@ final class OneAtATime {
     @Check(
             id = "X5",
             title = "Many room types and many reservations",
-            hint = "A scan returns one page. Read every page of what is due, and nothing that is not.")
+            hint = "A scan returns only one page. Read every page of the entries that are due, and no other entries.")
     void many(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("sizes");

@@ -22,31 +22,42 @@ final class Capacity {
     }
 
     @Test
-    @Check(id = "Q1", title = "Users and events a second", points = 1, hint = "A day has 86,400 seconds.")
+    @Check(id = "Q1", title = "Users and events per second", points = 1, hint = "A day has 86,400 seconds.")
     void load(LeaderboardSolution solution) {
         near("usersPerSecond()", 5_000_000 / 86_400.0, 15, solution.estimates().usersPerSecond());
         near("peakEventsPerSecond()", 5_000_000 / 86_400.0 * 10 * 5, 15, solution.estimates().peakEventsPerSecond());
     }
 
     @Test
-    @Check(id = "Q2", title = "Memory on paper and memory measured", points = 1,
-            hint = "A skip list has pointers, a hash table too.")
+    @Check(
+            id = "Q2",
+            title = "Estimated and measured memory",
+            points = 1,
+            hint = "Besides the data, a sorted set stores the pointers of a skip list and a hash table.")
     void memory(LeaderboardSolution solution) {
         near("rawMegabytes()", 650, 2, solution.estimates().rawMegabytes());
         near("measuredMegabytes()", 2_995, 3, solution.estimates().measuredMegabytes());
     }
 
     @Test
-    @Check(id = "Q3", title = "Bits and levels", points = 1,
-            hint = "53 bits less those of a month. The logarithm is to base 4.")
+    @Check(
+            id = "Q3",
+            title = "Bits and levels",
+            points = 1,
+            hint = "Subtract the bits for the milliseconds of a month from 53. For the levels, take the logarithm to"
+                    + " base 4.")
     void bits(LeaderboardSolution solution) {
         near("largestPackedScore()", 2_097_151, 0, solution.estimates().largestPackedScore());
         near("skipListLevels()", 9.97, 6, solution.estimates().skipListLevels());
     }
 
     @Test
-    @Check(id = "Q4", title = "Messages and calls", points = 1,
-            hint = "Who could be better than you? And who does not need to be asked your total again?")
+    @Check(
+            id = "Q4",
+            title = "Messages and calls",
+            points = 1,
+            hint = "Which servers could have a user with a higher total? You already know the total, so you need no"
+                    + " call to fetch it.")
     void fanOut(LeaderboardSolution solution) {
         near("messagesPerSecond()", 200_000, 0, solution.estimates().messagesPerSecond());
         double servers = solution.estimates().serversAskedForRank();

@@ -65,11 +65,11 @@ final class Counting {
     @Test
     @Check(
             id = "C1",
-            title = "Two instances count what comes, in batches, and both boards are right and fresh",
+            title = "Two instances count events in batches, and both boards are correct and up to date",
             points = 4,
             schedules = 12,
-            hint = "An event that another instance has stored already is still missing in your memory. And a"
-                    + " transaction an event is slow.")
+            hint = "An event that another instance has stored must still be added to your in-memory board. Also, one"
+                    + " transaction per event is too slow.")
     void steady(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("traffic");
@@ -127,11 +127,11 @@ final class Counting {
     @Test
     @Check(
             id = "C2",
-            title = "Events that come twice count once; five wins in one millisecond are five",
+            title = "Duplicates count once, but five wins in one millisecond count as five",
             points = 5,
             schedules = 30,
-            hint = "The id of an event is what tells copies from new ones: not its user, its time or its points."
-                    + " Memory must not count what the store refuses.")
+            hint = "Detect duplicates by event id, not by user, time or points. Do not count in memory a duplicate"
+                    + " that the store has rejected.")
     void copies(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("traffic");
@@ -163,10 +163,10 @@ final class Counting {
     @Test
     @Check(
             id = "C3",
-            title = "A process that dies at any moment loses nothing and counts nothing twice",
+            title = "A crash at any moment loses no event and counts none twice",
             points = 5,
             schedules = 1,
-            hint = "How far you have read is saved together with what you have counted: in one transaction.",
+            hint = "Save the log position and the counted events in the same transaction.",
             keeps = "the sweep over the moments at which counting can die; D5's is about publishing, and can see less"
                     + " of it")
     void crashes(LeaderboardSolution solution, Schedules schedules) {
@@ -217,11 +217,11 @@ final class Counting {
     @Test
     @Check(
             id = "C4",
-            title = "A store that fails, or does not say whether it has committed, makes no board wrong",
+            title = "Boards stay correct when store calls fail or time out",
             points = 5,
             schedules = 16,
-            hint = "When a commit gives no answer you know nothing: neither that the rows are there nor that they are"
-                    + " not. Look, or do it again.")
+            hint = "A commit that times out may or may not have stored the rows. Check what is stored, or retry in a"
+                    + " way that is idempotent.")
     void storeFails(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("traffic");
@@ -255,10 +255,10 @@ final class Counting {
     @Test
     @Check(
             id = "C5",
-            title = "An event of January that comes in February counts for January",
+            title = "A January event that arrives in February counts for January",
             points = 3,
             schedules = 10,
-            hint = "The month is that of createdAt in UTC, not that of the moment at which you read the event.")
+            hint = "Take the month from createdAt in UTC, not from the time at which you read the event.")
     void months(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("traffic");
@@ -301,10 +301,10 @@ final class Counting {
     @Test
     @Check(
             id = "C6",
-            title = "Events that are not valid are skipped, and stop nobody",
+            title = "Invalid events are skipped and do not block later ones",
             points = 2,
             schedules = 6,
-            hint = "An entry that you cannot count must be passed, or the partition stands still behind it.")
+            hint = "Advance the position past an invalid entry. Otherwise the partition is stuck at that entry.")
     void invalid(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("traffic");
@@ -338,12 +338,11 @@ final class Counting {
     @Test
     @Check(
             id = "C7",
-            title = "After a crash the board is built anew: page by page, through failures, and while others go on"
-                    + " counting",
+            title = "After a crash the board is rebuilt page by page, despite failures and concurrent writes",
             points = 2,
             schedules = 2,
-            hint = "A start that has failed half-way begins from nothing. And read where to go on before you read"
-                    + " what is there.")
+            hint = "If start() fails halfway, discard the partial board before you retry. Read the log positions"
+                    + " before you read the rows.")
     void rebuild(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("traffic");
@@ -413,10 +412,10 @@ final class Counting {
     @Test
     @Check(
             id = "C8",
-            title = "Friends and neighbours, and arguments that are refused",
+            title = "Friends, neighbours and invalid arguments",
             points = 2,
             schedules = 10,
-            hint = "Friends are ranked among themselves. A neighbourhood is cut at the ends.")
+            hint = "Rank friends only against each other. Truncate the list of neighbours at either end of the board.")
     void friendsAndNeighbours(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("traffic");

@@ -75,10 +75,10 @@ final class Packing {
     @Test
     @Check(
             id = "B1",
-            title = "The larger double is the higher score, or the same score reached earlier",
+            title = "A larger double means a higher score, or the same score reached earlier",
             points = 4,
             schedules = 100,
-            hint = "The score in the upper bits, and the ticks that were left of the period in the lower ones.")
+            hint = "Put the score in the upper bits, and the ticks that remain in the period in the lower bits.")
     void order(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("pairs");
@@ -111,11 +111,11 @@ final class Packing {
     @Test
     @Check(
             id = "B2",
-            title = "Limits, round trips, the neighbours of 2^53, and what is refused",
+            title = "Limits, round trips, values near 2^53, and invalid arguments",
             points = 4,
             schedules = 60,
-            hint = "All whole numbers up to 2^53 are doubles. A month in milliseconds takes 32 bits of 53, a time"
-                    + " since 1970 takes 41.")
+            hint = "A double represents every integer up to 2^53 exactly. The milliseconds of a month take 32 of those"
+                    + " 53 bits, and milliseconds since 1970 take 41.")
     void limits(LeaderboardSolution solution, Schedules schedules) {
         limit(solution, new Period(JANUARY, JANUARY + 31 * DAY, 1), 2_097_151, "31 days at 1 ms");
         limit(solution, new Period(JANUARY, JANUARY + 31 * DAY, SECOND), (1L << 31) - 1, "31 days at 1 s");

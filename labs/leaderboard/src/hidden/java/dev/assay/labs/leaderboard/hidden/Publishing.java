@@ -60,10 +60,10 @@ final class Publishing {
     @Test
     @Check(
             id = "D1",
-            title = "Under load: never too often, never the same twice, and often enough",
+            title = "Under load, pushes are throttled, are never repeated, and keep up with the board",
             points = 4,
             schedules = 5,
-            hint = "The throttle counts from push to push, and what has not changed is not pushed.")
+            hint = "Measure the throttle from one push to the next, and do not push an unchanged board.")
     void load(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("traffic");
@@ -104,11 +104,11 @@ final class Publishing {
     @Test
     @Check(
             id = "D2",
-            title = "The last change is pushed, also if it comes right after a push, or a push fails",
+            title = "The last change is pushed, even if it directly follows a push or a push fails",
             points = 4,
             schedules = 40,
-            hint = "Who ignores a change because the last push was less than 500 ms ago has to come back to it:"
-                    + " nobody else will.")
+            hint = "If you skip a change because the last push was less than 500 ms ago, you must push it later. No"
+                    + " further event may come to trigger that push.")
     void trailingEdge(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("traffic");
@@ -156,11 +156,11 @@ final class Publishing {
     @Test
     @Check(
             id = "D3",
-            title = "A change of a score without one of the order is a change, and so is a nickname's",
+            title = "A new score or nickname is pushed even if the order is unchanged",
             points = 3,
             schedules = 12,
-            hint = "Compare all that a client sees. Nicknames change without any event: look again when they have"
-                    + " become old.")
+            hint = "Compare everything that a client sees. Nicknames change without an event, so reload them when"
+                    + " their time to live has passed.")
     void whatIsAChange(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("traffic");
@@ -227,10 +227,11 @@ final class Publishing {
     @Test
     @Check(
             id = "D4",
-            title = "When the month is over, the new board is pushed, empty as it is",
+            title = "When the month ends, the new board is pushed although it is empty",
             points = 1,
             schedules = 4,
-            hint = "The period is the clock's month. A board of another period is another board, whatever is on it.")
+            hint = "The period is the current month by the clock. A new period counts as a change, even if the rows"
+                    + " are the same.")
     void newMonth(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             long february = 1_769_904_000_000L;
@@ -272,9 +273,9 @@ final class Publishing {
     @Test
     @Check(
             id = "D5",
-            title = "A publisher that dies at any moment pushes when it is back, and versions go on",
+            title = "After a crash at any moment, the publisher pushes again and versions keep increasing",
             points = 4,
-            hint = "A version must be safe before it is used. And what was saved has not been pushed yet.")
+            hint = "Store a version durably before you use it. A snapshot that was saved may not have been pushed.")
     void crashes(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             List<PortCall> calls = crashing(solution, schedule, Faults.none(), 0, "Without a crash");

@@ -35,9 +35,10 @@ final class RankedSets {
     @Test
     @Check(
             id = "A1",
-            title = "Ties, updates up and down, removals, negative scores, and coming back",
+            title = "Ties, score changes in both directions, removals, negative scores and reinsertion",
             points = 4,
-            hint = "A rank is 1 + how many have a strictly higher score. After three who share rank 2 comes rank 5.",
+            hint = "A rank is 1 + the number of members with a strictly higher score. If three members share rank 2,"
+                    + " the next rank is 5.",
             keeps = "the example that everybody can follow by hand")
     void byHand(LeaderboardSolution solution) {
         RankedSet set = solution.rankedSet();
@@ -101,11 +102,11 @@ final class RankedSets {
     @Test
     @Check(
             id = "A2",
-            title = "Whatever happens, every answer is that of a sorted list",
+            title = "Any sequence of operations gives the same results as a sorted list",
             points = 8,
             schedules = 50,
-            hint = "A node that is inserted or removed changes the spans of all levels that pass over it, also where"
-                    + " it is not itself.")
+            hint = "Inserting or removing a node changes the span of every link that passes over it, including links"
+                    + " above the node's own height.")
     void likeASortedList(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("operations");
@@ -208,8 +209,8 @@ final class RankedSets {
             id = "A3",
             title = "The cost of every operation grows like log n",
             points = 6,
-            hint = "A tree or a skip list whose links know how many members they pass over finds a rank on its way"
-                    + " down.")
+            hint = "Store in each link of your tree or skip list the number of members that it passes over. One"
+                    + " descent then gives the rank.")
     void logarithmic(LeaderboardSolution solution) {
         Costs few = Costs.of(loaded(solution, FEW), FEW, 10 * FEW);
         for (int n : new int[] {SOME, MANY}) { // what is much too slow is found out before it becomes long
@@ -229,9 +230,10 @@ final class RankedSets {
     @Test
     @Check(
             id = "A4",
-            title = "The cost stays so with equal scores, with updates, and in whatever order members come",
+            title = "The cost stays logarithmic with equal scores, with updates and in any insertion order",
             points = 5,
-            hint = "Many who have the same score must be passed in one step. What a member had before must be gone.")
+            hint = "Do not iterate over members with equal scores. When a score changes, remove the member's old"
+                    + " entry.")
     void equalScores(LeaderboardSolution solution) {
         Costs.of(tied(solution, SOME), SOME, 1).requireGrowth(Costs.of(tied(solution, FEW), FEW, 1), SOME / FEW,
                 " and all scores equal");
@@ -299,10 +301,11 @@ final class RankedSets {
     @Test
     @Check(
             id = "A5",
-            title = "Ranges and neighbours at the ends; arguments that are refused",
+            title = "Ranges and neighbours at the ends of the set, and invalid arguments",
             points = 5,
             schedules = 40,
-            hint = "At the ends the window is cut, not moved. Check arguments before you change anything.")
+            hint = "At either end of the set, truncate the window instead of shifting it. Check arguments before you"
+                    + " change anything.")
     void endsAndArguments(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("set");

@@ -118,11 +118,11 @@ final class Shards {
     @Test
     @Check(
             id = "E1",
-            title = "Bands: content, top, ranks and calls, while others read",
+            title = "Bands: contents, top k, ranks and call counts, with concurrent readers",
             points = 4,
             schedules = 40,
-            hint = "Between the two calls of a move a user is in two bands. A band holds its own lower bound. Ask no"
-                    + " band more than you need.")
+            hint = "Between the two calls of a move, a user is in two bands. A band includes its lower bound. Query"
+                    + " only the bands that you need.")
     void bands(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> moves(solution, schedule, false));
     }
@@ -130,10 +130,10 @@ final class Shards {
     @Test
     @Check(
             id = "E2",
-            title = "Hash: content, top, ranks and calls, while others read",
+            title = "Hash: contents, top k, ranks and call counts, with concurrent readers",
             points = 4,
             schedules = 40,
-            hint = "The best k of all can all be on one shard. A rank needs every shard.",
+            hint = "The overall top k can all be on one shard. A rank query needs every shard.",
             keeps = "a board by the book; the tests after it show the same mistakes later, among faults")
     void hashed(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> moves(solution, schedule, true));
@@ -142,11 +142,11 @@ final class Shards {
     @Test
     @Check(
             id = "E3",
-            title = "Calls that fail, or give no answer, are repeated until totals are exact",
+            title = "Totals stay exact when failed or timed-out calls are retried",
             points = 3,
             schedules = 40,
-            hint = "You do not know whether the call that gave no answer has had its effect. Which command can be"
-                    + " repeated, and which not?")
+            hint = "A call that timed out may have taken effect. Which sorted-set command is safe to repeat, and which"
+                    + " is not?")
     void repeated(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (boolean isHashed : new boolean[] {false, true}) {
@@ -209,10 +209,10 @@ final class Shards {
     @Test
     @Check(
             id = "E4",
-            title = "Whoever moves a user may die between two calls: the user is never gone",
+            title = "A crash between the two calls of a move does not lose the user",
             points = 4,
             schedules = 6,
-            hint = "First into the new place, then out of the old one.")
+            hint = "Add the user to the new shard before you remove the user from the old one.")
     void crashes(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (boolean isHashed : new boolean[] {false, true}) {
@@ -265,7 +265,11 @@ final class Shards {
     }
 
     @Test
-    @Check(id = "E5", title = "Arguments that are refused", points = 1, hint = "Before any call is made.")
+    @Check(
+            id = "E5",
+            title = "Invalid arguments are rejected",
+            points = 1,
+            hint = "Check the arguments before you call any shard.")
     void arguments(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (boolean isHashed : new boolean[] {false, true}) {

@@ -58,7 +58,10 @@ final class LeaderboardTest {
     }
 
     @Test
-    @Check(id = "P1", title = "Ranked set: three who share a rank", hint = "1, 2, 2, 2, 5.")
+    @Check(
+            id = "P1",
+            title = "Ranked set: three members share a rank",
+            hint = "Equal scores share a rank, and the following ranks are skipped: 1, 2, 2, 2, 5.")
     void ties(LeaderboardSolution solution) {
         RankedSet set = solution.rankedSet();
         set.set("ann", 30);
@@ -77,7 +80,9 @@ final class LeaderboardTest {
     }
 
     @Test
-    @Check(id = "P2", title = "Ranked set: 500 operations like a sorted list",
+    @Check(
+            id = "P2",
+            title = "Ranked set: 500 operations give the same results as a sorted list",
             hint = "Print the set after the first operation that differs.")
     void likeASortedList(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -116,8 +121,10 @@ final class LeaderboardTest {
     }
 
     @Test
-    @Check(id = "P3", title = "Packing: seven points at noon are more than seven at one",
-            hint = "Keep the ticks that are left of the period.")
+    @Check(
+            id = "P3",
+            title = "Packing: seven points at noon beat seven points at one o'clock",
+            hint = "Store the number of ticks that remain until the end of the period.")
     void packing(LeaderboardSolution solution) {
         long hour = 3_600_000;
         long day = 1_767_225_600_000L; // 2026-01-01T00:00Z
@@ -134,8 +141,11 @@ final class LeaderboardTest {
     }
 
     @Test
-    @Check(id = "P4", title = "Counting: 50 events, one of them twice, and a crash",
-            hint = "A copy has the same id. After the crash all is read again.")
+    @Check(
+            id = "P4",
+            title = "Counting: 50 events, one duplicate, and a crash",
+            hint = "A duplicate has the same event id. Events that you read again after the crash must not count twice"
+                    + " either.")
     void counting(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Arena arena = arena(solution, schedule);
@@ -157,8 +167,10 @@ final class LeaderboardTest {
     }
 
     @Test
-    @Check(id = "P5", title = "Counting: two instances have the same board",
-            hint = "What the other one has stored is new to your memory.")
+    @Check(
+            id = "P5",
+            title = "Counting: two instances have the same board",
+            hint = "An event that the other instance has stored must still be added to your in-memory board.")
     void twoInstances(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Arena arena = arena(solution, schedule);
@@ -175,7 +187,10 @@ final class LeaderboardTest {
     }
 
     @Test
-    @Check(id = "P6", title = "Publishing: a burst of 200 events", hint = "Few pushes, and the last one is true.")
+    @Check(
+            id = "P6",
+            title = "Publishing: a burst of 200 events",
+            hint = "Throttle the pushes, but make sure that the last push shows the final board.")
     void burst(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Arena arena = arena(solution, schedule);
@@ -201,7 +216,7 @@ final class LeaderboardTest {
     }
 
     @Test
-    @Check(id = "P7", title = "Bands: four users on two shards", hint = "A band holds its own lower bound.")
+    @Check(id = "P7", title = "Bands: four users on two shards", hint = "A band includes its lower bound.")
     void bands(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             World world = world(solution, schedule);
@@ -214,7 +229,7 @@ final class LeaderboardTest {
     }
 
     @Test
-    @Check(id = "P8", title = "Hash: four users on two shards", hint = "Ask every shard, and merge.")
+    @Check(id = "P8", title = "Hash: four users on two shards", hint = "Query every shard, and merge the results.")
     void hashed(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             World world = world(solution, schedule);

@@ -141,7 +141,8 @@ final class Libraries {
     @Check(
             id = "X2",
             title = "Time and memory of a growing ranked set",
-            hint = "Every link must know how many members it skips, and what is removed or replaced must be dropped.")
+            hint = "Every link must store how many members it skips. Do not keep references to removed or replaced"
+                    + " entries.")
     void costs(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("sizes");

@@ -158,8 +158,8 @@ final class LiveBoards {
     @Check(
             id = "X5",
             title = "A large backlog, and restarts while events keep coming",
-            hint = "Work in batches and pages. A start reads the positions before the rows, and begins again from"
-                    + " nothing if it fails.")
+            hint = "Work in batches and pages. In start(), read the positions before the rows, and discard the partial"
+                    + " board if a call fails.")
     void backlog(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("backlog");

@@ -26,21 +26,31 @@ final class Capacity {
     }
 
     @Test
-    @Check(id = "Q2", title = "Calls in flight at the peak", points = 1,
-            hint = "Little: arrivals per second times seconds.")
+    @Check(
+            id = "Q2",
+            title = "Calls in flight at the peak",
+            points = 1,
+            hint = "Use Little's law: multiply the arrivals per second by the duration of a call in seconds.")
     void inFlight(PaymentSolution solution) {
         near("calls in flight", 34.722, 0.10, solution.estimates().callsInFlightAtPeak());
     }
 
     @Test
-    @Check(id = "Q3", title = "The journal's growth", points = 1, hint = "Orders, legs, bytes, days.")
+    @Check(
+            id = "Q3",
+            title = "The journal's growth",
+            points = 1,
+            hint = "Multiply the orders per day, the legs per order, the bytes per leg and the days.")
     void growth(PaymentSolution solution) {
         near("GB a year", 170.82, 0.10, solution.estimates().journalGigabytesPerYear());
     }
 
     @Test
-    @Check(id = "Q4", title = "How long until an order is given up", points = 1,
-            hint = "Six tries have five waits between them.")
+    @Check(
+            id = "Q4",
+            title = "The total wait before an order is given up",
+            points = 1,
+            hint = "Six attempts have five waits between them.")
     void waiting(PaymentSolution solution) {
         near("seconds", 31, 0.0, solution.estimates().secondsBeforeGivingUp());
     }

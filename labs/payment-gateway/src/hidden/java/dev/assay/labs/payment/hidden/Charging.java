@@ -40,11 +40,11 @@ final class Charging {
     @Test
     @Check(
             id = "B1",
-            title = "Without trouble, everything is charged, booked and answered, at a fair price",
+            title = "Without faults, every order is charged, booked and answered within the call limits",
             points = 3,
             schedules = 10,
-            hint = "Invalid requests leave nothing behind. A repeated request for finished orders reads, and asks"
-                    + " nobody.")
+            hint = "An invalid request must store nothing. A repeated request for finished orders only reads the"
+                    + " database and does not call the provider.")
     void quiet(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("checkouts");
@@ -188,10 +188,10 @@ final class Charging {
     @Test
     @Check(
             id = "B2",
-            title = "Every request comes twice, to two instances, at the same time",
+            title = "Every request is sent to two instances at the same time",
             points = 4,
             schedules = 30,
-            hint = "The other instance has another memory. A unique name in the database decides who is first.",
+            hint = "Instances do not share memory. Let a unique id in the database decide which request is first.",
             keeps = "the first race that students meet: the same request twice, at the same time")
     void twice(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -247,11 +247,11 @@ final class Charging {
     @Test
     @Check(
             id = "B3",
-            title = "A name is for one request, also when two race for it",
+            title = "An id belongs to one request, even when two requests race for it",
             points = 4,
             schedules = 48,
-            hint = "Insert, and look whether it was there. Compare all of the request. Reject before anything is"
-                    + " stored.")
+            hint = "Insert the row, and check whether it already existed. Compare every field of the request. A"
+                    + " rejected request must store nothing.")
     void reused(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("checkouts");
@@ -326,10 +326,10 @@ final class Charging {
     @Test
     @Check(
             id = "B4",
-            title = "The provider refuses, loses requests and answers, and is late",
+            title = "The provider is unavailable, loses requests and responses, and acts late",
             points = 6,
             schedules = 40,
-            hint = "No answer is neither yes nor no. Ask again, with the same key, until there is one.",
+            hint = "After a timeout the outcome is unknown. Retry with the same key until the provider responds.",
             keeps = "the only test in which the provider fails in all its ways at once, for many buyers")
     void unknown(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -412,10 +412,10 @@ final class Charging {
     @Test
     @Check(
             id = "B5",
-            title = "The process dies at any call, and the client asks again",
+            title = "The process crashes at any call, and the client retries",
             points = 5,
             schedules = 3,
-            hint = "What is stored before a call must be enough to go on after it, in another process.",
+            hint = "Before each call, store enough for another process to resume the work after it.",
             keeps = "a crash at every call while the client comes back; its sentence names the call")
     void crashes(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> atEveryCall(solution, schedule, 10));
@@ -424,10 +424,10 @@ final class Charging {
     @Test
     @Check(
             id = "B6",
-            title = "The process dies at any call, and no client ever comes back",
+            title = "The process crashes at any call, and the client never retries",
             points = 4,
             schedules = 2,
-            hint = "What is stored and not finished has to be found by somebody: by tick, in an index of what is due.",
+            hint = "tick must find every stored order that is unfinished. Keep an index of the work that is due.",
             keeps = "the same crashes when no client comes back: nobody but tick() goes on")
     void abandoned(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> atEveryCall(solution, schedule, 1));
@@ -438,10 +438,11 @@ final class Charging {
     @Test
     @Check(
             id = "B7",
-            title = "The payments database does not always answer",
+            title = "Calls to the payments database time out",
             points = 4,
             schedules = 40,
-            hint = "A commit without an answer has happened, or has not. Look before you do it again.")
+            hint = "A commit that times out may or may not have taken effect. Check what is stored before you repeat"
+                    + " it.")
     void database(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("checkouts");

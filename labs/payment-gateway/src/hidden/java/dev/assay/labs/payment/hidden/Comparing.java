@@ -21,10 +21,11 @@ final class Comparing {
     @Test
     @Check(
             id = "F1",
-            title = "Each finding for itself",
+            title = "Each kind of finding on its own",
             points = 3,
             schedules = 240,
-            hint = "Good lines first, then payments that are charged, then orders. Read the rules one by one.")
+            hint = "Find the good lines first, then the charged payments, and then compare them with the orders."
+                    + " Follow the rules of Reconciler one by one.")
     void each(PaymentSolution solution, Schedules schedules) {
         Refusal.of("A reconciliation without orders (null)", () -> solution.reconciler().reconcile(null, List.of(), 0));
         Refusal.of("A reconciliation without lines (null)", () -> solution.reconciler().reconcile(List.of(), null, 0));
@@ -49,7 +50,8 @@ final class Comparing {
             title = "Whole files, in any order",
             points = 3,
             schedules = 60,
-            hint = "The order of lines and orders says nothing; the order of your items is stated.",
+            hint = "The result must not depend on the order of the input. Reconciliation specifies the order of your"
+                    + " items.",
             keeps = "any order of lines, and lines twice")
     void files(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

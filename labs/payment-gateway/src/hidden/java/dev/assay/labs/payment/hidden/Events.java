@@ -32,11 +32,11 @@ final class Events {
     @Test
     @Check(
             id = "C1",
-            title = "Events repeat, come in any order, and before the answer that they are about",
+            title = "Events are duplicated and reordered, and can overtake the provider's response",
             points = 4,
             schedules = 40,
-            hint = "A late 'processing' undoes nothing. A final event finds an order in any state, not only in"
-                    + " PENDING.")
+            hint = "A late 'processing' event must not undo a later status. A final event can arrive while the order"
+                    + " is in any status, not only PENDING.")
     void anyOrder(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("checkouts");
@@ -109,10 +109,11 @@ final class Events {
     @Test
     @Check(
             id = "C2",
-            title = "Only the provider's own events are believed, and only fresh ones",
+            title = "Only fresh events with a valid signature are accepted",
             points = 3,
             schedules = 8,
-            hint = "Sign timestamp, point and body. The time counts in both directions, by your own clock.")
+            hint = "The signature covers the timestamp, a dot and the body. Reject timestamps that are too far in the"
+                    + " past or in the future by your own clock.")
     void signed(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("events");
@@ -190,10 +191,10 @@ final class Events {
     @Test
     @Check(
             id = "C3",
-            title = "Another amount than the order's was captured",
+            title = "The captured amount differs from the order's amount",
             points = 2,
             schedules = 6,
-            hint = "Compare amount and currency before you believe that an order is paid.")
+            hint = "Compare amount and currency before you mark an order as paid.")
     void amounts(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("checkouts");
@@ -221,7 +222,7 @@ final class Events {
     @Test
     @Check(
             id = "C4",
-            title = "An event comes between your read and your write",
+            title = "An event arrives between your read and your write",
             points = 5,
             schedules = 2,
             hint = "Lock the row that you read, or write only if its version is still the one that you read.")
@@ -267,10 +268,10 @@ final class Events {
     @Test
     @Check(
             id = "C5",
-            title = "Events come while the payments database does not always answer",
+            title = "Events arrive while calls to the payments database time out",
             points = 2,
             schedules = 24,
-            hint = "OK means that it will not come again.")
+            hint = "Reply OK only when the effect is stored, because the event is never sent again after an OK.")
     void redelivered(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("checkouts");

@@ -42,10 +42,11 @@ final class MoneyAndBooks {
     @Test
     @Check(
             id = "A1",
-            title = "Amounts are read and written in every currency, and nothing else is taken for one",
+            title = "Amounts are parsed and formatted in every currency, and invalid strings are rejected",
             points = 4,
             schedules = 300,
-            hint = "Look at each character. Double.parseDouble and BigDecimal accept more than this lab does.")
+            hint = "Check each character yourself. Double.parseDouble and BigDecimal accept more than the contract"
+                    + " allows.")
     void codec(PaymentSolution solution, Schedules schedules) {
         MoneyCodec money = solution.money();
         for (String bad : Arrays.asList(null, "", " ", "1.", ".5", ".", "-1", "+1", "1 ", " 1", "1,5", "1e3", "1E2",
@@ -98,8 +99,8 @@ final class MoneyAndBooks {
             title = "Fees are exact, and a split loses nothing",
             points = 4,
             schedules = 400,
-            hint = "10^15 times 10,000 does not fit a long. What is left over after rounding down goes to the largest"
-                    + " fractions, ties to the first.")
+            hint = "10^15 times 10,000 overflows a long. After rounding down, give the remainder to the parts with the"
+                    + " largest fractions. On a tie, the earlier part comes first.")
     void feesAndSplits(PaymentSolution solution, Schedules schedules) {
         MoneyCodec money = solution.money();
         fee(money, 0, 290);
@@ -161,7 +162,7 @@ final class MoneyAndBooks {
             title = "Only entries that balance in each currency are booked",
             points = 5,
             schedules = 300,
-            hint = "Sum each currency for itself, with addExact, before anything changes.")
+            hint = "Sum each currency separately, with addExact, before you change anything.")
     void balanced(PaymentSolution solution, Schedules schedules) {
         Ledger ledger = solution.ledger();
         ledger.post(entry("e0", leg("a", 5, "USD"), leg("b", -5, "USD")));
@@ -239,10 +240,11 @@ final class MoneyAndBooks {
     @Test
     @Check(
             id = "A4",
-            title = "What is booked is booked once, and stays as it is",
+            title = "An entry is booked once and never changes",
             points = 5,
             schedules = 100,
-            hint = "Keep copies. The same entry again changes nothing; another entry with its id is refused.")
+            hint = "Store and return copies. Posting the same entry again has no effect, and a different entry with"
+                    + " the same id is rejected.")
     void immutable(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("books");

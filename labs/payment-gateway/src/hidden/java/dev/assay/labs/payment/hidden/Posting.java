@@ -43,11 +43,11 @@ final class Posting {
     @Test
     @Check(
             id = "E1",
-            title = "The ledger's database does not always answer",
+            title = "Calls to the ledger database time out",
             points = 4,
             schedules = 40,
-            hint = "Write what has to be posted together with the SUCCESS; forget it when it is posted. The entry's"
-                    + " id makes it happen once.",
+            hint = "Write an outbox row in the same transaction as the SUCCESS, and delete it only after you have"
+                    + " posted the entry. The entry's id prevents duplicates.",
             keeps = "the only test in which the ledger's database fails by chance")
     void ledgerFaults(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -66,11 +66,11 @@ final class Posting {
     @Test
     @Check(
             id = "E2",
-            title = "Six payouts, asked for twice each, and money for three",
+            title = "Six payouts are each requested twice, with enough money for three",
             points = 3,
             schedules = 30,
-            hint = "Take the money out of the wallet in the same transaction that looks whether it is there, with the"
-                    + " row locked. A bank account is spelled like a name.")
+            hint = "Check the balance and debit the wallet in one transaction, with the row locked. A bank account"
+                    + " must be a valid name too.")
     void wallet(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("payouts");
@@ -194,11 +194,11 @@ final class Posting {
     @Test
     @Check(
             id = "E3",
-            title = "Transfers get no answer, and some are rejected",
+            title = "Transfers time out, and some are rejected",
             points = 3,
             schedules = 30,
-            hint = "No answer does not mean that the money has not left. Only the bank's no gives it back. The waits"
-                    + " between tries are those of an order.")
+            hint = "After a timeout the money may have been transferred. Return it to the wallet only if the bank"
+                    + " rejects the transfer. Use the same backoff as for orders.")
     void unknownTransfers(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("payouts");
@@ -294,10 +294,10 @@ final class Posting {
     @Test
     @Check(
             id = "E4",
-            title = "The process dies at any call of a payout",
+            title = "The process crashes at any call of a payout",
             points = 2,
             schedules = 2,
-            hint = "Reserve, transfer, settle: each phase begins from what is stored.",
+            hint = "Each of the three phases (reserve, transfer, settle) must be able to start from what is stored.",
             keeps = "a crash at every call of a payout; its sentence names the call")
     void crashes(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -408,10 +408,10 @@ final class Posting {
     @Test
     @Check(
             id = "E5",
-            title = "Ticks, payments and payouts meet at one wallet",
+            title = "Ticks, payments and payouts update one wallet concurrently",
             points = 2,
             schedules = 2,
-            hint = "A wallet that was read and is written later was perhaps another one in between.")
+            hint = "A wallet can change between your read and your write.")
     void meeting(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             PaymentRequest request = Orders.single("c2", Cards.GOOD, "s0", "5.00");

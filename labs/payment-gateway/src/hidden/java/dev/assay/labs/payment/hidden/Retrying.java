@@ -43,11 +43,11 @@ final class Retrying {
     @Test
     @Check(
             id = "D1",
-            title = "The provider gives no answer for twenty minutes",
+            title = "The provider does not respond for twenty minutes",
             points = 4,
             schedules = 3,
-            hint = "Whoever gives up does not know: that is not FAILED. People have to learn of it, and an event may"
-                    + " still tell.")
+            hint = "When you give up, the outcome is unknown, so the order is not FAILED. Report it for manual review."
+                    + " A later event may still settle it.")
     void outage(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             outage(solution, schedule, Cards.GOOD, new Fault.Refused(), OrderStatus.NEEDS_REVIEW);
@@ -107,11 +107,11 @@ final class Retrying {
     @Test
     @Check(
             id = "D2",
-            title = "Waits between tries grow as agreed",
+            title = "The waits between attempts follow the backoff formula",
             points = 3,
             schedules = 2,
-            hint = "min(cap, base * 2^(n-1)), at least half of it after a try began, at most all of it and a tick"
-                    + " after it ended.")
+            hint = "Let w = min(cap, base * 2^(n-1)). The next attempt must start at least w / 2 after attempt n"
+                    + " started, and at most w plus one tick after it ended.")
     void backoff(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             backoff(solution, schedule, new Fault.Refused(), 0, "was refused");
@@ -204,7 +204,7 @@ final class Retrying {
             title = "Everything is down for a day, and the provider has forgotten the keys",
             points = 4,
             schedules = 12,
-            hint = "When the first try is nearly 24 h old, find() before you create().")
+            hint = "If the first attempt is nearly 24 h old, call find() before create().")
     void forgotten(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("day");
@@ -234,7 +234,7 @@ final class Retrying {
             id = "D4",
             title = "A tick with nothing due costs the same with hundreds of orders as with none",
             points = 1,
-            hint = "An index of what is due, by time. What is finished is not in it.")
+            hint = "Keep an index of the work that is due, sorted by time, and remove finished work from it.")
     void idle(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Shop.Plan plan = Orders.plan(solution, schedule).bank(new Cards(schedule, 1, 2));

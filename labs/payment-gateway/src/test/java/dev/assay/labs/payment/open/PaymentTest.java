@@ -51,8 +51,10 @@ final class PaymentTest {
     }
 
     @Test
-    @Check(id = "P1", title = "Amounts are read and written",
-            hint = "Count in minor units; a currency says how many there are.")
+    @Check(
+            id = "P1",
+            title = "Amounts are parsed and formatted",
+            hint = "Work in minor units. The currency determines the number of decimals.")
     void amounts(PaymentSolution solution) {
         MoneyCodec money = solution.money();
         new TreeMap<>(Map.of("12.34", 1_234L, "1.2", 120L, "0.05", 5L, "7", 700L)).forEach((text, minor) ->
@@ -72,8 +74,10 @@ final class PaymentTest {
     }
 
     @Test
-    @Check(id = "P2", title = "Amounts are split without loss",
-            hint = "Round down, then give away what is left, one by one.")
+    @Check(
+            id = "P2",
+            title = "Amounts are split without loss",
+            hint = "Round each part down, and then distribute the remainder one unit at a time.")
     void split(PaymentSolution solution) {
         split(solution, 100, List.of(1, 1, 1), List.of(34L, 33L, 33L));
         split(solution, 100, List.of(3, 0, 4), List.of(43L, 0L, 57L));
@@ -87,8 +91,10 @@ final class PaymentTest {
     }
 
     @Test
-    @Check(id = "P3", title = "An entry that is not balanced is refused",
-            hint = "Each currency sums to zero for itself.")
+    @Check(
+            id = "P3",
+            title = "An unbalanced entry is rejected",
+            hint = "The legs of each currency must sum to zero separately.")
     void unbalanced(PaymentSolution solution) {
         Ledger ledger = solution.ledger();
         Refusal.of("An entry of 10 and -9", () -> ledger.post(new JournalEntry("e1",
@@ -97,8 +103,11 @@ final class PaymentTest {
     }
 
     @Test
-    @Check(id = "P4", title = "Checkouts of one and three orders are paid", schedules = 3,
-            hint = "Store, charge, record, answer.")
+    @Check(
+            id = "P4",
+            title = "Checkouts of one and three orders are paid",
+            schedules = 3,
+            hint = "Store the checkout, charge each order, record the result, and then reply.")
     void happy(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Shop shop = plan(solution, schedule).open();
@@ -113,8 +122,11 @@ final class PaymentTest {
     }
 
     @Test
-    @Check(id = "P5", title = "A request that is repeated is not charged again", schedules = 3,
-            hint = "The checkout's name is a key.")
+    @Check(
+            id = "P5",
+            title = "A repeated request is not charged again",
+            schedules = 3,
+            hint = "The checkoutId is an idempotency key.")
     void repeated(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Shop shop = plan(solution, schedule).open();
@@ -128,7 +140,11 @@ final class PaymentTest {
     }
 
     @Test
-    @Check(id = "P6", title = "Answers of the provider are lost", schedules = 10, hint = "No answer does not mean no.")
+    @Check(
+            id = "P6",
+            title = "The provider's responses are lost",
+            schedules = 10,
+            hint = "A timeout does not mean that the payment was declined.")
     void lostReplies(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Shop.Plan plan = plan(solution, schedule).instances(2);
@@ -143,8 +159,11 @@ final class PaymentTest {
     }
 
     @Test
-    @Check(id = "P7", title = "The process dies at each of the first ten port calls", schedules = 1,
-            hint = "Whoever comes next goes on from what is stored.")
+    @Check(
+            id = "P7",
+            title = "The process crashes at each of the first ten port calls",
+            schedules = 1,
+            hint = "After a restart, the service must be able to resume from what is stored.")
     void crashes(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int k = 0; k < 10; k++) {
@@ -160,8 +179,10 @@ final class PaymentTest {
     }
 
     @Test
-    @Check(id = "P8", title = "An event that is signed is heard, one that is not is refused",
-            hint = "HMAC of timestamp, point and body.")
+    @Check(
+            id = "P8",
+            title = "A signed event is accepted, and an unsigned one is rejected",
+            hint = "The signature is the HMAC of the timestamp, a dot and the body.")
     void webhook(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Shop shop = plan(solution, schedule).open();
@@ -178,8 +199,11 @@ final class PaymentTest {
     }
 
     @Test
-    @Check(id = "P9", title = "The provider is away for a minute", schedules = 2,
-            hint = "Try again, and wait longer each time.")
+    @Check(
+            id = "P9",
+            title = "The provider is unavailable for a minute",
+            schedules = 2,
+            hint = "Retry, and wait longer after each attempt.")
     void outage(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Shop shop = plan(solution, schedule).open();
@@ -191,8 +215,11 @@ final class PaymentTest {
     }
 
     @Test
-    @Check(id = "P10", title = "A seller is paid out, and the bank refuses another one", schedules = 2,
-            hint = "Reserve, transfer, settle.")
+    @Check(
+            id = "P10",
+            title = "One payout succeeds, and the bank rejects another",
+            schedules = 2,
+            hint = "Reserve the money, transfer it, and then settle the payout.")
     void payout(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Shop shop = plan(solution, schedule).open();
@@ -218,8 +245,10 @@ final class PaymentTest {
     }
 
     @Test
-    @Check(id = "P11", title = "A settlement file of four lines",
-            hint = "Good lines first, then payments, then orders.")
+    @Check(
+            id = "P11",
+            title = "A settlement file of four lines",
+            hint = "Find the good lines first, then the charged payments, and then compare them with the orders.")
     void settlement(PaymentSolution solution) {
         Reconciliation found = solution.reconciler().reconcile(
                 List.of(charge("o1", OrderStatus.SUCCESS), charge("o2", OrderStatus.FAILED),

@@ -135,8 +135,8 @@ final class Gateway {
             id = "X6",
             title = "A provider that never answers",
             schedules = 6,
-            hint = "Store the number of tries and the time of the next one before you call, and take both from"
-                    + " PaymentConfig.")
+            hint = "Before you call, store the number of attempts and the time of the next one. Take the limit and the"
+                    + " waits from PaymentConfig.")
     void retries(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("retries");
@@ -240,8 +240,8 @@ final class Gateway {
             id = "X7",
             title = "Concurrent checkouts and payouts while ports fail and processes pause or crash",
             schedules = 10,
-            hint = "A call without an answer may still take effect. Store what is left to do before"
-                    + " you call, and check the stored state again before you write.")
+            hint = "A call that times out may still take effect. Before you call, store what remains to be done."
+                    + " Before you write, check the stored state again.")
     void faults(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("faults");
