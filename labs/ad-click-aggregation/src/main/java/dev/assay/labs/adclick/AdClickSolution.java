@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 
 /**
- * How the tests reach a solution. Every method gives a new object. Nothing that is given is {@code null}, unless its
- * test says so.
+ * How the tests reach a solution. Every method gives a new object. No argument is {@code null}, except where a test
+ * says so.
  */
 @Entry("adclick.Solution")
 public interface AdClickSolution extends Aggregators {
-    /** Rolled-up counts in a table, which may hold some already. */
+    /** Rolled-up counts in a table, which may already contain counts. */
     ClickCube cube(CountTable table);
 
     /**
      * A worker. Built at each start of a process; it must not call ports before it runs.
      *
-     * @param aggregators where it gets aggregators from; not always this solution's own
+     * @param aggregators where it gets aggregators from; they may be the reference solution's
      */
     AggregationWorker worker(WorkerPorts ports, AdConfig config, Aggregators aggregators);
 
@@ -26,7 +26,7 @@ public interface AdClickSolution extends Aggregators {
     /**
      * A click endpoint. Built at each start of a process; it must not call ports before it gets a request.
      *
-     * @param partitioner to which partition a click goes
+     * @param partitioner chooses the partition of a click
      */
     ClickProcessor processor(ClickPorts ports, ToIntFunction<Click> partitioner);
 
@@ -35,8 +35,8 @@ public interface AdClickSolution extends Aggregators {
      *
      * @param partitions how many there are, at least 1
      * @param plan in any order; no two splits of an ad begin at the same time
-     * @throws IllegalArgumentException if there are no partitions, or a split has less than 1 or more ways than there
-     * are partitions
+     * @throws IllegalArgumentException if there are no partitions, or a split's number of ways is less than 1 or
+     *     greater than the number of partitions
      */
     ClickPartitioner partitioner(int partitions, List<Split> plan);
 

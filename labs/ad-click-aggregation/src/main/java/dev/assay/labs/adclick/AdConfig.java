@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param windowMs how long a window is, at least 1; windows begin at its multiples
  * @param outOfOrderMs how far the watermark stays behind the newest event, at least 0
- * @param allowedLatenessMs how long after its end a window takes late clicks, in time of the watermark, at least 0
+ * @param allowedLatenessMs how long after its end a window takes late clicks, measured by the watermark, at least 0
  * @param maxFutureSkewMs how far ahead of the log's clock an event's time may be, at least 0
  * @param dedupeHorizonMs for how long a counted impression is remembered, at least as long as its window can be open
  * @param filters no two have the same number
@@ -31,8 +31,8 @@ public record AdConfig(
     }
 
     /**
-     * Windows of a minute; a first answer 5 s after a window's end, a final one 60 s after it; impressions for 10
-     * minutes.
+     * Windows of a minute; a first answer 5 s after a window's end, a final one 60 s after it; impressions are
+     * remembered for 10 minutes.
      */
     public static AdConfig standard(List<Filter> filters) {
         return new AdConfig(60_000, 5_000, 55_000, 300_000, 600_000, filters);

@@ -1,7 +1,7 @@
 package dev.assay.labs.adclick;
 
 /**
- * Somebody clicked on an ad.
+ * A click on an ad.
  *
  * @param impressionId names the one showing of the ad that was clicked; one impression counts once
  * @param servedAtMs when the ad was shown

@@ -3,17 +3,18 @@ package dev.assay.labs.adclick;
 import java.util.List;
 
 /**
- * Counts by minute, rolled up by hour and day, so that long ranges take few reads. All of its state is in the {@link
- * CountTable}.
+ * Counts by minute, rolled up by hour and day, so that long ranges take few reads. All of its state is in the
+ * {@link CountTable}.
  *
- * <p>A range [from, to) is tiled by the fewest aligned minutes, hours and days; {@link #count} makes at most so many
- * {@code get} calls and {@link #top} at most so many {@code scan} calls, and neither makes others. <b>Misuse</b> is an
- * {@link IllegalArgumentException}: an ad that is
- * {@code null} or blank, a time that is negative or no multiple of 60,000, {@code from > to}, a negative filter, count
- * or n.
+ * <p>A range [from, to) is tiled by the fewest aligned minutes, hours and days. {@link #count} makes at most one
+ * {@code get} call per tile, {@link #top} makes at most one {@code scan} call per tile, and neither makes any other
+ * call.
+ *
+ * <p><b>Misuse</b> causes an {@link IllegalArgumentException}: an ad that is {@code null} or blank, a time that is
+ * negative or not a multiple of 60,000, {@code from > to}, or a negative filter, count or n.
  */
 public interface ClickCube {
-    /** Sets a minute's count, which may go down; hours and days follow. At most 3 gets and 3 puts. */
+    /** Sets a minute's count, which may decrease, and updates its hour and its day. At most 3 gets and 3 puts. */
     void set(String adId, long minuteStartMs, int filterId, long count);
 
     /** How many clicks an ad has in a range; 0 in an empty one. */

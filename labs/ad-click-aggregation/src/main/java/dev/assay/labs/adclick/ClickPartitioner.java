@@ -1,14 +1,13 @@
 package dev.assay.labs.adclick;
 
 /**
- * Decides to which partition a click goes. It depends on the impression only (its id, its ad, when it was served), so
- * that all clicks of an impression meet in one partition, whenever they come and whatever splits come later. An ad that
- * is split k ways uses exactly k partitions, evenly: of 10,000 impressions none gets more than 1.2 times the mean. Ads
- * without a split (one way) are spread over all partitions: with 2,000 ads on 16 partitions none has more than 1.5
- * times the mean.
+ * Chooses the partition of a click. The choice depends only on the impression (its id, its ad and when it was served).
+ * So all clicks of an impression meet in one partition, whenever they arrive and whatever splits are added later. An ad
+ * that is split k ways uses exactly k partitions, evenly: with 10,000 impressions, no partition gets more than 1.2
+ * times the mean. Ads without a split (one way) are spread over all partitions: with 2,000 ads on 16 partitions none
+ * has more than 1.5 times the mean.
  *
- * <p>It is asked for every click. For 10,000 of them there are 256 MB in the tests, and everything that is allocated
- * counts, also what is dropped at once.
+ * <p>It is called for every click. The tests allow 256 MB of allocation for 10,000 calls, including garbage.
  */
 public interface ClickPartitioner {
     /**

@@ -10,8 +10,8 @@ import dev.assay.kit.port.Topic;
  * What the click endpoint works with.
  *
  * @param ads which ads there are
- * @param cache which impressions are in the log for certain; may forget, may be down, gives up after 50 ms
- * @param log where clicks go; gives up after 300 ms
+ * @param cache which impressions are in the log for certain; may lose entries, may be down, and times out after 50 ms
+ * @param log where clicks go; times out after 300 ms
  * @param clickTopic their topic
  * @param signer makes tokens' signatures
  * @param time this machine's clock, which is right

@@ -1,15 +1,15 @@
 package dev.assay.labs.adclick;
 
 /**
- * Copies the rows of a partition of the results into the database. Every row is there some time, with its highest tier
- * and that tier's count; a stored row never goes back to a lower tier, not for a moment, even when a write takes effect
+ * Copies the rows of a partition of the results into the database. Eventually every row is stored with its highest tier
+ * and that tier's count. A stored row never goes back to a lower tier, not for a moment, even when a write takes effect
  * late or two writers run at once.
  */
 public interface DbWriter {
     /**
-     * Works for ever. Failures of ports are no reason to end.
+     * Runs forever. No port failure may end it.
      *
-     * @throws IllegalArgumentException if the partition is not there
+     * @throws IllegalArgumentException if the partition does not exist
      */
     void run(int partition);
 }

@@ -3,9 +3,9 @@ package dev.assay.labs.adclick;
 import java.util.List;
 
 /**
- * What a record has led to.
+ * The outcome of one record.
  *
- * @param results in any order, but for a {@link Progress}, which is the last
+ * @param results in any order, except that a {@link Progress} comes last
  */
 public record Effect(Verdict verdict, List<Result> results) {
     /** Keeps a copy. */

@@ -19,8 +19,8 @@ public interface Estimates {
     double doublingYears(double growth);
 
     /**
-     * How many bits an element a Bloom filter needs at least for a rate of false positives, with the best number of
-     * hash functions.
+     * The minimum bits per element that a Bloom filter needs for a false-positive rate, with the optimal number of hash
+     * functions.
      */
     double bloomBitsPerElement(double fpRate);
 
@@ -31,18 +31,18 @@ public interface Estimates {
     double bloomFpRate(double bitsPerElement);
 
     /**
-     * In how many minutes of a day an ad has a click at all, if clicks fall on ads and minutes evenly by chance
-     * (Poisson).
+     * The number of minutes per day in which an ad has at least one click, if clicks are distributed uniformly at
+     * random over ads and minutes (Poisson).
      */
     double nonEmptyMinutesPerAdPerDay(double clicksPerDay, double ads);
 
     /**
-     * How long after its restart a worker has caught up: it has the records since its last checkpoint and those that
-     * came while it was down to read, and new ones keep coming while it does.
+     * The time that a worker needs to catch up after a restart. It must read the records since its last checkpoint and
+     * those that arrived while it was down, and new records keep arriving in the meantime.
      *
      * @param checkpointS how old the checkpoint was, in seconds
      * @param downS how long the worker was down, in seconds
-     * @param capacityFactor how many times faster than records come it can read them, above 1
+     * @param capacityFactor its reading rate divided by the arrival rate, above 1
      */
     double catchUpSeconds(double checkpointS, double downS, double capacityFactor);
 }

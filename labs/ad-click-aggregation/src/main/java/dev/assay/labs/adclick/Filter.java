@@ -1,7 +1,7 @@
 package dev.assay.labs.adclick;
 
 /**
- * Which clicks are also counted apart. What is {@code null} fits anything.
+ * Selects clicks that are also counted separately. A {@code null} field matches any value.
  *
  * @param id its number, at least 1
  */
@@ -13,7 +13,7 @@ public record Filter(int id, String country, String userId, String ip) {
         }
     }
 
-    /** Whether it asks for what the click is. */
+    /** Whether the click matches this filter. */
     public boolean fits(Click click) {
         return (country == null || country.equals(click.country())) && (userId == null || userId.equals(click.userId()))
                 && (ip == null || ip.equals(click.ip()));

@@ -7,13 +7,14 @@ import java.util.Map;
 /** Counts the whole raw log again, later, and compares. */
 public interface Reconciler {
     /**
-     * What was served wrongly in windows that lie in [from, to) entirely. The truth: rejected records (see {@link
-     * ClickAggregator}) do not count, late ones do; each impression counts once over all partitions, without any
-     * horizon, and of several clicks of it the one with the smallest (timestamp, partition, offset) counts.
+     * Finds the wrong counts among the windows that are entirely within [from, to). In the true counts, rejected
+     * records (see {@link ClickAggregator}) do not count, and late ones do. Each impression counts once over all
+     * partitions, without any horizon. If it has several clicks, the one with the smallest (timestamp, partition,
+     * offset) counts.
      *
      * @param rawLog the entries of all partitions, in any order
-     * @param served what was served, all partitions together; what is missing is 0
-     * @return ascending by window, ad, filter; only what differs
+     * @param served the counts that were served, summed over all partitions; a missing key means 0
+     * @return ascending by window, ad, filter; only the counts that differ
      * @throws IllegalArgumentException if something is {@code null}, or {@code fromMs > toMs}
      */
     List<Correction> reconcile(

@@ -3,16 +3,18 @@ package dev.assay.labs.adclick;
 import java.util.List;
 
 /**
- * Adds up partitions' partial counts and finds each window's top ads. Takes {@link Tier#FINAL} rows only. Memory for a
- * window is given back when the window is told.
+ * Adds up partitions' partial counts and finds each window's top ads. Takes {@link Tier#FINAL} rows only. It frees a
+ * window's memory when it has reported the window.
  */
 public interface Reducer {
     /**
-     * Takes the next result of a partition. Results of one partition come in their order, partitions mixed in any way.
+     * Takes the next result of a partition. The results of one partition arrive in order, but partitions can be
+     * interleaved in any way.
      *
-     * @return what is complete now: windows with {@code end + allowedLatenessMs <=} the smallest of all partitions'
-     *     latest progress, each once, ascending by window, then by filter; those without a row are left out
-     * @throws IllegalArgumentException if the result is {@code null} or its partition is not there
+     * @return the windows that have become complete: those whose {@code end + allowedLatenessMs} is at most the
+     *     smallest of all partitions' latest progress. Each is returned once, sorted by window and then by filter, and
+     *     those without a row are left out
+     * @throws IllegalArgumentException if the result is {@code null} or its partition does not exist
      */
     List<TopN> accept(Result result);
 }

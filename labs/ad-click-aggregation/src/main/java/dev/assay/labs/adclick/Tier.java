@@ -1,6 +1,6 @@
 package dev.assay.labs.adclick;
 
-/** How final a count is. A later tier takes the place of an earlier one. */
+/** How final a count is. A later tier replaces an earlier one. */
 public enum Tier {
     /** When the watermark has passed the window's end. */
     FAST,

@@ -3,7 +3,7 @@ package dev.assay.labs.adclick;
 import java.util.Optional;
 
 /**
- * What an ad is served with, one an impression: {@code v1.<impression>.<ad>.<served at>.<signature>}.
+ * The token that is served with an ad, one per impression: {@code v1.<impression>.<ad>.<served at>.<signature>}.
  *
  * @param signedText everything before the last dot: what the signature signs
  * @param signature HMAC-SHA256 in hexadecimal, as {@link dev.assay.kit.port.Signer} makes it
@@ -12,7 +12,7 @@ public record Token(String impressionId, String adId, long servedAtMs, String si
     private static final int PARTS = 5;
     private static final int MOST_DIGITS = 15;
 
-    /** The parts of a token, whose signature nobody has looked at; empty if it has another form. */
+    /** Splits a token into its parts without checking the signature; empty if the token is malformed. */
     public static Optional<Token> parse(String token) {
         if (token == null) {
             return Optional.empty();

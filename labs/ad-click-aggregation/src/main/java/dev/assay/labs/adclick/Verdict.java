@@ -8,8 +8,8 @@ public enum Verdict {
     DUPLICATE,
     /** Its window is closed. */
     LATE,
-    /** It makes no sense, and changes nothing. */
+    /** It is invalid, and changes nothing. */
     REJECTED,
-    /** It was no click. */
+    /** It was a heartbeat, not a click. */
     HEARTBEAT
 }

@@ -9,12 +9,12 @@ import dev.assay.kit.port.TransactionalLog;
 /**
  * What a worker works with.
  *
- * @param clicks where raw events are; gives up after 300 ms
+ * @param clicks where raw events are; times out after 300 ms
  * @param clickTopic their topic
  * @param results where results go
  * @param resultTopic their topic
  * @param checkpoints where snapshots are kept
- * @param time to sleep; what {@code now} says is any number
+ * @param time for sleeping only; {@code now} returns an arbitrary number
  */
 public record WorkerPorts(Log clicks, Topic<LogEvent> clickTopic, TransactionalLog results, Topic<Result> resultTopic,
         Checkpoints checkpoints, Time time) {}

@@ -3,11 +3,11 @@ package dev.assay.labs.chat;
 /**
  * Limits and intervals.
  *
- * @param maxMembers most members of a conversation at one time
- * @param pageSize most messages of a page
+ * @param maxMembers the maximum number of members of a conversation at one time
+ * @param pageSize the maximum number of messages in a page
  * @param beatMillis how often a connected device sends a heartbeat
- * @param offlineMillis how long after the last sign of a device its user is online
- * @param maxBody most characters of a message
+ * @param offlineMillis how long a user stays online after the last activity of a device
+ * @param maxBody the maximum number of characters in a message
  */
 public record ChatConfig(int maxMembers, int pageSize, long beatMillis, long offlineMillis, int maxBody) {
     /** The usual ones. Tests use others, too. */

@@ -14,10 +14,10 @@ import dev.assay.kit.port.Topic;
  * @param log the log, shared by all servers
  * @param push frames to connections: {@code push.send(connection, frame)}
  * @param time this server's clock
- * @param ids fresh names
+ * @param ids generates unique ids
  * @param config limits and intervals
  */
 public record ChatPorts(Store store, Log log, Push push, Time time, Ids ids, ChatConfig config) {
-    /** Messages that wait to be pushed. You may use another way. */
+    /** Messages that wait to be pushed. You may use a different mechanism. */
     public static final Topic<FanOut> FANOUT = new Topic<>("chat-fanout", FanOut.class, 4);
 }

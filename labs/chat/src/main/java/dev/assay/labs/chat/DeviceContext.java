@@ -3,8 +3,8 @@ package dev.assay.labs.chat;
 import java.util.List;
 
 /**
- * What a device can do. Nothing here waits. In a crash, timers and calls under way are lost, and what was saved and
- * shown stays. A crash can come between any two of these calls.
+ * What a device can do. None of these methods blocks. A crash cancels all timers and all calls in flight, but keeps
+ * what was saved and shown. A crash can come between any two of these calls.
  *
  * <p><b>Misuse.</b> A {@code null} or a negative number is an {@link IllegalArgumentException}.
  */
@@ -13,17 +13,17 @@ public interface DeviceContext {
     ChatConfig config();
 
     /**
-     * Asks a server. Then either {@link ChatDevice#onReply} comes with this id, or, 5,000 ms from now, {@link
-     * ChatDevice#onFailed}: no answer has come, and it may or may not have happened. Servers may also have done it
-     * twice.
+     * Sends a request to a server. Later, either {@link ChatDevice#onReply} is called with this id, or
+     * {@link ChatDevice#onFailed} is called 5,000 ms from now. After a failure, the request may or may not have taken
+     * effect. The servers may also execute a request twice.
      *
      * @return the call's id: 1, 2, 3 ...
      */
     long call(Request request);
 
     /**
-     * Appends a message to this device's history of the message's conversation: the user sees it, for ever. Its seq
-     * must be larger than {@link #shown}, or the test has failed.
+     * Appends a message to this device's history of the message's conversation: the user sees it, and it cannot be
+     * removed. Its seq must be larger than {@link #shown}, or the test fails.
      */
     void show(Message message);
 
@@ -33,12 +33,15 @@ public interface DeviceContext {
     /** What was last saved under a key; an empty list if nothing was. */
     List<String> load(String key);
 
-    /** Saves lines under a key, all of them or, in a crash, none. */
+    /** Saves lines under a key, atomically: a crash leaves either all of them or none. */
     void save(String key, List<String> lines);
 
-    /** After so many milliseconds {@link ChatDevice#onTimer} comes. A timer that is set again moves. */
+    /**
+     * Sets a timer that calls {@link ChatDevice#onTimer} after this many milliseconds. Setting the same timer again
+     * replaces its earlier deadline.
+     */
     void timer(String name, long millis);
 
-    /** A name that no device has ever had. */
+    /** A new id that is unique across all devices. */
     String newId();
 }

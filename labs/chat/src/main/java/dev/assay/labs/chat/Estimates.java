@@ -39,8 +39,8 @@ public interface Estimates {
     double cursorRowsPerMessage();
 
     /**
-     * How often the sending device encrypts one message to a group of 100 users with 3 devices each, itself among them,
-     * pairwise.
+     * How often the sending device encrypts one message to a group of 100 users with 3 devices each, counting the
+     * sender, with pairwise encryption.
      */
     double encryptionsPerMessage();
 }

@@ -4,13 +4,16 @@ import java.util.List;
 
 /** What a server answers. */
 public sealed interface Reply {
-    /** Why a request is refused. It has had no effect, and it is of no use to repeat it as it is. */
+    /** Why a request is refused. It has had no effect, and retrying it unchanged will not help. */
     enum Code {
         /** A name, a number or a text is out of its range. */
         INVALID,
         /** There is no conversation of this name. */
         NO_SUCH_CONVERSATION,
-        /** For {@code sync}, {@code ack} and {@code read}: and never was one. */
+        /**
+         * The user is not a member. For {@code sync}, {@code ack} and {@code read}, it means that the user never was
+         * one.
+         */
         NOT_A_MEMBER,
         /** The conversation would have more members than {@link ChatConfig#maxMembers}. */
         TOO_MANY_MEMBERS,
@@ -30,11 +33,12 @@ public sealed interface Reply {
     record Rejected(Code code) implements Reply {}
 
     /**
-     * All messages that the asking user may see, from the asked place up to another.
+     * All messages that the asking user may see, after the requested seq and up to {@code coveredUpTo}.
      *
      * @param messages ascending, at most {@link ChatConfig#pageSize}
-     * @param coveredUpTo there are no others that the user may see from the asked place up to here, this included
-     * @param more whether the user may see some after that
+     * @param coveredUpTo the page has every message that the user may see after the requested seq, up to and including
+     *     this one
+     * @param more whether there are later messages that the user may see
      */
     record Page(List<Message> messages, long coveredUpTo, boolean more) implements Reply {}
 
@@ -42,7 +46,7 @@ public sealed interface Reply {
     record Heads(List<Head> heads) implements Reply {}
 
     /**
-     * Where a user stands in a conversation.
+     * A user's position in a conversation.
      *
      * @param conversation which one
      * @param lastSeq the newest message that the user may see

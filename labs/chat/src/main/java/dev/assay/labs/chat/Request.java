@@ -1,6 +1,6 @@
 package dev.assay.labs.chat;
 
-/** What a device asks of the servers. Who asks, and from which device and connection, is known to the network. */
+/** What a device asks of the servers. The network supplies the user, the device and the connection. */
 public sealed interface Request {
     /** {@link ChatService#send}: Accepted or Rejected. */
     record Send(String conversation, String clientMessageId, String body) implements Request {}

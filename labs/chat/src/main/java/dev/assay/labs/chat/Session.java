@@ -3,30 +3,31 @@ package dev.assay.labs.chat;
 import dev.assay.kit.port.BadMessage;
 
 /**
- * One side of a double ratchet between two devices (Perrin and Marlinspike, "The Double Ratchet Algorithm"). All is
- * laid down, so that two implementations understand each other:
+ * One side of a double ratchet between two devices (Perrin and Marlinspike, "The Double Ratchet Algorithm"). Every
+ * detail is specified, so that any two implementations interoperate:
  *
  * <ul>
  *   <li>The root key is the shared secret at first. The responder's first key pair is the one that the initiator knows.
  *   <li>{@code KDF_RK(rk, dh) = HKDF(salt rk, ikm dh, info "assay-rk", 64)}: the new root key, then a chain key, 32
- *   bytes each.
- *   <li>Of a chain key: the message key is {@code HMAC(ck, 0x01)}, the next chain key {@code HMAC(ck, 0x02)}.
- *   <li>{@code HKDF(salt 32 zeros, ikm message key, info "assay-mk", 44)}: the key of AES, 32 bytes, then the nonce,
- *   12.
- *   <li>Associated data of AES: {@code ad | ratchetKey | previousCount | number}; each number as 4 bytes, the highest
- *   first.
- *   <li>A new ratchetKey in an envelope is a step of the DH ratchet: a receiving chain with it, and a new key pair of
- *       one's own, for a sending chain. The initiator makes its first key pair and sending chain at the beginning.
+ *       bytes each.
+ *   <li>For a chain key ck, the message key is {@code HMAC(ck, 0x01)}, the next chain key {@code HMAC(ck, 0x02)}.
+ *   <li>{@code HKDF(salt 32 zeros, ikm message key, info "assay-mk", 44)} gives the AES key (32 bytes), followed by the
+ *       nonce (12 bytes).
+ *   <li>Associated data of AES: {@code ad | ratchetKey | previousCount | number}; each number is 4 bytes, big-endian.
+ *   <li>A new ratchetKey in an envelope triggers a step of the DH ratchet: derive a receiving chain from it, then
+ *       generate a new key pair and derive a sending chain from that. The initiator makes its first key pair and
+ *       sending chain at the beginning.
  *   <li>Every key pair takes 32 bytes from the session's source of random bytes, as its private key.
  * </ul>
  *
- * <p>A message key is forgotten when it has opened its message, a chain key when the next one is made, a root key too.
- * <b>Misuse.</b> A {@code null} is an {@link IllegalArgumentException}.
+ * <p>A message key is deleted once it has decrypted its message. A chain key or root key is deleted once the next one
+ * has been derived. <b>Misuse.</b> A {@code null} is an {@link IllegalArgumentException}.
  */
 public interface Session {
     /**
-     * So many messages of one chain may be missing directly before one that comes. Whether those that are still missing
-     * from earlier in the same chain count too is up to you; those of other chains do not.
+     * The maximum number of messages of one chain that may be missing directly before a message that arrives. Whether
+     * messages that are still missing from earlier in the same chain also count is up to you. Those of other chains do
+     * not count.
      */
     int MAX_SKIP = 100;
 
@@ -34,19 +35,22 @@ public interface Session {
      * Encrypts the next message.
      *
      * @param ad data that both sides know, and that the message belongs to
-     * @throws IllegalStateException if this side is the responder and has not opened any message
+     * @throws IllegalStateException if this side is the responder and has not decrypted any message yet
      */
     Envelope encrypt(byte[] plaintext, byte[] ad);
 
     /**
-     * Opens a message. They may come in any order and not at all; each is opened once.
+     * Decrypts a message. Messages may arrive in any order or not at all, and each can be decrypted only once.
      *
-     * @throws BadMessage if the envelope is none of the other side's, was opened before, or comes after more than
-     *     {@link #MAX_SKIP} missing ones of its chain, or is of a new chain while more than that are missing at the end
-     *     of the one before; the session is then as it was
+     * @throws BadMessage if the envelope is not from the other side, was decrypted before, follows more than
+     *     {@link #MAX_SKIP} missing messages of its chain, or starts a new chain while more than that many are missing
+     *     at the end of the previous chain; the session is then unchanged
      */
     byte[] decrypt(Envelope envelope, byte[] ad) throws BadMessage;
 
-    /** The whole state, and nothing more. What was encrypted and opened before cannot be opened with it. */
+    /**
+     * The whole state, and nothing more. It must not be able to decrypt messages that this session has already
+     * encrypted or decrypted.
+     */
     byte[] save();
 }

@@ -1,6 +1,6 @@
 package dev.assay.labs.chat;
 
-/** How far a message has come, as its sender sees it. */
+/** The delivery status of a message, as its sender sees it. */
 public enum Tick {
     /** There is no such message. */
     NONE,
@@ -8,6 +8,6 @@ public enum Tick {
     SENT,
     /** Every other user who may see it has it on at least one device. */
     DELIVERED,
-    /** Every other user who may see it has read it. Also if there is no such user. */
+    /** Every other user who may see it has read it. This is also the status if there is no such user. */
     READ
 }

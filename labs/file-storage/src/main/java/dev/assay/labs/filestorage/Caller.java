@@ -1,7 +1,7 @@
 package dev.assay.labs.filestorage;
 
 /**
- * Who asks. He has been authenticated.
+ * The authenticated user and device that make a request.
  *
  * @param userId the user
  * @param deviceId the user's device

@@ -4,7 +4,8 @@ package dev.assay.labs.filestorage;
  * How large chunks of content-defined chunking are, in bytes.
  *
  * @param min at least 64
- * @param avg a power of two, at least {@code min}: beyond {@code min}, one byte in so many ends a chunk
+ * @param avg a power of two, at least {@code min}: after the first {@code min} bytes, one byte in {@code avg} ends a
+ *     chunk
  * @param max at least {@code avg}
  */
 public record CdcParams(int min, int avg, int max) {

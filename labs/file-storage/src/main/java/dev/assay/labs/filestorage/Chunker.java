@@ -5,8 +5,8 @@ public interface Chunker {
     /**
      * Where chunks end.
      *
-     * @return ascending offsets; the last is the length of the data; none for no data
-     * @throws NullPointerException if there is no array
+     * @return ascending offsets; the last is the length of the data; empty for empty data
+     * @throws NullPointerException if the array is null
      */
     int[] cuts(byte[] data);
 }

@@ -5,10 +5,10 @@ package dev.assay.labs.filestorage;
  *
  * @param ns the namespace, 1 to 40 characters without {@code /}
  * @param path 1 to 150 characters
- * @param baseVersion the version that it follows: the one of the tombstone if the file is deleted, 0 if there never was
- *     one
+ * @param baseVersion the version that it replaces: the tombstone's version if the file is deleted, or 0 if the file
+ *     never existed
  * @param manifest what it is made of; {@code null} to delete the file
- * @param opId names this request: who repeats it gets the same answer
+ * @param opId the idempotency key: a repeated request gets the same result
  * @param uploadId the upload that its chunks are part of; {@code null} to delete
  */
 public record CommitRequest(

@@ -2,7 +2,7 @@ package dev.assay.labs.filestorage;
 
 import java.util.Set;
 
-/** What has become of a commit. */
+/** The result of a commit. */
 public sealed interface CommitResult
         permits Committed,
                 CommitResult.Denied,
@@ -31,7 +31,8 @@ public sealed interface CommitResult
     record MissingChunks(Set<String> hashes) implements CommitResult {}
 
     /**
-     * The owner's files would take more than they may, and more than now: who deletes or shortens is never refused.
+     * The owner's files would exceed the quota, and would take more space than they do now. So a commit that deletes or
+     * shrinks a file is never refused.
      *
      * @param usedBytes what they take now
      */

@@ -1,6 +1,6 @@
 package dev.assay.labs.filestorage;
 
-/** Where the loser of a conflict is kept. */
+/** The names of conflict copies. */
 public final class ConflictNames {
     private static final int SHOWN = 12;
     private static final int LONGEST = 150;
@@ -8,9 +8,9 @@ public final class ConflictNames {
     private ConflictNames() {}
 
     /**
-     * The path of a copy, {@code notes (conflict laptop 2cf24dba5fb0).txt}: the same for the same path and content,
-     * another one for others. Where that would have more than 150 characters, the path is shortened before the
-     * brackets, and a number of the whole path follows: long paths often begin alike.
+     * The path of a copy, {@code notes (conflict laptop 2cf24dba5fb0).txt}. It is the same for the same path and
+     * content, and different otherwise. If it would have more than 150 characters, the part before the brackets is
+     * shortened and a hash of the whole path is added, because long paths often share a prefix.
      *
      * @param contentHash of the content that is kept, at least 12 digits
      */

@@ -12,8 +12,8 @@ import java.util.Set;
  */
 public interface DataPlane {
     /**
-     * Those of the chunks that are not stored. Those that are stored are now part of this upload: they stay as long as
-     * it is open.
+     * Returns the hashes of the chunks that are not stored. The chunks that are stored become part of this upload, and
+     * are kept as long as it is open.
      *
      * @param hashes any number; one may occur several times
      */
@@ -29,7 +29,7 @@ public interface DataPlane {
     /**
      * A chunk. Its bytes may have been damaged on the way.
      *
-     * @return empty: it is gone, for no current version of a file has it
+     * @return empty if it has been deleted because no current version of a file uses it
      */
     Optional<byte[]> getChunk(String hash);
 }

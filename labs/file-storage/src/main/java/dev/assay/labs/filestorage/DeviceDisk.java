@@ -2,9 +2,7 @@ package dev.assay.labs.filestorage;
 
 import java.util.Optional;
 
-/**
- * What a device remembers when its program dies: one record of plain data. Each method is a port call, and never fails.
- */
+/** What a device remembers across a crash: one record of plain data. Each method is a port call, and never fails. */
 public interface DeviceDisk {
     /** What was saved last; empty if nothing was. */
     <S extends Record> Optional<S> load(Class<S> type);

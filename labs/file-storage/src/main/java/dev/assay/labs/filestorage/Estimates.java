@@ -15,9 +15,8 @@ public interface Estimates {
     long minPartBytes(long objectBytes, int maxParts);
 
     /**
-     * An edit strikes a byte, each with the same probability. The expected length of the chunk that it is in, where
-     * chunks have
-     * {@code min} bytes and then an exponentially distributed rest. Within 5 %.
+     * The expected length of the chunk that contains a uniformly random byte, if each chunk has {@code min} bytes plus
+     * an exponentially distributed rest. Within 5 %.
      *
      * @param averageRest the mean of the rest
      */
@@ -27,7 +26,8 @@ public interface Estimates {
     double chunkIndexBytes(double totalBytes, double averageChunk, double entryBytes);
 
     /**
-     * The decimal logarithm of the probability that two of all chunks, all different, have the same hash. Within 0.05.
+     * The decimal logarithm of the probability that any two chunks have the same hash, assuming that all chunks are
+     * different. Within 0.05.
      */
     double log10CollisionProbability(double totalBytes, double averageChunk, int hashBits);
 }

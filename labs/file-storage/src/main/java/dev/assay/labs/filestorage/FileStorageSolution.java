@@ -11,7 +11,7 @@ import dev.assay.kit.port.Time;
 @Entry("filestorage.Solution")
 public interface FileStorageSolution {
     /**
-     * Cuts after every so many bytes.
+     * A chunker that cuts after every {@code size} bytes.
      *
      * @param size bytes, at least 1
      * @throws IllegalArgumentException if it is less
@@ -20,21 +20,21 @@ public interface FileStorageSolution {
     Chunker fixedChunker(int size);
 
     /**
-     * Cuts where the content says so.
+     * A content-defined chunker.
      *
      * <ul>
      *   <li>Every chunk has {@code min} to {@code max} bytes; the last one of a file may have fewer than {@code min}.
      *   <li>Chunks of random data have half of {@code avg} to twice {@code avg} bytes on average.
-     *   <li>Where a chunk ends depends only on its own bytes and at most 64 before them. So an edit makes a new chunk
-     *       or two, and behind them the old ones are found again. With chunks of 2, 8 and 64 KiB in random data: at
-     *       most two chunks and 24 KiB on average, and never more than 12 chunks or 128 KiB. Of 450,000 bytes that two
-     *       files share, 85 % are in shared chunks.
-     *   <li>At most 120 units of work a byte. A rolling hash stays far below; hashing the last 64 bytes anew at each
-     *       byte does not.
+     *   <li>Where a chunk ends depends only on its own bytes and at most 64 before them. So an edit creates one or two
+     *       new chunks, after which the old cuts are found again. With min, avg and max of 2, 8 and 64 KiB and random
+     *       data, an edit creates at most two new chunks and 24 KiB on average, and never more than 12 chunks or 128
+     *       KiB. If two files share 450,000 bytes, 85 % of those bytes are in shared chunks.
+     *   <li>It takes at most 120 instructions per byte. A rolling hash stays far below that limit. Hashing the last 64
+     *       bytes again at each byte exceeds it.
      * </ul>
      *
      * @param params how long chunks are
-     * @throws IllegalArgumentException if there are none
+     * @throws IllegalArgumentException if params is null
      */
     @SameProcess
     Chunker contentChunker(CdcParams params);
@@ -45,29 +45,29 @@ public interface FileStorageSolution {
     /**
      * Uploads what is missing.
      *
-     * @param chunker cuts; perhaps not yours
+     * @param chunker the chunker that it must use; may be the reference solution's
      */
     Uploader uploader(DataPlane data, Chunker chunker, Digest digest);
 
-    /** An instance of the service; several work at the same time, and any of them may be made anew at any time. */
+    /** An instance of the service; several work at the same time, and any of them may be restarted at any time. */
     FileService fileService(ServicePorts ports, ServiceConfig config);
 
     /**
-     * Keeps a device's files as everybody's.
+     * Keeps a device's files in sync with the service.
      *
-     * @param ports the device; its uploader is perhaps not yours
+     * @param ports the device; its uploader may be the reference solution's
      */
     SyncEngine syncEngine(SyncPorts ports);
 
     /**
      * Decides when a device synchronises.
      *
-     * @param engine perhaps not yours
+     * @param engine may be the reference solution's
      * @param channel connected at first
      */
     SyncAgent syncAgent(SyncEngine engine, NotificationChannel channel, Time time);
 
-    /** Throws away chunks that nobody needs. */
+    /** Deletes unused chunks. */
     GarbageCollector garbageCollector(Store meta, Blobs chunks, Time time, GcConfig config);
 
     /** Capacity questions. */

@@ -1,25 +1,25 @@
 package dev.assay.labs.filestorage;
 
 /**
- * Throws away chunks that nobody needs, while uploads and commits go on.
+ * Deletes unused chunks while uploads and commits are running.
  *
  * <ul>
- *   <li>A chunk of a current version of a file stays. (Versions that were replaced or deleted, and the journal, keep no
- *   chunk.)
+ *   <li>A chunk of a current version of a file stays. Replaced or deleted versions and journal entries keep no chunk
+ *       alive.
  *   <li>An upload that is open and not older than {@link GcConfig#maxSessionMs} can always be committed: its chunks
  *       stay. An older one is aborted.
- *   <li>When nothing goes on any more, two collections later than {@link GcConfig#graceMs} after that leave no other
- *   chunk.
- *   <li>Pages of lists and scans have at most 100 entries. Calls grow with the number of pages and with what is thrown
- *       away, not with one times the other: two collections of 250 chunks among 500, with 250 files and uploads, take
- *       at most 600 calls.
+ *   <li>If all activity stops, and two collections run more than {@link GcConfig#graceMs} later, no other chunk
+ *       remains.
+ *   <li>Pages of lists and scans have at most 100 entries. The number of calls may grow with the number of pages and
+ *       with the number of deleted chunks, but not with their product. For example, two collections that delete 250 of
+ *       500 chunks, with 250 files and uploads, take at most 600 calls.
  * </ul>
  */
 public interface GarbageCollector {
     /**
      * Collects once.
      *
-     * @throws dev.assay.kit.port.PortException if a call goes wrong; the next collection starts afresh
+     * @throws dev.assay.kit.port.PortException if a call fails; the next collection starts from the beginning
      */
     void collect();
 }

@@ -4,6 +4,6 @@ package dev.assay.labs.filestorage;
  * A file on a device.
  *
  * @param content its bytes
- * @param revision counts writes on this device: every write to any file gives that file a greater one
+ * @param revision a device-wide write counter: every write gives the written file a higher revision
  */
 public record LocalFile(byte[] content, long revision) {}

@@ -15,17 +15,17 @@ public interface LocalFiles {
     Optional<LocalFile> read(String path);
 
     /**
-     * Writes a file if it is still as it was.
+     * Writes a file if its revision has not changed.
      *
-     * @param expectedRevision the revision that it must have; 0: there must be none
-     * @return its new revision; -1: it has changed meanwhile, and nothing is written
+     * @param expectedRevision the revision that it must have; 0 if the file must not exist
+     * @return its new revision; -1 if the file has changed, in which case nothing is written
      */
     long replace(String path, long expectedRevision, byte[] content);
 
     /**
-     * Deletes a file if it is still as it was.
+     * Deletes a file if its revision has not changed.
      *
-     * @return false: it has changed meanwhile, or is gone
+     * @return false if the file has changed or no longer exists
      */
     boolean delete(String path, long expectedRevision);
 }

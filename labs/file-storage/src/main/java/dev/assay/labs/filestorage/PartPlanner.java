@@ -13,9 +13,9 @@ public interface PartPlanner {
      *
      * <ul>
      *   <li>Every part but the last has at least {@code minPart} bytes, every part at most {@code maxPart}; at most
-     *   {@code maxParts} parts.
-     *   <li>Only chunks that the old file does not have are sent, unless {@code maxParts} leaves no other way.
-     *       Neighbours go together in one part where they can.
+     *       {@code maxParts} parts.
+     *   <li>Only chunks that the old file does not have are sent, unless {@code maxParts} leaves no other way. Adjacent
+     *       chunks are merged into one part where possible.
      * </ul>
      *
      * @return none for an empty file

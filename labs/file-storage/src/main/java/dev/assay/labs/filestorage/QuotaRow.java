@@ -3,6 +3,6 @@ package dev.assay.labs.filestorage;
 /**
  * What a user's files take.
  *
- * @param usedBytes the sum of the sizes of the current versions in all namespaces that are his
+ * @param usedBytes the sum of the sizes of the current versions in all namespaces that the user owns
  */
 public record QuotaRow(long usedBytes) {}

@@ -4,8 +4,8 @@ import dev.assay.kit.port.Keys;
 import dev.assay.kit.port.Table;
 
 /**
- * The tables, their ids, and the keys of chunks. A namespace and a quota row that is not there: no namespace, nothing
- * used.
+ * The tables, their ids, and the keys of chunks. A missing namespace row means that the namespace does not exist. A
+ * missing quota row means that nothing is used.
  */
 public final class Schema {
     /** Current versions of files, tombstones among them; see {@link #fileId}. */

@@ -1,18 +1,18 @@
 package dev.assay.labs.filestorage;
 
 /**
- * Decides when to synchronise. The channel tells of changes in the namespace, and of saves on this device.
+ * Decides when to synchronise. The channel reports changes in the namespace and saves on this device.
  *
  * <ul>
- *   <li>At the start; then for each event, within two seconds.
- *   <li>While connected also every 600 s, for an event may be lost; at most eight times in an hour in which nothing
- *   happens.
- *   <li>While disconnected every 60 s; when the connection is back, at once.
- *   <li>If the engine throws a {@link dev.assay.kit.port.PortException}, again after at most 60 s, and not more than
- *       once a second.
+ *   <li>It synchronises at the start, and then within two seconds of each event.
+ *   <li>While connected, it also synchronises every 600 s, because an event may be lost. In an hour without events it
+ *       synchronises at most eight times.
+ *   <li>While disconnected, it synchronises every 60 s, and immediately when the connection returns.
+ *   <li>If the engine throws a {@link dev.assay.kit.port.PortException}, it retries after at most 60 s, and not more
+ *       than once a second.
  * </ul>
  */
 public interface SyncAgent {
-    /** Runs for ever. */
+    /** Runs forever. */
     void run();
 }

@@ -1,29 +1,29 @@
 package dev.assay.labs.filestorage;
 
 /**
- * Brings what others changed to a device, and what its user changed to the others. It compares three things: the base
- * (what device and service last agreed on), what is here, and what is there.
+ * Downloads remote changes to a device, and uploads its user's changes. It compares three versions of each file: the
+ * base (the last version on which device and service agreed), the local file and the remote version.
  *
  * <ul>
- *   <li>Equal contents are no conflict, however they came to be equal. A file that is saved with the base's content
+ *   <li>Equal contents are not a conflict, however they came to be equal. A file that is saved with the base's content
  *       has not changed.
- *   <li>Changed there only: it is written here, if it is still as it was read. Changed here only: it is committed, on
- *   the base's version.
- *   <li>Changed on both sides and different: the version there keeps the path. What was here goes to {@link
- *       ConflictNames#of} first. If another content has that name already, that one stays, and the copy gets another
- *       name, the same one if the device dies and does it again.
+ *   <li>If only the remote version has changed, it is written to the device, provided that the local file has not
+ *       changed since it was read. If only the local file has changed, it is committed with the base's version.
+ *   <li>If both have changed and they differ, the remote version keeps the path. The local content is first saved under
+ *       {@link ConflictNames#of}. If a file with different content already has that name, it is kept, and the copy gets
+ *       another name. That name must be the same if the device crashes and repeats the step.
  *   <li>An edit beats a deletion, on either side.
- *   <li>What is fetched is compared with its hashes, and fetched again if it is damaged. A chunk that is gone means
- *       that there is a newer version: this change is skipped, the journal brings the newer one.
- *   <li>The device may die at any call. A commit's {@code opId} is saved before the commit is sent, so that it can be
- *   repeated.
+ *   <li>Downloaded data is checked against its hashes, and fetched again if it is damaged. If a chunk is gone, a newer
+ *       version exists: skip this change, because the journal will deliver the newer one.
+ *   <li>The device may crash at any call. A commit's {@code opId} is saved before the commit is sent, so that it can be
+ *       repeated.
  * </ul>
  */
 public interface SyncEngine {
     /**
-     * Once: everything that is new there, then everything that has changed here.
+     * Synchronises once: first applies all remote changes, and then commits all local changes.
      *
-     * @throws dev.assay.kit.port.PortException if a call goes wrong; the next time goes on from there
+     * @throws dev.assay.kit.port.PortException if a call fails; the next call of this method continues from that point
      */
     void syncOnce();
 }

@@ -1,6 +1,6 @@
 package dev.assay.labs.filestorage;
 
-/** What has become of an upload. */
+/** The state of an upload. */
 public enum UploadState {
     /** Its chunks stay, and it can be committed. */
     OPEN,

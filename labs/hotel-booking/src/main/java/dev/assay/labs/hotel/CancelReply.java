@@ -3,10 +3,10 @@ package dev.assay.labs.hotel;
 /** The answer to {@link BookingService#cancel}. */
 public sealed interface CancelReply {
     /**
-     * Canceled, now or before. Asked again, the answer is the same.
+     * The reservation was canceled, by this request or earlier. A repeated request gets the same reply.
      *
-     * @param refundCents what the guest gets back: nothing for a hold, after the free time, or if the bank had refused
-     *     to capture
+     * @param refundCents what the guest gets back; 0 for a hold, after the free cancellation period, or if the bank had
+     *     refused the capture
      */
     record Canceled(long refundCents) implements CancelReply {}
 
@@ -16,7 +16,7 @@ public sealed interface CancelReply {
     /**
      * It cannot be canceled.
      *
-     * @param status why: being paid for right now, or expired
+     * @param status the reason: a payment is in progress, or the hold has expired
      */
     record Refused(Status status) implements CancelReply {}
 

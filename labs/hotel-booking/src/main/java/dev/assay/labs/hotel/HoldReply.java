@@ -5,9 +5,9 @@ import java.time.LocalDate;
 /** The answer to {@link BookingService#hold}. */
 public sealed interface HoldReply {
     /**
-     * The rooms are held. The same request again has the same answer for as long as they are. When the hold has ended
-     * and nobody has swept it yet, the answer is still this one, with the end that has passed, or {@link Already} with
-     * {@link Status#EXPIRED}: a hold is not renewed.
+     * The rooms are held. While they are held, a repeated request gets the same reply. A hold is not renewed. If it has
+     * ended but has not been swept yet, a repeated request gets either this reply, with the original end time, or
+     * {@link Already} with {@link Status#EXPIRED}.
      *
      * @param totalCents the price, fixed now
      * @param expiresAt when the hold ends
@@ -15,8 +15,8 @@ public sealed interface HoldReply {
     record Held(long totalCents, long expiresAt) implements HoldReply {}
 
     /**
-     * Nothing is held. If another night of the stay is not on sale, this answer is as right as {@link
-     * Code#NOT_ON_SALE}.
+     * Nothing is held. If one night of the stay is sold out and another is not on sale, both this reply and
+     * {@link Code#NOT_ON_SALE} are correct.
      *
      * @param night the first night without enough rooms
      */
@@ -25,7 +25,7 @@ public sealed interface HoldReply {
     /**
      * The same request came before, and its reservation is no longer a hold.
      *
-     * @param status where it stands now
+     * @param status its current status
      */
     record Already(Status status) implements HoldReply {}
 
@@ -36,11 +36,13 @@ public sealed interface HoldReply {
      */
     record Rejected(Code code) implements HoldReply {}
 
-    /** Why a request is rejected; the first that applies. */
+    /** Why a request is rejected. If several reasons apply, the first one is reported. */
     enum Code {
         /** Not a valid {@link HoldRequest}. */
         INVALID,
-        /** Another request came with this id before. One that held nothing may count or not. */
+        /**
+         * A different request used this id before. Whether an earlier request that held nothing counts is up to you.
+         */
         ID_REUSED,
         /** A night has no row in {@link Schema#INVENTORY}. */
         NOT_ON_SALE

@@ -3,16 +3,17 @@ package dev.assay.labs.hotel;
 import java.time.LocalDate;
 
 /**
- * A guest wants rooms for some nights. Valid: nothing is null, the id fits, the guest is not blank, no number of a
- * hotel or type is negative, 1 to {@value #MOST_ROOMS} rooms, and 1 to {@link HotelConfig#maxNights} nights.
+ * A guest wants rooms for some nights. A request is valid if no field is null, the id has the format below, the guest
+ * is not blank, the hotel and room type ids are not negative, and it asks for 1 to {@value #MOST_ROOMS} rooms and 1 to
+ * {@link HotelConfig#maxNights} nights.
  *
- * @param reservationId the client's name for this wish, 1 to {@value #MOST_ID} letters, digits and hyphens; the same in
+ * @param reservationId the client's idempotency key, 1 to {@value #MOST_ID} letters, digits and hyphens; the same in
  *     every retry
- * @param guest who comes
+ * @param guest the guest's name
  * @param hotelId which hotel
  * @param roomTypeId which of its room types
  * @param checkIn the first night
- * @param checkOut the morning of departure: this night is not slept any more
+ * @param checkOut the day of departure; its night is not part of the stay
  * @param rooms how many
  */
 public record HoldRequest(
@@ -23,9 +24,9 @@ public record HoldRequest(
         LocalDate checkIn,
         LocalDate checkOut,
         int rooms) {
-    /** Characters that an id has at most. */
+    /** The maximum length of an id. */
     public static final int MOST_ID = 60;
 
-    /** Rooms that can be held at once at most. */
+    /** The maximum number of rooms in one hold. */
     public static final int MOST_ROOMS = 20;
 }

@@ -1,11 +1,11 @@
 package dev.assay.labs.hotel;
 
 /**
- * What a hotel chain decides.
+ * The settings of a hotel chain.
  *
- * @param overbookBp how much is sold beyond what there is, in basis points (hundredths of a per cent), 0 to 5000
+ * @param overbookBp the overbooking allowance, in basis points (hundredths of a per cent), 0 to 5000
  * @param holdMillis how long a hold lasts, at least 1
- * @param freeCancelMillis how long before 00:00 UTC of the day of check-in canceling ends to be free, 0 or more
+ * @param freeCancelMillis how long before 00:00 UTC of the day of check-in free cancellation ends, 0 or more
  * @param maxNights the longest stay, at least 1
  * @param windowDays how many nights from today on are on sale, at least 1
  */

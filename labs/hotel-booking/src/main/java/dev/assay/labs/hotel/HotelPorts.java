@@ -12,7 +12,7 @@ import dev.assay.kit.port.Time;
  * @param psp the payment service provider; payments with a card are authorized or declined at once here, and never
  *     {@code PROCESSING} or {@code REQUIRES_ACTION}
  * @param time this machine's clock; those of all machines agree
- * @param ids fresh names
- * @param config what the hotel chain decides, the same for all instances
+ * @param ids generates unique ids
+ * @param config the hotel chain's settings, the same for all instances
  */
 public record HotelPorts(Store store, Psp psp, Time time, Ids ids, HotelConfig config) {}

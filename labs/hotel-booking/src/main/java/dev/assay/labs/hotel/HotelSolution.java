@@ -9,17 +9,17 @@ public interface HotelSolution {
     Stays stays();
 
     /**
-     * An instance of the booking service. Made again when its process starts again.
+     * An instance of the booking service. A new one is created whenever its process restarts.
      *
-     * @param stays counts for it; perhaps not yours
+     * @param stays the calculations that it must use; may be the reference solution's
      */
     BookingService booking(HotelPorts ports, Stays stays);
 
     /**
-     * A view to search in, empty.
+     * An empty search view.
      *
      * @param overbookBp as in {@link HotelConfig}
-     * @param stays counts for it; perhaps not yours
+     * @param stays the calculations that it must use; may be the reference solution's
      */
     SearchView search(int overbookBp, Stays stays);
 

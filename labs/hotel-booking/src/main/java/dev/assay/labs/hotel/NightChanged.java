@@ -3,7 +3,7 @@ package dev.assay.labs.hotel;
 import java.time.LocalDate;
 
 /**
- * A row of {@link Schema#INVENTORY} has changed: what change data capture tells.
+ * A change to a row of {@link Schema#INVENTORY}, as reported by change data capture.
  *
  * @param hotelId which hotel
  * @param roomTypeId which room type

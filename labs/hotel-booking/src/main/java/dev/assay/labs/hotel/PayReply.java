@@ -6,11 +6,11 @@ public enum PayReply {
     CONFIRMED,
     /** The card was declined: the rooms are free again. */
     DECLINED,
-    /** The hold ended before. */
+    /** The hold had already expired. */
     EXPIRED,
     /** The guest has canceled, or the bank refused to capture. */
     CANCELED,
-    /** Nobody knows yet. The service goes on by itself; ask again later. */
+    /** The outcome is not known yet. The service continues the payment by itself; retry later. */
     IN_PROGRESS,
     /** There is no such reservation. */
     NOT_FOUND,

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What guests search in: a copy of the inventory in memory, made of a stream of changes. It may be behind; it sells
- * nothing. One thread uses it at a time. The stream may repeat itself, begin anew, and bring a night's changes in
- * another order: the largest version counts.
+ * An in-memory copy of the inventory for searches, built from a stream of changes. It may be out of date, and is not
+ * used to sell rooms. One thread uses it at a time. The stream may contain duplicates, restart from the beginning, and
+ * reorder the changes of a night: the largest version counts.
  *
- * <p><b>Costs.</b> A change and an offer may take longer for more nights in all only as a logarithm does.
+ * <p><b>Costs.</b> The cost of a change or an offer may grow at most logarithmically with the total number of nights.
  */
 public interface SearchView {
     /**
-     * Takes a change in.
+     * Applies a change.
      *
      * @throws IllegalArgumentException if the change or its night is null
      */
@@ -27,11 +27,11 @@ public interface SearchView {
     Optional<Offer> offer(long hotelId, long roomTypeId, LocalDate checkIn, LocalDate checkOut);
 
     /**
-     * The hotels that have one room type with so many rooms left on every night of a stay.
+     * The hotels in which a single room type has at least this many rooms left on every night of a stay.
      *
      * @param rooms at least 1
      * @return their ids, ascending, each once
-     * @throws IllegalArgumentException if a date is null, check-in is not before check-out, or there are no rooms
+     * @throws IllegalArgumentException if a date is null, check-in is not before check-out, or rooms is less than 1
      */
     List<Long> hotelsWith(LocalDate checkIn, LocalDate checkOut, int rooms);
 }

@@ -1,8 +1,9 @@
 package dev.assay.labs.hotel;
 
 /**
- * Where a reservation stands. Legal: hold to payment, canceled or expired; payment to confirmed or canceled; confirmed
- * to canceled. Nothing else. The first three have rooms, the last two have none.
+ * The status of a reservation. The only legal transitions are from PENDING_HOLD to PENDING_PAYMENT, CANCELED or
+ * EXPIRED, from PENDING_PAYMENT to CONFIRMED or CANCELED, and from CONFIRMED to CANCELED. A reservation occupies rooms
+ * in the first three statuses, and none in the last two.
  */
 public enum Status {
     /** Rooms are held until {@link ReservationRow#expiresAt}. */

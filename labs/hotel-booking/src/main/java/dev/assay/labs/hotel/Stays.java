@@ -3,7 +3,7 @@ package dev.assay.labs.hotel;
 import java.time.LocalDate;
 import java.util.List;
 
-/** Nights, rooms and money, counted. Pure functions: the same arguments, the same result. */
+/** Calculations with nights, rooms and money. All methods are pure functions. */
 public interface Stays {
     /**
      * How many rooms may be sold: {@code floor(total * (10000 + overbookBp) / 10000)}, exactly.
@@ -22,7 +22,7 @@ public interface Stays {
     List<LocalDate> nights(LocalDate checkIn, LocalDate checkOut);
 
     /**
-     * How often a stay over all these nights can still be sold: the least of {@code max(0, capacity - reserved)}.
+     * How often a stay over all these nights can still be sold: the minimum of {@code max(0, capacity - reserved)}.
      *
      * @param nights one row a night
      * @throws IllegalArgumentException if the list is null or empty, or the basis points are out of their range
@@ -34,14 +34,14 @@ public interface Stays {
      *
      * @param nights one row a night
      * @param rooms at least 1
-     * @throws IllegalArgumentException if the list is null or empty, or there are no rooms
+     * @throws IllegalArgumentException if the list is null or empty, or rooms is less than 1
      * @throws ArithmeticException if it does not fit in a long
      */
     long price(List<NightRow> nights, int rooms);
 
     /**
-     * How many guests find no room in the worst of these nights if everybody comes: the most of {@code max(0, reserved
-     * - total)}.
+     * How many guests find no room in the worst of these nights if all of them show up: the maximum of
+     * {@code max(0, reserved - total)}.
      *
      * @param nights one row a night
      * @throws IllegalArgumentException if the list is null or empty

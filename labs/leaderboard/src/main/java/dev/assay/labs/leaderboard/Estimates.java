@@ -2,7 +2,7 @@ package dev.assay.labs.leaderboard;
 
 /**
  * Capacity questions. A million is 10^6 and a megabyte is 10^6 bytes; a day has 86,400 s. Answer with a number, or with
- * an expression that shows how you got it. Within a few percent is right, where nothing else is said.
+ * an expression that shows how you got it. Unless stated otherwise, an answer within a few percent is correct.
  */
 public interface Estimates {
     /** 5 million users play on a day. How many users a second is that, on average? */
@@ -27,8 +27,8 @@ public interface Estimates {
     double largestPackedScore();
 
     /**
-     * How many levels has a skip list of a million members, if one of four of each level's nodes is on the next one
-     * (the logarithm)?
+     * How many levels does a skip list of a million members have, if one node in four of each level is also on the
+     * next? Give the logarithm.
      */
     double skipListLevels();
 
@@ -36,8 +36,8 @@ public interface Estimates {
     double messagesPerSecond();
 
     /**
-     * A board lies on 16 servers by a hash of the user's id. How many of them have to be asked for the rank of a known
-     * total? Exact.
+     * A board is sharded over 16 servers by a hash of the user's id. How many of them have to be asked for the rank of
+     * a known total? Exact.
      */
     double serversAskedForRank();
 }

@@ -1,11 +1,11 @@
 package dev.assay.labs.leaderboard;
 
 /**
- * Numbers of a service.
+ * The settings of a service.
  *
  * @param topK how many rows a snapshot has, at most; at least 1
- * @param throttleMillis two pushes are at least so far apart; at least 1
- * @param nicknameTtlMillis so old a nickname may be; at least 1
+ * @param throttleMillis the minimum time between two pushes; at least 1
+ * @param nicknameTtlMillis how long a nickname may be cached; at least 1
  */
 public record LeaderboardConfig(int topK, long throttleMillis, long nicknameTtlMillis) {
     /** @throws IllegalArgumentException if a number is less than 1 */

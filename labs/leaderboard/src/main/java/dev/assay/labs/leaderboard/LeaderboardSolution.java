@@ -8,19 +8,20 @@ import java.util.List;
 @Entry("leaderboard.Solution")
 public interface LeaderboardSolution extends Parts {
     /**
-     * An instance of the service. Made again when its process starts again. Its constructor must call no port.
+     * An instance of the service. A new one is created whenever its process restarts. Its constructor must call no
+     * port.
      *
-     * @param parts what it may be built of; perhaps not yours
+     * @param parts the components that it may use; they may be the reference solution's
      */
     LeaderboardService service(LeaderboardPorts ports, Parts parts);
 
     /**
-     * A board in bands of totals: shard i holds the totals from lowerBounds[i] up to, not including, lowerBounds[i +
-     * 1]; the last one all from its bound up.
+     * A board that is sharded by total. Shard i has the totals from lowerBounds[i] up to, but not including,
+     * lowerBounds[i + 1]. The last shard has all totals from its bound upwards.
      *
      * @param shards as many as bounds, at least 1
      * @param lowerBounds 0 first, ascending
-     * @throws IllegalArgumentException if the bounds are not so
+     * @throws IllegalArgumentException if the bounds do not meet these conditions
      */
     ShardedBoard bands(List<SortedSets> shards, List<Long> lowerBounds);
 

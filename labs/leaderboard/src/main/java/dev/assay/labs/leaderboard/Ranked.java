@@ -5,6 +5,6 @@ package dev.assay.labs.leaderboard;
  *
  * @param userId who
  * @param score how many points
- * @param rank 1 is the best; equals share a rank, and as many ranks are left out after them: 1, 2, 2, 4
+ * @param rank 1 is the best; tied players share a rank, and the following ranks are skipped: 1, 2, 2, 4
  */
 public record Ranked(String userId, long score, long rank) {}

@@ -3,21 +3,21 @@ package dev.assay.labs.leaderboard;
 import java.util.List;
 
 /**
- * Members with scores, in the order of Redis' {@code ZREVRANGE}: higher scores first, and of equal scores the larger
- * name first ({@link String#compareTo}). A member's position is how many stand before it in this order. Its rank is 1 +
- * how many have a strictly higher score: equal scores share a rank.
+ * Members with scores, in the order of Redis' {@code ZREVRANGE}: higher scores first, and among equal scores the larger
+ * name first ({@link String#compareTo}). A member's position is the number of members before it in this order. Its rank
+ * is 1 + how many have a strictly higher score: equal scores share a rank.
  *
  * <ul>
  *   <li><b>Cost.</b> {@code set}, {@code add}, {@code remove}, {@code rank} and {@code countAbove} take O(log n) steps,
- *       expected or at worst, also if all scores are equal; {@code range} and {@code around} O(log n + how many they
- *       give). What has been removed or replaced takes no memory.
- *   <li><b>Misuse.</b> Names have 1 to 64 letters and digits of ASCII, {@code _} and {@code -}; scores are any {@code
- *       long}. A name that is not so, {@code null} included, and a negative position or count are an {@link
- *       IllegalArgumentException}: nothing is changed.
+ *       expected or in the worst case, even if all scores are equal. {@code range} and {@code around} take O(log n +
+ *       the size of the result). Removed or replaced entries take no memory.
+ *   <li><b>Misuse.</b> A name has 1 to 64 ASCII letters, digits, {@code _} and {@code -}. A score is any {@code long}.
+ *       An invalid or {@code null} name, a negative position or a negative count causes an
+ *       {@link IllegalArgumentException}, and nothing is changed.
  * </ul>
  */
 public interface RankedSet {
-    /** Puts a member in, or gives it another score. */
+    /** Adds a member, or replaces its score. */
     void set(String member, long score);
 
     /**
@@ -51,7 +51,7 @@ public interface RankedSet {
      * Members by position.
      *
      * @param from the first position, from 0
-     * @param count at most so many
+     * @param count the maximum number of members to return
      * @return fewer where the set ends
      */
     List<Ranked> range(long from, int count);
@@ -59,9 +59,10 @@ public interface RankedSet {
     /**
      * A member and its neighbours by position.
      *
-     * @param above at most so many before it
-     * @param below at most so many after it
-     * @return fewer at the ends of the set, where the window is cut and not moved; empty if the member is not there
+     * @param above the maximum number of members before it
+     * @param below the maximum number of members after it
+     * @return fewer at the ends of the set, where the window is truncated, not shifted; empty if the member is not
+     *     there
      */
     List<Ranked> around(String member, int above, int below);
 }

@@ -6,11 +6,11 @@ package dev.assay.labs.leaderboard;
  * 2<sup>53</sup>, and no further.
  *
  * <p>A codec is made for a period [start, end) and a resolution. With {@code ticks = ceil((end - start) / resolution)},
- * the times take as many bits as {@code ticks - 1} has, and the score gets the rest of 53.
+ * the time takes as many bits as {@code ticks - 1} has, and the score gets the rest of the 53 bits.
  */
 public interface ScoreCodec {
     /**
-     * Packs.
+     * Packs a score and a time.
      *
      * @param score 0 to {@link #maxScore}
      * @param reachedAtMillis in the period
@@ -23,7 +23,7 @@ public interface ScoreCodec {
     /**
      * The score in a packed number.
      *
-     * @throws IllegalArgumentException if it is no whole number from 0 to 2<sup>53</sup> - 1
+     * @throws IllegalArgumentException if it is not an integer from 0 to 2<sup>53</sup> - 1
      */
     long score(double packed);
 
@@ -31,8 +31,8 @@ public interface ScoreCodec {
      * The time in a packed number, in milliseconds since 1970 like the one that was packed: the start of its tick. The
      * first tick starts with the period.
      *
-     * @throws IllegalArgumentException if it is no whole number from 0 to 2<sup>53</sup> - 1, or its time is not in the
-     * period
+     * @throws IllegalArgumentException if it is not an integer from 0 to 2<sup>53</sup> - 1, or its time is not in the
+     *     period
      */
     long reachedAt(double packed);
 

@@ -4,29 +4,32 @@ import java.util.List;
 
 /**
  * A board that is spread over several servers of sorted sets, in the set {@code lb} of each. The order is that of
- * {@code ZREVRANGE}: higher total first, of equal totals the larger id first; ranks are shared as in {@link RankedSet}.
+ * {@code ZREVRANGE}: higher total first, among equal totals the larger id first; ranks are shared as in
+ * {@link RankedSet}.
  *
- * <p>Others read while users move, in this process and in others, and a process that moves a user can die at any
- * moment. A user who has a total is on at least one shard at every moment, and on exactly one after a move. {@link
- * #top} never names a user twice.
+ * <p>Readers in this and other processes run while users are moved, and a process that moves a user can crash at any
+ * moment. A user who has a total is on at least one shard at every moment, and on exactly one after a move.
+ * {@link #top} never names a user twice.
  *
- * <p><b>Failures.</b> Exceptions of the port escape. The caller of {@link #move} calls it again with the same arguments
- * until it succeeds, and moves that user no further before. <b>Misuse.</b> A name that {@link RankedSet} would refuse,
- * a new or asked total that is not 0 to 2^53, an old one that is not -1 to 2^53, and a negative k are an {@link
- * IllegalArgumentException} before any call.
+ * <p><b>Failures.</b> The port's exceptions propagate. The caller of {@link #move} then retries with the same arguments
+ * until it succeeds, and makes no other move of that user in the meantime.
+ *
+ * <p><b>Misuse.</b> These cause an {@link IllegalArgumentException} before any call to a shard: a name that
+ * {@link RankedSet} would reject, a new or queried total outside 0 to 2^53, an old total outside -1 to 2^53, and a
+ * negative k.
  */
 public interface ShardedBoard {
     /**
      * Gives a user a new total. One call for a hash board, two at most for a board of bands.
      *
-     * @param oldTotal the one before; -1 if the user is new
+     * @param oldTotal the previous total; -1 if the user is new
      */
     void move(String userId, long oldTotal, long newTotal);
 
     /**
      * The best k. A hash board asks every shard once; a board of bands asks bands from the top, each once, until it has
-     * seen k users. Neither asks a shard for more than k members. The best 0 are an empty list, and what a hash board
-     * asks for them does not matter.
+     * seen k users. Neither asks a shard for more than k members. For k = 0 the result is an empty list, and it does
+     * not matter which calls a hash board makes.
      */
     List<Ranked> top(int k);
 

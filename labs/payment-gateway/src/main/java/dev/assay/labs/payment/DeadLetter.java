@@ -5,6 +5,6 @@ package dev.assay.labs.payment;
  *
  * @param orderId which
  * @param attempts how often the provider was asked
- * @param lastError what came of it, in your words; not null
+ * @param lastError your description of the last error; not null
  */
 public record DeadLetter(String orderId, int attempts, String lastError) {}

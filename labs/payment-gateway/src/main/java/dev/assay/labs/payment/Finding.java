@@ -1,10 +1,13 @@
 package dev.assay.labs.payment;
 
-/** What is to be said of an order, a payment or a line when books are compared. */
+/**
+ * The result of reconciling an order, a payment or a line. "Here" means in our books, and "there" in the provider's
+ * settlement file.
+ */
 public enum Finding {
     /** SUCCESS here, and charged once with the same amount there. */
     MATCHED,
-    /** Not charged there, and not old enough for that to mean anything. */
+    /** Not charged there, and too recent to be expected in the file. */
     IN_FLIGHT,
     /** SUCCESS here, not charged there. */
     MISSING_AT_PSP,
@@ -14,12 +17,12 @@ public enum Finding {
     CONFIRM_UNPAID,
     /** FAILED here, charged there. */
     REFUND_DUE,
-    /** SUCCESS here, charged there with another amount or currency. */
+    /** SUCCESS here, charged there with a different amount or currency. */
     AMOUNT_MISMATCH,
-    /** Charged once more. */
+    /** An additional charge for the same reference. */
     DUPLICATE_CHARGE,
-    /** Charged there, and no order of ours. */
+    /** Charged there, but we have no such order. */
     UNKNOWN_REFERENCE,
-    /** A line that contradicts itself or another one of its name. */
+    /** A line that contradicts itself or another line with the same id. */
     BAD_LINE
 }

@@ -6,20 +6,20 @@ import java.util.Map;
 /** Double entry, in memory. Entries are only ever added. One thread at a time. */
 public interface Ledger {
     /**
-     * Books an entry: an id that is not blank, at least two legs, none of zero, accounts that are not blank, and legs
-     * that sum to 0 in each
-     * currency. Whoever changes the list of legs afterwards changes nothing here.
+     * Books an entry. A valid entry has an id that is not blank and at least two legs that sum to 0 in each currency.
+     * No leg is zero, and no account is blank. If the caller changes the list of legs afterwards, the ledger must not
+     * change.
      *
-     * @throws IllegalArgumentException if the entry is null or not like that, or the sum of its legs in a
-     * currency does not fit a {@code long}; nothing changes
+     * @throws IllegalArgumentException if the entry is null or invalid, or the sum of its legs in a currency does not
+     *     fit a {@code long}; nothing changes
      * @throws IllegalStateException if another entry has this id; nothing changes
      */
     Posted post(JournalEntry entry);
 
     /**
-     * The entry that takes another back: the same legs in the same order with opposite signs. It is not posted.
+     * Creates the entry that reverses another: the same legs in the same order with opposite signs. It is not posted.
      *
-     * @param id the entry to take back
+     * @param id the entry to reverse
      * @param newId the id of the new entry
      * @param at its time
      * @throws IllegalArgumentException if there is no entry with this id, or newId is null or blank
@@ -30,11 +30,11 @@ public interface Ledger {
     long balance(String account, String currency);
 
     /**
-     * All accounts with a balance other than 0 in a currency; cannot be changed. Null is an {@link
-     * IllegalArgumentException}.
+     * All accounts with a balance other than 0 in a currency; the result is unmodifiable. Null is an
+     * {@link IllegalArgumentException}.
      */
     Map<String, Long> trialBalance(String currency);
 
-    /** All entries in the order of posting; cannot be changed, and does not change when more are posted. */
+    /** All entries in the order of posting; the result is unmodifiable and does not change when more are posted. */
     List<JournalEntry> entries();
 }

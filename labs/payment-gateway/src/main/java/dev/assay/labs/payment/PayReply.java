@@ -5,7 +5,7 @@ import java.util.List;
 /** The answer to a payment request. */
 public sealed interface PayReply {
     /**
-     * The checkout is stored, and will be driven to its end.
+     * The checkout is stored, and the service will process it to completion.
      *
      * @param checkoutId the request's
      * @param done whether all its orders are SUCCESS

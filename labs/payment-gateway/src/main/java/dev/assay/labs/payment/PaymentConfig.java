@@ -1,15 +1,15 @@
 package dev.assay.labs.payment;
 
 /**
- * What is agreed on.
+ * The gateway's settings.
  *
  * @param feeBps what the platform keeps, hundredths of a percent
- * @param retryBaseMillis the first wait before the provider is asked again
+ * @param retryBaseMillis the wait before the first retry
  * @param retryCapMillis the longest such wait
  * @param maxAttempts after so many calls of {@code create} an order is given up
- * @param leaseMillis how long whoever asks the provider may be busy before another may take over; more than the
- * provider's time-out
- * @param pspKeyTtlMillis after so long the provider has forgotten an idempotency key
+ * @param leaseMillis how long an instance that calls the provider has exclusive use of the order, before another may
+ *     take over; longer than the provider's timeout
+ * @param pspKeyTtlMillis the time after which the provider has forgotten an idempotency key
  * @param webhookSecret the key of signatures
  * @param webhookToleranceMillis how old, or how far ahead, an event's time may be by this machine's clock
  */

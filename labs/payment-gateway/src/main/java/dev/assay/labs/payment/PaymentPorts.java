@@ -14,7 +14,7 @@ import dev.assay.kit.port.Time;
  * @param psp the payment service provider
  * @param log where dead letters go
  * @param time this machine's clock, up to 2 s off
- * @param ids fresh names
- * @param config what is agreed on
+ * @param ids generates unique ids
+ * @param config the gateway's settings
  */
 public record PaymentPorts(Store payments, Store ledger, Psp psp, Log log, Time time, Ids ids, PaymentConfig config) {}

@@ -3,9 +3,9 @@ package dev.assay.labs.payment;
 import java.util.List;
 
 /**
- * A checkout: several orders that are paid together, each on its own.
+ * A checkout: several orders that are submitted together and charged separately.
  *
- * @param checkoutId the client's idempotency key, for ever
+ * @param checkoutId the client's idempotency key, which never expires
  * @param buyer who pays
  * @param cardToken the card; empty: the buyer enters it on the provider's page
  * @param orders 1 to 20, with different names

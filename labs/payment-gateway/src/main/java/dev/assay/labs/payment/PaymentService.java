@@ -4,68 +4,65 @@ import dev.assay.kit.port.Money;
 import dev.assay.kit.port.Service;
 
 /**
- * The payment gateway. Several instances run it at the same time, on the same databases; each can die at any port call
- * and is built anew.
- * A port's exception or an aborted transaction may escape from every method: the caller sees an internal error and asks
- * again.
+ * The payment gateway. Several instances run it at the same time, on the same databases. Each can crash at any port
+ * call, and is then created again. Any method may let a port's exception or an aborted transaction propagate; the
+ * caller then sees an internal error and retries.
  *
- * <p><b>An order's money.</b> A SUCCESS order of amount a with fee {@code f = fee(a, feeBps)} has exactly one {@link
- * Schema#JOURNAL} row,
- * id {@code "pay:" + orderId}: debit {@code buyer:<buyer>} a, credit {@code seller:<seller>} a - f, credit {@code
- * platform:fees} f (left
- * out if f is 0; the seller's left out if a - f is 0); and {@link Schema#WALLET} of the seller grows by a - f in the
- * same transaction.
- * No other order has one. At most 10 s after the order became SUCCESS, if nothing fails.
+ * <p><b>An order's money.</b> A SUCCESS order of amount a with fee {@code f = fee(a, feeBps)} has exactly one
+ * {@link Schema#JOURNAL} row, with the id {@code "pay:" + orderId}. It debits {@code buyer:<buyer>} by a, credits
+ * {@code seller:<seller>} with a - f, and credits {@code platform:fees} with f. A leg whose amount is 0 is left out.
+ * The seller's {@link Schema#WALLET} grows by a - f in the same transaction. No other order has such a row. If nothing
+ * fails, the row exists at most 10 s after the order became SUCCESS.
  *
- * <p><b>Tick</b> is called every second on each instance. It tries again what is due, gives up what was tried often
- * enough, and posts what has to be posted. A try asks the provider to {@code create}, perhaps after a {@code find}.
- * With w = {@code min(cap, base * 2^(n-1))}, try n + 1 of an order comes no earlier than w / 2 after try n has begun,
- * and no later than w + 2 s after it has ended (later by the lease if the process died). An order is tried maxAttempts
- * times, and the provider never asked to {@code create} more often; then it is NEEDS_REVIEW, and at least one {@link
- * DeadLetter} is on {@link Schema#DLQ}. Every stored order is SUCCESS, FAILED, PENDING or NEEDS_REVIEW at most 5 min
- * after the last fault, even if no client ever comes back. A tick with nothing due costs at most 4 port calls and reads
- * at most 10 rows, however many orders and payouts there are.
+ * <p><b>Tick</b> is called every second on each instance. It runs the retries that are due, gives up orders that have
+ * used all their attempts, and posts outstanding entries. An attempt calls the provider's {@code create}, possibly
+ * after a {@code find}. With w = {@code min(cap, base * 2^(n-1))}, attempt n + 1 of an order starts no earlier than
+ * w / 2 after attempt n started, and no later than w + 2 s after it ended (plus the lease if the process crashed). An
+ * order gets maxAttempts attempts, and {@code create} is never called more often for it. After the last attempt it is
+ * NEEDS_REVIEW, and at least one {@link DeadLetter} is on {@link Schema#DLQ}.
+ *
+ * <p>Every stored order is SUCCESS, FAILED, PENDING or NEEDS_REVIEW at most 5 min after the last fault, even if no
+ * client ever comes back. A tick with nothing due costs at most 4 port calls and reads at most 10 rows, however many
+ * orders and payouts there are.
  */
 public interface PaymentService extends Service {
     /**
      * Pays a checkout's orders.
      *
      * <ol>
-     *   <li>INVALID, and nothing is stored: the request, its orders or a component is null, a name is none, there are
-     *   no or more than 20
-     *       orders or two of one name, or an amount does not parse or is 0.
-     *   <li>The checkout's name is an idempotency key. Unknown: checkout and orders are stored together. Known, with an
-     *   equal request:
-     *       goes on from, or answers, what is stored. Known, with any other field different: KEY_REUSED, also when the
-     *       two race. An order
-     *       that another checkout has: ORDER_EXISTS, and nothing is stored.
-     *   <li>Each order is charged on its own, reference = orderId, capture = true, with one idempotency key for all
-     *   tries of the order and
-     *       another for each order. CAPTURED: SUCCESS. DECLINED or CANCELED: FAILED. PROCESSING or REQUIRES_ACTION:
-     *       PENDING. No answer:
-     *       EXECUTING, and {@link #tick} tries again. Captured, but another amount or currency: NEEDS_REVIEW. What is
-     *       PENDING is not
-     *       asked for again; an event will tell.
+     *   <li>The reply is INVALID, and nothing is stored, in these cases: the request, its orders or any component is
+     *       null; a name is not valid; there are no orders, more than 20, or two with the same name; an amount does not
+     *       parse or is 0.
+     *   <li>The checkout's name is an idempotency key. If it is new, the checkout and its orders are stored together.
+     *       If it is known and the request is equal, the call continues from the stored state or returns it. If it is
+     *       known and any other field differs, the reply is KEY_REUSED, even when the two requests race. If an order
+     *       belongs to another checkout, the reply is ORDER_EXISTS, and nothing is stored.
+     *   <li>Each order is charged separately, with reference = orderId and capture = true. All attempts of an order use
+     *       the same idempotency key, and different orders use different keys. CAPTURED makes the order SUCCESS,
+     *       DECLINED or CANCELED makes it FAILED, and PROCESSING or REQUIRES_ACTION makes it PENDING. Without a
+     *       response it is EXECUTING, and {@link #tick} retries. If a different amount or currency was captured, it is
+     *       NEEDS_REVIEW. A PENDING order is not retried, because an event will report the result.
      *   <li>The answer shows the orders as they are stored at the end.
      * </ol>
      *
-     * <p>Without faults, one order takes at most 24 statements of databases and 3 calls of the provider; a repeated
-     * call for n finished orders at most 5 + 3n statements and none of the provider. SUCCESS and FAILED are never seen
-     * to change.
+     * <p>Without faults, one order takes at most 24 database statements and 3 calls to the provider. A repeated call
+     * for n finished orders takes at most 5 + 3n statements and no call to the provider. SUCCESS and FAILED are never
+     * seen to change.
      */
     PayReply pay(PaymentRequest request);
 
-    /** An order; null if there is none, whatever the name is. */
+    /** An order; null if there is none, even if the name is not valid. */
     OrderView status(String orderId);
 
     /**
-     * An event from the provider. Events repeat, come in any order, and before the answer of the call that they are
-     * about. BAD_SIGNATURE
-     * unless the signature is {@code hmacHex(webhookSecret, timestampMillis + "." + body)} and the time is at most the
-     * tolerance away from
-     * this machine's clock; null is a bad signature too. What is no event, of another type than those of {@link
-     * WebhookEvent}, or about an unknown order, is OK without effect. Captured, but another amount or currency than the
-     * order's: NEEDS_REVIEW. A late {@code processing} undoes nothing.
+     * Handles an event from the provider. Events can be duplicated and reordered, and can arrive before the response to
+     * the call that caused them. The reply is BAD_SIGNATURE unless the signature is {@code hmacHex(webhookSecret,
+     * timestampMillis + "." + body)} and the time is at most the tolerance away from this machine's clock. Null also
+     * counts as a bad signature.
+     *
+     * <p>The reply is OK, without any effect, if the body is not an event, has a type that {@link WebhookEvent} does
+     * not list, or is about an unknown order. If the captured amount or currency differs from the order's, the order
+     * becomes NEEDS_REVIEW. A late {@code processing} event undoes nothing.
      *
      * @param timestampMillis when it was sent
      * @param signatureHex 64 digits of lower-case hex
@@ -75,24 +72,28 @@ public interface PaymentService extends Service {
     WebhookReply webhook(long timestampMillis, String signatureHex, String body);
 
     /**
-     * Pays a seller out. REJECTED: an argument is null, the payout, the seller or the bank account is no name (see
-     * {@link PaymentRequest#isName}), the amount is not above 0, or the payout's name was used with other arguments.
-     * INSUFFICIENT_FUNDS: the wallet holds less; nothing is stored, and the same call can succeed later.
+     * Pays a seller out. The reply is REJECTED if an argument is null, if the payout, the seller or the bank account is
+     * not a valid name (see {@link PaymentRequest#isName}), if the amount is not above 0, or if the payout's name was
+     * used with other arguments. It is INSUFFICIENT_FUNDS if the wallet has less than the amount; then nothing is
+     * stored, and the same call can succeed later.
      *
-     * <p>Otherwise, together: the wallet shrinks, and {@link Schema#JOURNAL} gets {@code payout:<id>} (debit {@code
-     * seller:<seller>}, credit {@code payouts:in-transit}). Then the provider transfers, with one key for all tries and
-     * the payout's name as reference; the first try is made by this call or by the next {@link #tick}. PAID: {@code
-     * settle:<id>} (debit {@code payouts:in-transit}, credit {@code platform:bank}). REJECTED: {@code settle:<id>}
-     * (debit {@code payouts:in-transit}, credit {@code seller:<seller>}), the wallet grows back, and the payout is
-     * FAILED. Until the provider has said one of the two the payout is IN_PROGRESS, and {@link #tick} asks again, with
-     * the waits of an order's tries. A repeated call answers what is stored.
+     * <p>Otherwise, in one transaction, the wallet shrinks and {@link Schema#JOURNAL} gets {@code payout:<id>} (debit
+     * {@code seller:<seller>}, credit {@code payouts:in-transit}). Then the provider is asked to transfer the money,
+     * with one key for all attempts and the payout's name as reference. The first attempt is made by this call or by
+     * the next {@link #tick}.
+     *
+     * <p>If the provider responds PAID, the journal gets {@code settle:<id>} (debit {@code payouts:in-transit}, credit
+     * {@code platform:bank}). If it responds REJECTED, the journal gets {@code settle:<id>} (debit
+     * {@code payouts:in-transit}, credit {@code seller:<seller>}), the wallet grows back, and the payout is FAILED.
+     * Until the provider has given one of these two responses, the payout is IN_PROGRESS, and {@link #tick} retries
+     * with the same waits as for an order. A repeated call returns the stored status.
      */
     PayoutStatus payout(String payoutId, String seller, String bankAccount, Money amount);
 
     /**
      * What is in a seller's wallet; 0 if there is none.
      *
-     * @throws IllegalArgumentException if the seller is no name or the currency is not in {@link Currencies}
+     * @throws IllegalArgumentException if the seller is not a valid name or the currency is not in {@link Currencies}
      */
     Money balance(String seller, String currency);
 }

@@ -12,15 +12,16 @@ public interface PaymentSolution {
     Ledger ledger();
 
     /**
-     * One instance of the service. Made again when its process restarts; must not call ports before {@code start}.
+     * One instance of the service. A new one is created whenever its process restarts. It must not call ports before
+     * {@code start}.
      *
-     * @param money reads amounts and computes fees; perhaps not yours
+     * @param money reads amounts and computes fees; may be the reference solution's
      */
     PaymentService service(PaymentPorts ports, MoneyCodec money);
 
     /** Compares books. */
     Reconciler reconciler();
 
-    /** How big it has to be. */
+    /** Answers to the capacity questions. */
     Estimates estimates();
 }

@@ -1,6 +1,6 @@
 package dev.assay.labs.payment;
 
-/** Where a payout stands. */
+/** The status of a payout. */
 public enum PayoutStatus {
     /** The money has left the wallet, and the bank has not settled it yet. */
     IN_PROGRESS,
@@ -8,7 +8,7 @@ public enum PayoutStatus {
     PAID,
     /** The bank has refused; the money is back in the wallet. Final. */
     FAILED,
-    /** The wallet holds less; nothing is stored. */
+    /** The wallet has less than the amount; nothing is stored. */
     INSUFFICIENT_FUNDS,
     /** Something in the request is out of range, or its name was used for another payout; nothing is stored. */
     REJECTED

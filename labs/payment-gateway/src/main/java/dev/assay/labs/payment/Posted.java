@@ -1,6 +1,6 @@
 package dev.assay.labs.payment;
 
-/** What came of posting an entry. */
+/** The result of posting an entry. */
 public enum Posted {
     /** It is in the books now. */
     POSTED,

@@ -4,11 +4,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What came of comparing books.
+ * The result of a reconciliation.
  *
- * @param items by reference, then by payment, absent last; of equal ones by finding, in the order of {@link Finding}
+ * @param items sorted by reference, then by payment (items without a payment last), then by finding, in the order of
+ *     {@link Finding}
  * @param netByCurrency the sum of net over all good lines by currency, refunds counting negative; currencies without a
- * good line left out
+ *     good line left out
  */
 public record Reconciliation(List<Item> items, Map<String, Long> netByCurrency) {
     /**

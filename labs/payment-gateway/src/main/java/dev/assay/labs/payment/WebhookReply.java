@@ -6,6 +6,6 @@ public enum WebhookReply {
     OK,
     /** Not from the provider, or too old. */
     BAD_SIGNATURE,
-    /** Not now: it comes again 5 s later, up to 20 times. */
+    /** Not handled: the provider sends it again 5 s later, up to 20 times. */
     RETRY
 }

@@ -291,7 +291,7 @@ final class Chunking {
             Require.that(
                     "work",
                     times < 1,
-                    "Chunking took more than 120 units of work per byte.",
+                    "Chunking took more than 120 instructions per byte.",
                     "Chunking takes " + (times + 1)
                             + " times the work that is allowed: is the window hashed anew at every byte?");
         });

@@ -87,8 +87,8 @@ final class TransferStress {
             Require.that(
                     "work",
                     work <= 120,
-                    "Chunking took more than 120 units of work per byte.",
-                    "Chunking took " + work + " units of work per byte; the limit is 120.");
+                    "Chunking took more than 120 instructions per byte.",
+                    "Chunking took " + work + " instructions per byte; the limit is 120.");
             int[] cuts = Cuts.cuts(chunker, data);
             int mean = data.length / Math.max(1, cuts.length);
             Require.that(
