@@ -250,7 +250,8 @@ public final class ClassGrading {
         GradeKey key = finished.job.key();
         Optional<byte[]> scoreJson = store.score(key);
         if (scoreJson.isEmpty()) {
-            return new Result(finished.handin, Status.TROUBLE, "no worker could grade it; the workers say why");
+            return new Result(finished.handin, Status.TROUBLE, "no worker could grade it; see the workers' output for"
+                    + " the reason");
         }
         grading.file(run, finished.handin, key, scoreJson.get());
         return Result.ofGrade(finished.handin, finished.status, scoreJson.get()).noting(finished.notes);
@@ -269,7 +270,7 @@ public final class ClassGrading {
             throw failure;
         } catch (RuntimeException | Error failure) {
             throw new UserFacingException(
-                    "submission %s has no grade: %s".formatted(Submission.abbreviate(job.submission()), failure), failure);
+                    "submission %s could not be graded: %s".formatted(Submission.abbreviate(job.submission()), failure), failure);
         }
     }
 

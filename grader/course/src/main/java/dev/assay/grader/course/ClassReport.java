@@ -368,7 +368,7 @@ public final class ClassReport {
                 .map(attempt -> Map.<String, Object>of(
                         "student", names.getOrDefault(attempt.student().id(), "?"),
                         // Files and folders are often called like those who made them.
-                        "why", isAnonymous ? "why is not said here, for it names files"
+                        "why", isAnonymous ? "reason omitted, because file names could identify the student"
                                 : PrintableText.line(attempt.score().problem().orElse(""), MOST_CHARS)))
                 .toList();
     }
@@ -377,7 +377,7 @@ public final class ClassReport {
         try (InputStream in = beside.getResourceAsStream(name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new UncheckedIOException(name + " cannot be read; build again", e);
+            throw new UncheckedIOException(name + " cannot be read; rebuild Assay", e);
         }
     }
 }

@@ -60,7 +60,7 @@ public record Correction(
         return "%s%s %s: %s".formatted(
                 testId.map(id -> id + " corrected").orElse("Corrected"),
                 from.isEmpty() ? "" : " from " + from,
-                points.map(to -> "to %s points".formatted(StoredScore.points(to))).orElse("to what was computed"),
+                points.map(to -> "to %s points".formatted(StoredScore.points(to))).orElse("to the computed score"),
                 reason);
     }
 }

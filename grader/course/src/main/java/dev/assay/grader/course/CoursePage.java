@@ -52,7 +52,8 @@ public final class CoursePage {
                 "attentionCount", attention.size(),
                 "hasAttention", !attention.isEmpty(),
                 "attention",
-                        isAnonymous ? List.of("The details name students, so this page leaves them out.") : attention,
+                        isAnonymous ? List.of("The details contain student names, so this anonymous page"
+                                + " omits them.") : attention,
                 "labs",
                         term.labs().stream()
                                 .map(lab -> summary(lab, term.marks(lab)))

@@ -50,7 +50,8 @@ public record DelimitedTable(String place, List<CSVRecord> rows, boolean isGuess
         try {
             content = TextFile.read(file);
         } catch (CharacterCodingException e) {
-            throw new UnusableDataException("%s is no text; save it as \"CSV UTF-8\" in your spreadsheet".formatted(file));
+            throw new UnusableDataException("%s is not a text file; save it as \"CSV UTF-8\" in your"
+                    + " spreadsheet program".formatted(file));
         }
         String text = content.text();
         Matcher told = SEPARATOR_LINE.matcher(text);
@@ -60,11 +61,11 @@ public record DelimitedTable(String place, List<CSVRecord> rows, boolean isGuess
         try {
             List<CSVRecord> rows = records(cells, delimiter, Integer.MAX_VALUE);
             if (rows.isEmpty()) {
-                throw new UnusableDataException("%s is empty; its first line names the columns".formatted(file));
+                throw new UnusableDataException("%s is empty; its first line must name the columns".formatted(file));
             }
             return new DelimitedTable(file.toString(), rows, content.isGuess());
         } catch (IOException | UncheckedIOException e) {
-            throw new UnusableDataException("%s is no table: %s".formatted(file, e.getMessage()));
+            throw new UnusableDataException("%s is not a valid CSV file: %s".formatted(file, e.getMessage()));
         }
     }
 

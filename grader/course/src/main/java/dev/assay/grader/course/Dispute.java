@@ -22,11 +22,11 @@ import java.util.Arrays;
 public record Dispute(boolean isTheSame, String difference, Bundle evidence) {
     private static final String README = """
             # %s
-            This is everything that a grade hangs on; whose it is, is not said here.
+            This folder contains everything that the score depends on. It does not identify the student.
 
-            | | on file | again |
+            | | original | regraded |
             |---|---|---|
-            | submission | `%s` | the same |
+            | submission | `%s` | unchanged |
             | score | %s | %s |
             | lab | `%s` | `%s` |
             | grader | %s | %s |
@@ -34,9 +34,9 @@ public record Dispute(boolean isTheSame, String difference, Bundle evidence) {
 
             %s
 
-            - `submission/` has the sources as they were graded, `score.json` is the grade on file, `score-again.json` the one that was
-              made for this.
-            - `traces/` has a recording of each failure. With the same Assay it happens again like this:
+            - `submission/` contains the sources as they were graded. `score.json` is the original result, and
+              `score-again.json` is the result of grading them again.
+            - `traces/` contains a trace of each failure. To replay one with the same version of Assay, run:
               `assay replay traces/%s.json submission --steps`
             """;
 
@@ -60,15 +60,18 @@ public record Dispute(boolean isTheSame, String difference, Bundle evidence) {
         String labId = lab.manifest().id();
         var all = store.filed(labId, studentId);
         if (all.isEmpty()) {
-            throw new Nothing("nothing of %s is on file for %s; `assay class status` lists who is there".formatted(
+            throw new Nothing("%s has no submission for %s; `assay class status` lists the students who"
+                    + " have one".formatted(
                     studentId, labId));
         }
         ClassStore.Filed filed = all.getLast();
         SubmittedSources submission = store.submission(filed.key().submission())
-                .orElseThrow(() -> new Nothing("what %s handed in could not be read then; its score.json says why"
+                .orElseThrow(() -> new Nothing("the submission of %s could not be read when it was graded; its"
+                        + " score.json gives the reason"
                         .formatted(studentId)));
         return switch (grader.grade(lab, submission, Grader.Watcher.NOBODY)) {
-            case Graded.Trouble(String message, var run) -> throw new Nothing("there is no grade now: " + message);
+            case Graded.Trouble(String message, var run) -> throw new Nothing("the submission could not be regraded: "
+                    + message);
             case Graded.Verdict verdict -> {
                 byte[] again = ScoreJson.bytes(verdict.card());
                 boolean isTheSame = Arrays.equals(again, filed.scoreJson());
@@ -83,10 +86,11 @@ public record Dispute(boolean isTheSame, String difference, Bundle evidence) {
                                 filed.key().identity().labDigest(), now.labDigest(),
                                 filed.key().identity().graderVersion(), now.graderVersion(),
                                 filed.key().identity().jdk(), now.jdk(),
-                                isTheSame ? "Both grades are the same to the byte."
+                                isTheSame ? "The two results are identical, byte for byte."
                                         : difference.isEmpty()
-                                                ? "**The grades differ, and nothing else does. That must not be.**"
-                                                : "Since then there is another one of: " + difference + ".",
+                                                ? "**The results differ although all inputs are the same. This should"
+                                                    + " never happen; please report it as a bug in Assay.**"
+                                                : "Changed since the original grading: " + difference + ".",
                                 testId));
                 for (SourceFile file : submission.files()) {
                     evidence.add("submission/src/main/java/" + file.path(), file.text());

@@ -57,7 +57,7 @@ public record GradingSettings(String overrides, String courseKey) {
                     oldKey.isEmpty()
                             ? "it was graded without a course key, and this run has one"
                             : "it was graded with a course key, and this run has "
-                                    + (courseKey.isEmpty() ? "none" : "another one"));
+                                    + (courseKey.isEmpty() ? "none" : "a different one"));
         }
         return differences;
     }

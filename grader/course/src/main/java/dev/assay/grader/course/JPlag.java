@@ -76,7 +76,7 @@ public final class JPlag {
                 return new Similarity(List.of(), List.of(), students);
             }
             if (!trouble.isEmpty()) {
-                throw new UserFacingException("JPlag (%s) has failed: %s".formatted(jar, trouble), null);
+                throw new UserFacingException("JPlag (%s) failed: %s".formatted(jar, trouble), null);
             }
             return read(work, students, report);
         } finally {
@@ -168,10 +168,10 @@ public final class JPlag {
                             List.copyOf(notCompared));
                 }
             }
-            throw new UnusableDataException("there is no report");
+            throw new UnusableDataException("it wrote no report");
         } catch (UnusableDataException | IllegalStateException | IndexOutOfBoundsException | NumberFormatException e) {
             throw new UserFacingException(
-                    "JPlag (%s) writes other results than version 6 does: %s".formatted(jar, e.getMessage()), e);
+                    "the output of JPlag (%s) is not in the format of version 6: %s".formatted(jar, e.getMessage()), e);
         }
     }
 

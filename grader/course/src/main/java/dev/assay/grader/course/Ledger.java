@@ -258,7 +258,7 @@ public final class Ledger {
                 .stream()
                 .findFirst()
                 .orElseThrow(() -> new StoreException(
-                        "the store has lost the grade of submission %s; run `assay class grade` again"
+                        "the score of submission %s is missing from the grade database; run `assay class grade` again"
                                 .formatted(Submission.abbreviate(submission.digest())),
                         null));
     }

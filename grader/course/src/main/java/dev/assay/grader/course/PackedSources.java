@@ -38,7 +38,7 @@ final class PackedSources {
                 files.add(SourceFile.of(entry.getName(), new String(zip.readAllBytes(), StandardCharsets.UTF_8)));
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("a submission in the store is damaged", e);
+            throw new UncheckedIOException("a submission in the grade database is corrupt", e);
         }
         return SubmittedSources.of(files, List.of());
     }

@@ -96,7 +96,7 @@ public final class Recordings {
                 traces.put(entry.getName(), TraceJson.read(zip.readAllBytes()));
             }
         } catch (IOException | MalformedTrace e) {
-            throw new StoreException("a recording in the store is damaged: " + e.getMessage(), e);
+            throw new StoreException("a trace in the grade database is corrupt: " + e.getMessage(), e);
         }
         return traces;
     }

@@ -86,7 +86,7 @@ final class StoreDatabase implements AutoCloseable {
                 connections.close();
             }
             Throwable why = e instanceof HikariPool.PoolInitializationException ? e.getCause() : e;
-            throw new StoreException("the store %s cannot be opened: %s".formatted(shown, why.getMessage()), e);
+            throw new StoreException("cannot open the grade database %s: %s".formatted(shown, why.getMessage()), e);
         }
     }
 
@@ -154,7 +154,8 @@ final class StoreDatabase implements AutoCloseable {
             }
             int version = version(statement, isFile);
             if (version > VERSION) {
-                throw new SQLException("a newer Assay has made it (version %d); use that one".formatted(version));
+                throw new SQLException("it was created by a newer version of Assay (schema version %d); upgrade Assay"
+                        + " to use it".formatted(version));
             }
         }
     }
@@ -228,7 +229,7 @@ final class StoreDatabase implements AutoCloseable {
                 return use.once();
             } catch (SQLException | SQLRuntimeException e) {
                 throw new StoreException(
-                        "the store %s does not do what it should: %s".formatted(place, e.getMessage()), e);
+                        "an operation on the grade database %s failed: %s".formatted(place, e.getMessage()), e);
             }
         }
     }
@@ -321,7 +322,8 @@ final class StoreDatabase implements AutoCloseable {
                 return number.getFirst();
             }
         }
-        throw new StoreException("too many commands are writing to the store %s; try again".formatted(place), null);
+        throw new StoreException("too many commands are writing to the grade database %s;"
+                + " try again".formatted(place), null);
     }
 
     /** Counts the writes through this object, so that a cached snapshot can tell that it is out of date. */
@@ -339,8 +341,8 @@ final class StoreDatabase implements AutoCloseable {
         update("vacuum");
         if (query("pragma wal_checkpoint(truncate)", row -> row.getInt(1)).getFirst() != 0) {
             throw new StoreException(
-                    ("the data is deleted, but a copy stays in %s-wal until other commands close the"
-                            + " store").formatted(place),
+                    ("the data is deleted, but a copy remains in %s-wal until all other commands close the grade"
+                            + " database").formatted(place),
                     null);
         }
     }

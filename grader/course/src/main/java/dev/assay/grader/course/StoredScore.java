@@ -89,7 +89,7 @@ public record StoredScore(
                     tests,
                     problem(json));
         } catch (IllegalStateException | NullPointerException | JsonParseException e) {
-            throw new IllegalArgumentException("this is no score.json of the schema assay/score/v1", e);
+            throw new IllegalArgumentException("not a valid score.json (schema assay/score/v1)", e);
         }
     }
 

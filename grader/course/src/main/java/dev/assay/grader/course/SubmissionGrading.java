@@ -93,7 +93,8 @@ final class SubmissionGrading {
             return;
         }
         SubmittedSources submission = store.submission(job.submission())
-                .orElseThrow(() -> new UserFacingException("the store has no submission " + job.submission(), null));
+                .orElseThrow(() -> new UserFacingException("submission " + job.submission()
+                        + " is not in the grade database", null));
         switch (grader.grade(lab, submission, Grader.Watcher.NOBODY)) {
             case Graded.Trouble(String message, var run) -> throw new UserFacingException(message, null);
             case Graded.Verdict verdict -> storeVerdict(job.key(), verdict, ScoreJson.bytes(verdict.card()));
@@ -130,7 +131,8 @@ final class SubmissionGrading {
                 file(run, handin, key, json);
                 yield isAsBefore
                         ? Result.ofGrade(handin, Status.GRADED, json)
-                        : new Result(handin, Status.DIFFERENT, "the same submission, lab and grader gave two grades");
+                        : new Result(handin, Status.DIFFERENT, "the same submission, lab and grader gave two"
+                                + " different scores");
             }
         };
     }

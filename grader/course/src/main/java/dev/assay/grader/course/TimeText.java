@@ -96,19 +96,19 @@ public final class TimeText {
             LocalTime time = time(timeOfDay);
             String rest = (clean.substring(0, timeOfDay.start()) + GAP + clean.substring(timeOfDay.end())).strip();
             if (HALF_OF_DAY.matcher(rest).find()) {
-                throw new Unclear("its AM or PM does not follow the time of day; " + EXAMPLE, false);
+                throw new Unclear("AM or PM must come directly after the time of day; " + EXAMPLE, false);
             }
             Zoned dated = zoned(rest);
             LocalDate date = date(dated.date());
             Optional<ZoneId> where = dated.zone().or(() -> zone);
             if (where.isEmpty()) {
-                throw new Unclear("it has no offset from UTC; " + EXAMPLE, true);
+                throw new Unclear("it has no UTC offset; " + EXAMPLE, true);
             }
             return date.atTime(time).atZone(where.get());
         } catch (DateTimeException e) {
             // Ours say what to do; those of the JDK say what is out of range.
             String why = String.valueOf(e.getMessage());
-            throw new Unclear(why.contains("; write") ? why : "there is no such time; " + EXAMPLE, false);
+            throw new Unclear(why.contains("; write") ? why : "this date or time does not exist; " + EXAMPLE, false);
         }
     }
 
@@ -133,7 +133,7 @@ public final class TimeText {
         if (letters.find()) {
             Integer hours = ZONES.get(letters.group(1));
             if (hours == null) {
-                throw new DateTimeException("\"%s\" is not the same time everywhere; %s".formatted(
+                throw new DateTimeException("the time zone \"%s\" is unknown or ambiguous; %s".formatted(
                         letters.group(1), EXAMPLE));
             }
             return new Zoned(rest.substring(0, letters.start()), Optional.of(ZoneOffset.ofHours(hours)));
@@ -171,7 +171,7 @@ public final class TimeText {
             int second = Integer.parseInt(either.group(3));
             if (first <= 12 && second <= 12 && first != second) {
                 throw new DateTimeException(
-                        "nobody can tell its day from its month; write the year first, like 2026-10-09T23:59:00+02:00");
+                        "day and month are ambiguous; write the year first, like 2026-10-09T23:59:00+02:00");
             }
             return first > 12 ? date(either.group(4), either.group(3), either.group(1))
                     : date(either.group(4), either.group(1), either.group(3));

@@ -74,7 +74,7 @@ class ClassReportTest {
         String page =
                 new ClassReport("Raft", List.of(), marks, Optional.empty(), Optional.empty(), false).html();
         assertTrue(page.contains("<h2>Not graded yet</h2>\n<p>zoe</p>"), page);
-        assertTrue(page.contains("Everybody has handed in something."), page);
+        assertTrue(page.contains("No submission is missing."), page);
         assertTrue(!page(false).contains("Not graded yet"));
     }
 
@@ -84,16 +84,16 @@ class ClassReportTest {
         String page = page(false);
         // 30 points lost by two of three.
         assertTrue(page.contains("<strong>MA1</strong><div class=\"quiet\">Two leaders in term 4.</div></td>"
-                + "<td class=\"number\" data-label=\"how many\">2</td>"
-                + "<td class=\"number\" data-label=\"points lost, mean\">20.0</td>"
+                + "<td class=\"number\" data-label=\"students\">2</td>"
+                + "<td class=\"number\" data-label=\"mean points lost\">20.0</td>"
                 + "<td><div>boot → RequestVote: <span class=\"quiet\">ann, bob</span></div></td>"), page);
     }
 
     @Test
     @DisplayName("shows which submissions look alike")
     void similarity() {
-        assertTrue(page(false).contains("<td class=\"number\" data-label=\"the same\">87 %</td><td>ann, bob</td>"));
-        assertTrue(page(false).contains("<p>A group: ann, bob</p>"));
+        assertTrue(page(false).contains("<td class=\"number\" data-label=\"similarity\">87 %</td><td>ann, bob</td>"));
+        assertTrue(page(false).contains("<p>Cluster of similar submissions: ann, bob</p>"));
     }
 
     @Test
@@ -148,8 +148,8 @@ class ClassReportTest {
                 .toList();
         Similarity similarity = new Similarity(List.of(), List.of(), List.of());
         String page = new ClassReport("Raft", attempts, marks, Optional.empty(), Optional.of(similarity), true).html();
-        assertTrue(page.contains("<td class=\"number\" data-label=\"how many\">1</td><td data-label=\"who\">student 2</td>"), page);
-        assertFalse(page.contains("Too small to be compared"), page);
+        assertTrue(page.contains("<td class=\"number\" data-label=\"students\">1</td><td data-label=\"names\">student 2</td>"), page);
+        assertFalse(page.contains("Not compared (too small"), page);
     }
 
     @Test

@@ -230,11 +230,11 @@ class ClassStoreTest {
         Files.writeString(folder.resolve("text.db"), "This is no database, but a text of some length.".repeat(20));
         String message = assertThrows(
                 StoreException.class, () -> ClassStore.open(folder.resolve("text.db").toString())).getMessage();
-        assertTrue(message.contains("text.db cannot be opened"), message);
+        assertTrue(message.contains("cannot open the grade database " + folder.resolve("text.db")), message);
         String server = assertThrows(
                 StoreException.class,
                 () -> ClassStore.open("postgresql://127.0.0.1:1/none?user=a&password=secret")).getMessage();
-        assertTrue(server.contains("postgresql://127.0.0.1:1/none cannot be opened"), server);
+        assertTrue(server.contains("cannot open the grade database postgresql://127.0.0.1:1/none:"), server);
         assertFalse(server.contains("secret"), server);
         for (String place : List.of("//ann:secret@example.org/class", "//ann:secret@example.org:5432/class",
                 "//example.org?user=ann&password=secret")) {

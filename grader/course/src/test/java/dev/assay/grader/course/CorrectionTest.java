@@ -172,6 +172,6 @@ class CorrectionTest {
             statement.execute("update assay_store set version = version + 1");
         }
         String message = assertThrows(StoreException.class, () -> ClassStore.open(released)).getMessage();
-        assertTrue(message.contains("a newer Assay has made it (version " + (StoreDatabase.VERSION + 1)), message);
+        assertTrue(message.contains("newer version of Assay (schema version " + (StoreDatabase.VERSION + 1)), message);
     }
 }

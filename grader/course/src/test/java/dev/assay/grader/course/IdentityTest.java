@@ -61,7 +61,7 @@ class IdentityTest {
         CanvasColumn filled = canvas(rows);
         assertTrue(text(filled).endsWith("klee2,S,\n\"Berg, Ola\",9005,,oberg,S,100\n"), text(filled));
         assertTrue(
-                filled.notes().toString().contains("not in the export: 9001 (Kim Lee) [has the name of canvas:9002"));
+                filled.notes().toString().contains("not in the export: 9001 (Kim Lee) [same name as canvas:9002"));
 
         course.importList("list.csv", "student,canvas\n9001,9002\n");
         assertTrue(text(canvas(rows)).contains("klee2,S,100"));

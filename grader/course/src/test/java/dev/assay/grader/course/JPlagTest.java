@@ -88,7 +88,7 @@ class JPlagTest {
     @DisplayName("cannot be found if JPlag fails, and it says why")
     void trouble() {
         String message = assertThrows(UserFacingException.class, () -> compared(List.of("ann", "bob", "carl"))).getMessage();
-        assertTrue(message.contains("has failed: exit code 1. No space left on device"), message);
+        assertTrue(message.contains(") failed: exit code 1. No space left on device"), message);
     }
 
     @Test

@@ -45,14 +45,14 @@ class TimeTextTest {
 
     @ParameterizedTest
     @CsvSource({
-        "2026-10-09 23:59, it has no offset from UTC",
+        "2026-10-09 23:59, it has no UTC offset",
         "09.10.2026, it has no time of day",
-        "10/9/2026 23:59 +0200, nobody can tell its day from its month",
-        "2026-10-09 23:59 CST, \"\"CST\"\" is not the same time everywhere",
-        "2026-02-30 23:59Z, there is no such time",
-        "10-9-2026 23:59, nobody can tell",
+        "10/9/2026 23:59 +0200, day and month are ambiguous",
+        "2026-10-09 23:59 CST, the time zone \"\"CST\"\" is unknown or ambiguous",
+        "2026-02-30 23:59Z, this date or time does not exist",
+        "10-9-2026 23:59, day and month are ambiguous",
         "Oct 9 at 11:59pm, its date cannot be read",
-        "PM 9 October 2026 11:59 +0200, its AM or PM does not follow the time of day",
+        "PM 9 October 2026 11:59 +0200, AM or PM must come directly after the time of day",
         "mardi 3 février 2026 23:59 +0100, its date cannot be read",
         "soon, it has no time of day",
     })

@@ -181,10 +181,10 @@ class UndoTest {
         try (FakeCourse course = open("file")) {
             grade(course, "roster.csv", "ann,,,partial,\n");
             course.store.history().start(FakeCourse.LAB, "roster.csv", Optional.empty(), List.of(), List.of());
-            assertTrue(course.warnings().contains("the last run has not finished"), course.warnings());
+            assertTrue(course.warnings().contains("the last grading run did not finish"), course.warnings());
 
             grade(course, "roster.csv", "ann,,,full,\n");
-            assertFalse(course.warnings().contains("not finished"), course.warnings());
+            assertFalse(course.warnings().contains("did not finish"), course.warnings());
         }
     }
 

@@ -79,8 +79,8 @@ public record ClassFeedback(
         if (submissions.isPresent()) {
             names = Optional.of(PlatformNames.in(submissions.get()));
             if (names.get().isEmpty()) {
-                throw new UnusableDataException(("%s has no names in it that Canvas or Moodle give; name the download itself, or the "
-                                + "roster with its files")
+                throw new UnusableDataException(("%s contains no file names in Canvas or Moodle format; pass the"
+                        + " original download, or the roster that lists its files")
                         .formatted(submissions.get()));
             }
         }

@@ -57,7 +57,7 @@ final class PlatformNames {
                 files.sorted().forEach(file -> names.take(submissions.relativize(file).toString(), Optional.empty()));
             }
         } else if (!Files.isRegularFile(submissions)) {
-            throw new UnusableDataException("there is no %s".formatted(submissions));
+            throw new UnusableDataException("%s does not exist".formatted(submissions));
         } else if (name.endsWith(ZIP)) {
             // A student's or a file's number is read right in any encoding that has ASCII in it, and this one never fails.
             try (ZipFile zip = new ZipFile(submissions.toFile(), StandardCharsets.ISO_8859_1)) {

@@ -93,14 +93,14 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
                 if (labs.size() == 1) {
                     throw e;
                 }
-                notes.add("a lab was left out: " + e.getMessage());
+                notes.add("a lab was skipped: " + e.getMessage());
             }
         }
         if (filled.isEmpty()) {
-            throw new UnusableDataException("%s has a column for no lab. %s".formatted(export, String.join("; ", notes)));
+            throw new UnusableDataException("%s has no column for any lab. %s".formatted(export, String.join("; ", notes)));
         }
         if (!rows.byName().isEmpty()) {
-            notes.add("matched by name alone; `assay class link STUDENT canvas:NUMBER` confirms it: "
+            notes.add("matched by name only; confirm each match with `assay class link STUDENT canvas:NUMBER`: "
                     + String.join(", ", rows.byName()));
         }
         return new CanvasColumn(table.bytes(), String.join("\", \"", filled), notes);
@@ -158,7 +158,7 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
         if (found.size() == 1) {
             return found.getFirst();
         }
-        throw new UnusableDataException("%s has %s \"%s\"; --column names one of: %s".formatted(
+        throw new UnusableDataException("%s has %s \"%s\"; use --column with one of: %s".formatted(
                 export, found.isEmpty() ? "no assignment" : "several assignments called", title,
                 String.join(", ", assignments)));
     }
@@ -187,10 +187,11 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
                 String id = mark.student().label();
                 List<Row> own = rows.of(mark.student());
                 if (mark.points().isEmpty() && !mark.isExcused()) {
-                    without.add("no mark, so what is there stays (%s)".formatted(mark.remark()), id);
+                    without.add("no final grade, so the cell is unchanged (%s)".formatted(mark.remark()), id);
                 } else if (own.isEmpty()) {
                     unknown.add(id + rows.namesakes(mark.student())
-                            .map(" [has the name of %s; `assay class link` joins them if they are one person]"::formatted)
+                            .map(" [same name as %s; if they are one person, join them with `assay"
+                                    + " class link`]"::formatted)
                             .orElse(""));
                 } else if (own.size() > 1) {
                     several.add(id);
@@ -217,15 +218,16 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
             }
             List<String> notes = new ArrayList<>();
             notes.add("%s, out of %s points".formatted(
-                    MarkTable.count(filled, "mark"), possible.map(points -> points.stripTrailingZeros().toPlainString())
-                            .orElse("100, for the export has no row \"Points Possible\"")));
+                    MarkTable.count(filled, "grade"), possible.map(points -> points.stripTrailingZeros().toPlainString())
+                            .orElse("100 (the export has no \"Points Possible\" row)")));
             notes.addAll(without.notes());
-            note(notes, "cannot be graded, so the mark that is there stays", kept);
-            note(notes, "had another mark, which was replaced", replaced);
+            note(notes, "cannot be graded, so the existing grade is kept", kept);
+            note(notes, "had a different grade, which was replaced", replaced);
             note(notes, "not in the export", unknown);
-            note(notes, "in several rows of the export, which stay as they are", several);
-            note(notes, "not assigned to them in Canvas, so nothing was filled in", notAssigned);
-            note(notes, "late; if the course has a late policy in Canvas too, Canvas deducts a second time", lowered);
+            note(notes, "in several rows of the export, so those rows are unchanged", several);
+            note(notes, "not assigned this assignment in Canvas, so no grade was filled in", notAssigned);
+            note(notes, "late penalty applied; if the course also has a late policy in Canvas, Canvas will deduct"
+                    + " points again", lowered);
             return notes;
         }
 
@@ -258,9 +260,9 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
         private BigDecimal pointsPossible(Row row) throws UnusableDataException {
             String text = row.text(column);
             return LocalNumber.read(text).filter(number -> number.signum() > 0)
-                    .orElseThrow(() -> new UnusableDataException(("%s, line %d: the points possible of \"%s\" are \"%s\", and marks"
-                            + " cannot be scaled to that; give the assignment points in Canvas and export again, or write"
-                            + " them there like 20.00").formatted(
+                    .orElseThrow(() -> new UnusableDataException(("%s, line %d: \"Points Possible\" for \"%s\" is"
+                            + " \"%s\", so grades cannot be scaled to it; set the assignment's points in Canvas and"
+                            + " export again, or enter a number such as 20.00 in that cell").formatted(
                                     place, row.line(), table.header().text(column), text)));
         }
 

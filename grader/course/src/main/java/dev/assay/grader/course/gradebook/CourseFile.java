@@ -111,7 +111,7 @@ public record CourseFile(
             return parse(file, TextFile.read(file).text());
         } catch (IOException e) {
             throw new Policy.Unfit(
-                    "%s cannot be read as text; `assay class init` writes a course file".formatted(file));
+                    "%s cannot be read as text; `assay class init` creates a course file".formatted(file));
         }
     }
 

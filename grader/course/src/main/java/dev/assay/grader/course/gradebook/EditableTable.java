@@ -223,7 +223,7 @@ final class EditableTable {
 
         /** Rather nothing than cells that run into each other. */
         private UnusableDataException unclosed(int where) {
-            return new UnusableDataException("%s, line %d: a quotation mark is missing, or one too many".formatted(place, where));
+            return new UnusableDataException("%s, line %d: unbalanced quotation marks".formatted(place, where));
         }
     }
 
@@ -243,7 +243,7 @@ final class EditableTable {
         static Encoded of(Path place) throws IOException, UnusableDataException {
             byte[] bytes = Files.readAllBytes(place);
             if (startsWith(bytes, ZIP) || startsWith(bytes, OLE)) {
-                throw new UnusableDataException("%s is a workbook; save it as CSV in your spreadsheet".formatted(place));
+                throw new UnusableDataException("%s is a spreadsheet workbook; save it as CSV".formatted(place));
             }
             try {
                 if (startsWith(bytes, UTF_8)) {

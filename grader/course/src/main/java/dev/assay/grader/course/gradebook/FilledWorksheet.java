@@ -73,7 +73,8 @@ public record FilledWorksheet(byte[] file, List<String> notes) {
                     .ifPresentOrElse(
                             person -> rows.computeIfAbsent(person.id(), _ -> new ArrayList<>())
                                     .add(row),
-                            () -> skipped.add("dropped, or not in the store, so the row stays as it is", row.label()));
+                            () -> skipped.add("dropped, or not in the grade database, so the row is"
+                                    + " unchanged", row.label()));
         }
         if (rows.isEmpty()) {
             throw new UnusableDataException(
@@ -86,13 +87,13 @@ public record FilledWorksheet(byte[] file, List<String> notes) {
                     rows.getOrDefault(mark.student().id(), List.of());
             if (own.size() > 1) {
                 skipped.add(
-                        "in several rows, which stay as they are",
+                        "in several rows, so those rows are unchanged",
                         mark.student().label());
             } else if (own.size() == 1) {
                 filled += fill(worksheet, own.getFirst(), mark, skipped) ? 1 : 0;
             } else if (mark.points().isPresent()) {
                 skipped.add(
-                        "has a grade, but no row; `assay class link` joins two ids of one student",
+                        "has a final grade but no row; if the student has two ids, join them with `assay class link`",
                         mark.student().label());
             }
         }
@@ -123,11 +124,11 @@ public record FilledWorksheet(byte[] file, List<String> notes) {
         String before = row.text(worksheet.gradeColumn());
         String label = participant.label() + (before.isEmpty() ? "" : " with " + before);
         if (mark.points().isEmpty()) {
-            skipped.add("no grade, so the row stays as it is (%s)".formatted(mark.remark()), label);
+            skipped.add("no final grade, so the row is unchanged (%s)".formatted(mark.remark()), label);
             return false;
         }
         if (worksheet.isLocked(participant)) {
-            skipped.add("locked or overridden in Moodle's gradebook, so the row stays as it is", label);
+            skipped.add("locked or overridden in Moodle's gradebook, so the row is unchanged", label);
             return false;
         }
         BigDecimal maximum = LocalNumber.read(row.text(worksheet.maximumColumn()))
@@ -138,17 +139,17 @@ public record FilledWorksheet(byte[] file, List<String> notes) {
         BigDecimal scaled = mark.scaledTo(maximum);
         BigDecimal grade = scaled.min(maximum).stripTrailingZeros();
         if (scaled.compareTo(maximum) > 0) {
-            skipped.add("above Moodle's maximum, and so reduced to it", participant.label());
+            skipped.add("above Moodle's maximum grade, so capped at the maximum", participant.label());
         }
         if (!before.isEmpty()
                 && LocalNumber.read(before)
                         .filter(old -> old.compareTo(grade) == 0)
                         .isEmpty()) {
             if (mark.attempt().filter(attempt -> !attempt.hasPoints()).isPresent()) {
-                skipped.add("cannot be graded, so the grade in Moodle stays", label);
+                skipped.add("cannot be graded, so the existing grade is kept", label);
                 return false;
             }
-            skipped.add("had another grade, which was replaced", label);
+            skipped.add("had a different grade, which was replaced", label);
         }
         worksheet.table().replace(row, worksheet.gradeColumn(), grade.toPlainString());
         int comments = worksheet.commentsColumn();

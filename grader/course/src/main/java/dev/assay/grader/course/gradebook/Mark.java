@@ -119,11 +119,11 @@ public record Mark(
         if (points.isEmpty() && !isTooLate()) {
             return isWaiting
                     ? "Not graded yet."
-                    : notes.isEmpty() ? "Nothing was handed in that counts." : String.join(" ", notes);
+                    : notes.isEmpty() ? "No submission." : String.join(" ", notes);
         }
         List<String> sentences = new ArrayList<>();
         attempt.filter(one -> !one.hasPoints())
-                .map(one -> one.score().problem().orElse("nothing says why"))
+                .map(one -> one.score().problem().orElse("no reason was recorded"))
                 .ifPresent(why -> sentences.add("Cannot be graded: " + PrintableText.line(why, MOST_CHARS)));
         if (daysLate > 0) {
             String late = "%d %s late, ".formatted(daysLate, daysLate == 1 ? "day" : "days");

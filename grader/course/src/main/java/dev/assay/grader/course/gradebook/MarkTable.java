@@ -95,19 +95,18 @@ public enum MarkTable {
             if (nameless > 0) {
                 note(
                         notes,
-                        (("%s no e-mail address, by which Moodle knows students, so there is no row for"
-                                + " them; `assay class")
-                                + " grade --worksheet` and `assay class import` read addresses").formatted(
+                        ("%s no e-mail address, which Moodle needs to match a row, so the export omits them; add"
+                                + " addresses with `assay class grade --worksheet` or `assay class import`").formatted(
                                         count(nameless, "student") + (nameless == 1 ? " has" : " have")),
                         marks.stream().map(Mark::student).filter(one -> !Terms.address(one).contains("@")).map(Student::label));
             }
-            note(notes, "left out, for Moodle's list does not have their addresses", marks.stream()
+            note(notes, "omitted, because Moodle's list does not have their e-mail addresses", marks.stream()
                     .filter(mark -> Terms.address(mark.student()).contains("@") && !terms.isKnown(mark.student()))
                     .map(mark -> Terms.address(mark.student())));
-            note(notes, "left out, so that Moodle keeps what it has: no mark", marks.stream()
+            note(notes, "no final grade, so omitted; the grade in Moodle is unchanged", marks.stream()
                     .filter(mark -> mark.points().isEmpty() && terms.isKnown(mark.student()))
                     .map(mark -> "%s (%s)".formatted(mark.student().id(), mark.remark())));
-            note(notes, "Moodle takes no more than %s points, so that is what they get".formatted(
+            note(notes, "capped at Moodle's maximum of %s points".formatted(
                     terms.outOf().toPlainString()), marks.stream()
                     .filter(mark -> mark.points().isPresent() && terms.isKnown(mark.student())
                             && terms.scaled(mark).compareTo(terms.outOf()) > 0)
@@ -150,7 +149,8 @@ public enum MarkTable {
             SkippedStudents skipped = new SkippedStudents();
             marks.stream()
                     .filter(mark -> mark.points().isEmpty())
-                    .forEach(mark -> skipped.add("no score (%s)".formatted(mark.remark()), mark.student().label()));
+                    .forEach(mark -> skipped.add(
+                            "no final grade, so omitted (%s)".formatted(mark.remark()), mark.student().label()));
             return skipped.notes();
         }
     };

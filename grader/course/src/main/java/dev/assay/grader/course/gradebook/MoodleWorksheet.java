@@ -122,7 +122,7 @@ public final class MoodleWorksheet {
      */
     public static MoodleWorksheet read(Path file) throws IOException, UnusableDataException {
         if (!Files.isRegularFile(file)) {
-            throw new UnusableDataException("there is no file %s".formatted(file));
+            throw new UnusableDataException("the file %s does not exist".formatted(file));
         }
         return parse(file)
                 .orElseThrow(() -> new UnusableDataException(

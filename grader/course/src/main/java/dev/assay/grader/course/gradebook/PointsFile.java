@@ -64,7 +64,7 @@ public final class PointsFile {
                             && number.abs().compareTo(MAX_POINTS) <= 0);
             Consumer<String> problem = text -> problems.add("row %d: %s".formatted(row.getRecordNumber(), text));
             if (!labs.contains(rowLab)) {
-                problem.accept("\"%s\" is not a lab; use --lab or a column lab".formatted(rowLab));
+                problem.accept("\"%s\" is not a lab; use --lab, or add a column named lab".formatted(rowLab));
             } else if (people.isEmpty() || (members.isEmpty() && people.size() > 1)) {
                 problem.accept("\"%s\" is %s; use an id that `assay class status` lists"
                         .formatted(who, people.isEmpty() ? "not a student or group" : "the name of several students"));

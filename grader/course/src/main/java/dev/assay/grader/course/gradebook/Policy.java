@@ -107,7 +107,7 @@ public record Policy(
         List<String> unknown = new ArrayList<>();
         students.forEach((student, exceptions) -> {
             if (!knownStudents.contains(student)) {
-                unknown.add("students names \"%s\", whom nobody knows%s".formatted(
+                unknown.add("students lists the unknown student \"%s\"%s".formatted(
                         student, NearName.question(student, knownStudents)));
             }
             Stream.of(exceptions.extraDays().keySet(), exceptions.excused(), exceptions.extraCredit().keySet())
@@ -117,7 +117,7 @@ public record Policy(
         due.keySet().forEach(lab -> placesByLab.put(lab, "due"));
         placesByLab.forEach((lab, place) -> {
             if (!labs.contains(lab)) {
-                unknown.add("%s names the lab \"%s\", which there is not%s".formatted(
+                unknown.add("%s lists the unknown lab \"%s\"%s".formatted(
                         place, lab, NearName.question(lab, labs)));
             }
         });
@@ -152,7 +152,7 @@ public record Policy(
         try {
             return new Reader(file.toString(), zone).policy(PolicyJson.parse(TextFile.read(file).text()));
         } catch (IOException e) {
-            throw new Unfit("%s cannot be read as text; is it there?".formatted(file));
+            throw new Unfit("%s cannot be read as text; check that the file exists".formatted(file));
         } catch (JsonParseException e) {
             throw new Unfit("%s is no JSON: %s".formatted(file, e.getMessage()));
         }

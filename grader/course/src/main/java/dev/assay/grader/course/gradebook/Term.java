@@ -119,7 +119,7 @@ public final class Term {
         List<Person> found = ledger.classList().find(text, labId);
         if (found.size() > 1) {
             policyProblems.add(
-                    ("the exception for \"%s\" has no effect, because it fits several students; use one" + " of: %s")
+                    ("the exception for \"%s\" has no effect, because it matches several students; use one of: %s")
                             .formatted(text, found.stream().map(Person::id).collect(Collectors.joining(", "))));
         }
         return found.size() == 1 ? Optional.of(found.getFirst().id()) : Optional.empty();
@@ -216,7 +216,7 @@ public final class Term {
             people.stream()
                     .filter(person -> !person.isListed())
                     .forEach(person -> found.add(
-                            "not on the class list; `assay class link FROM TO` assigns each to a student who is",
+                            "not on the class list; use `assay class link FROM TO` to match each to a listed student",
                             person.student().label()));
         }
         return found.notes();
@@ -262,8 +262,8 @@ public final class Term {
                     && mark.attempt().isPresent()
                     && mark.submittedAt().isEmpty()) {
                 found.add(
-                        "a submission without a time is never late; --worksheet, a roster with"
-                                + " submitted_at or `assay class retime` gives it one",
+                        "no submission time, so no late penalty applies; set the time with --worksheet, a roster with"
+                                + " a submitted_at column, or `assay class retime`",
                         student);
             }
             due.map(time -> standing.isLocalClock() ? time.withZoneSameLocal(ZoneOffset.UTC) : time)
@@ -273,8 +273,8 @@ public final class Term {
                     .filter(attempt -> attempt.score().dependsOnMachine())
                     .isPresent()) {
                 found.add(
-                        "a test ran out of processor time, which depends on the machine; grade again on an"
-                                + " idle one",
+                        "a test exceeded the CPU time limit, which depends on the machine; grade again on an"
+                                + " idle machine",
                         student);
             }
         }
@@ -282,15 +282,15 @@ public final class Term {
         if (due.isPresent()
                 && marks(labId).stream()
                         .anyMatch(mark -> standing(labId, mark.student()).isLocalClock())) {
-            warnings.add(("Moodle's times are taken to be in the deadline's time zone (%s); if they are not,"
-                            + " grade again with --time-zone")
+            warnings.add(("Moodle's timestamps are assumed to be in the deadline's time zone (%s); if they are not,"
+                    + " grade again with --time-zone")
                     .formatted(due.get().getZone()));
         }
         if (due.isEmpty() && policy.lossPerDay() > 0 && !ledger.attempts(labId).isEmpty()) {
             warnings.add("there is a late penalty, but this lab has no deadline");
         }
         if (ledger.isUnfinished(labId)) {
-            warnings.add("the last run has not finished, so newer submissions may be missing; run it again");
+            warnings.add("the last grading run did not finish, so newer submissions may be missing; run it again");
         }
         long versions = ledger.submissions(labId).values().stream()
                 .flatMap(List::stream)

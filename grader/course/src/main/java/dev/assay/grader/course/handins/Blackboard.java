@@ -82,8 +82,8 @@ final class Blackboard implements Platform {
         try {
             LocalDateTime time = LocalDateTime.parse(text, TIME);
             if (zone.isEmpty()) {
-                remarks.say("Blackboard does not say in which time zone its times are, and they are read as UTC. If"
-                        + " late days count, run this again with --time-zone, like --time-zone Europe/Berlin");
+                remarks.say("Blackboard's timestamps have no time zone, so they were read as UTC. If late penalties"
+                        + " apply, run this again with --time-zone, for example --time-zone Europe/Berlin");
             }
             return Optional.of(time.atZone(zone.orElse(ZoneOffset.UTC)).toInstant());
         } catch (DateTimeParseException e) {

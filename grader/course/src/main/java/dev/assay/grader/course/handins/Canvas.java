@@ -57,7 +57,8 @@ final class Canvas implements Platform {
             if (isGuess) {
                 folder.remarks().say(
                         "%s (as user %s)".formatted(entry.getFileName(), file.user()),
-                        "several numbers could be the Canvas user; `assay class import` of the gradebook decides");
+                        "several numbers in the file name could be the Canvas user id; import the Canvas gradebook"
+                                + " with `assay class import` to resolve this");
             }
             take(folder, entry, file);
         });
@@ -80,8 +81,8 @@ final class Canvas implements Platform {
         if (file.isLate()) {
             folder.remarks().say(
                     file.user(),
-                    "marked LATE by Canvas, which does not say when it came. For late days write a roster with the"
-                            + " columns student, path, submitted_at, or use `assay class retime`");
+                    "marked LATE by Canvas, but the download has no submission times. To apply late penalties, write a"
+                            + " roster with the columns student, path and submitted_at, or use `assay class retime`");
         }
     }
 }

@@ -63,7 +63,7 @@ final class ClassArchive {
                 return other.matches() && other.group(1).equals(part.group(1));
             }).sorted().toList();
             if (parts.size() > 1) {
-                remarks.say("%s is one of %d parts, and all of them are read".formatted(
+                remarks.say("%s is one of %d parts; all parts were read".formatted(
                         archive.getFileName(), parts.size()));
             }
             return parts;
@@ -80,17 +80,18 @@ final class ClassArchive {
                 try {
                     target = folder.resolve(name).normalize();
                 } catch (InvalidPathException e) {
-                    remarks.say(name, "a name that no file can have here");
+                    remarks.say(name, "skipped, because the file name is not valid on this system");
                     continue;
                 }
                 if (!target.startsWith(folder) || isTooLong(target)) {
-                    remarks.say(name, "a name that no file can have here");
+                    remarks.say(name, "skipped, because the file name is not valid on this system");
                 } else if (!target.equals(folder)) {
                     unpack(file, entry, name.endsWith("/"), target);
                 }
             }
         } catch (ZipException e) {
-            throw new UnusableDataException("%s is no zip that can be read (%s); download it again, or unpack it and name the folder"
+            throw new UnusableDataException("%s is not a readable zip file (%s); download it again, or unpack it and"
+                    + " pass the folder"
                     .formatted(archive, e.getMessage()));
         }
     }
@@ -106,7 +107,7 @@ final class ClassArchive {
                 Files.createFile(target);
             });
         } catch (FileAlreadyExistsException e) {
-            remarks.say(entry.getName(), "there twice; the first one counts");
+            remarks.say(entry.getName(), "in the archive twice; the first entry is used");
             return;
         }
         // Without the option to create it: if the folder is being deleted, the file must not come back.
@@ -152,7 +153,7 @@ final class ClassArchive {
             temporary.mustBeOpen();
             left -= Math.max(0, bytes);
             if (left < 0) {
-                throw new IOException("the submissions have more than %d GiB unpacked".formatted(MOST_BYTES >> 30));
+                throw new IOException("the unpacked submissions exceed the limit of %d GiB".formatted(MOST_BYTES >> 30));
             }
             return result;
         }

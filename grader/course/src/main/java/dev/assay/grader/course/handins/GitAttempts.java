@@ -40,8 +40,8 @@ final class GitAttempts {
         } else {
             remarks.say(
                     clone.origin(),
-                    "has uncommitted changes, which count as an attempt at the time of the last commit; `git stash -u`"
-                            + " leaves them out");
+                    "has uncommitted changes, which count as an attempt at the time of the last commit; run `git stash"
+                            + " -u` to exclude them");
             attempts.add(attempt(
                     clone,
                     handin.path(),
@@ -94,7 +94,7 @@ final class GitAttempts {
         if (attempts.size() > limit && limit > 1) {
             remarks.say(
                     repository.origin(),
-                    "only the last %d commits that change the sources are graded; --max-commits raises the limit"
+                    "only the last %d commits that change the sources are graded; use --max-commits to raise the limit"
                             .formatted(limit));
         }
         return new ArrayList<>(attempts.subList(Math.max(0, attempts.size() - limit), attempts.size()));

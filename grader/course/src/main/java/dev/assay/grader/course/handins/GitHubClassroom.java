@@ -90,11 +90,12 @@ final class GitHubClassroom implements Platform {
 
     private static void explain(String prefix, String name, Remarks remarks) {
         if (!prefix.isEmpty()) {
-            remarks.say(("the account is taken to follow \"%s\" in the names of repositories;"
-                    + " --repository-prefix names another prefix")
+            remarks.say(("the GitHub account is assumed to follow \"%s\" in each repository name; use"
+                    + " --repository-prefix to set a different prefix")
                     .formatted(prefix));
         } else if (name.contains("-")) {
-            remarks.say(name, "the whole name is taken for the account; --repository-prefix names what precedes it");
+            remarks.say(name, "the whole repository name is used as the GitHub account; use --repository-prefix to"
+                    + " remove a prefix");
         }
     }
 }

@@ -58,14 +58,16 @@ final class Gradescope implements Platform {
                 Student student = submitter;
                 if (addresses.getOrDefault(submitter.id(), Set.of()).size() > 1 && !submitter.email().isEmpty()) {
                     student = new Student(submitter.email(), submitter.name(), submitter.email());
-                    folder.remarks().say(student.id(), "known by address, since several have the id " + submitter.id());
+                    folder.remarks().say(student.id(), "identified by e-mail address, because several students"
+                            + " have the id " + submitter.id());
                 }
                 folder.note(student);
                 if (isThere) {
                     Optional<Instant> time = time(text(submission, ":created_at"), folder);
                     folder.take(path, new Upload(student, path, one.getKey(), time, 0));
                 } else {
-                    folder.remarks().say(student.id(), "in " + METADATA + ", and nothing of theirs in the export");
+                    folder.remarks().say(student.id(), "listed in " + METADATA
+                            + ", but the export has no files for them");
                 }
             }
         }
@@ -84,7 +86,8 @@ final class Gradescope implements Platform {
         } catch (YAMLException e) {
             // Said below.
         }
-        throw new UnusableDataException("%s cannot be read, and it says whose submissions these are; export them again"
+        throw new UnusableDataException("%s cannot be read, so submissions cannot be matched to students; export them"
+                + " from Gradescope again"
                 .formatted(metadata.getFileName()));
     }
 

@@ -103,7 +103,8 @@ public final class Handins implements AutoCloseable {
             folder(new ClassArchive(temporary, remarks).unpack(place), FileNames.stem(place.getFileName().toString()));
         } else if (Files.isRegularFile(place) && TABLES.stream().anyMatch(name::endsWith)) {
             if (options.worksheet().isPresent()) {
-                throw new UnusableDataException("%s is a table; with --worksheet, name Moodle's download".formatted(place));
+                throw new UnusableDataException("%s is a table; with --worksheet, pass Moodle's download of the"
+                        + " submissions instead".formatted(place));
             }
             Roster roster = new Roster(place, options.zone(), choice, new ClassArchive(temporary, remarks), remarks);
             isRoster = true;
@@ -111,13 +112,14 @@ public final class Handins implements AutoCloseable {
             facts.addAll(roster.facts());
             addAll(roster.deliveries(), git::ofRow);
         } else if (Files.isRegularFile(place) && SPREADSHEETS.stream().anyMatch(name::endsWith)) {
-            throw new UnusableDataException("%s is a spreadsheet; save it as \"CSV UTF-8\" and name that".formatted(place));
+            throw new UnusableDataException("%s is a spreadsheet; save it as \"CSV UTF-8\" and pass"
+                    + " that file".formatted(place));
         } else {
-            throw new UnusableDataException("%s is neither a folder nor a .zip nor a .csv with a roster".formatted(place));
+            throw new UnusableDataException("%s is not a folder, an archive or a .csv roster".formatted(place));
         }
         if (deliveries.isEmpty() && students.isEmpty()) {
             throw new UnusableDataException(
-                    "%s has no submissions in it; it should have a folder or a .zip for each student".formatted(place));
+                    "%s contains no submissions; it needs one folder or .zip for each student".formatted(place));
         }
         students.values().forEach(this::checkId);
     }
@@ -130,8 +132,8 @@ public final class Handins implements AutoCloseable {
                 .filter(account -> account.contradicts(Account.of(student).name(), student.email()))
                 .forEach(account -> {
                     reassigned.put(student.id(), student.email());
-                    remarks.say(("the id %s belongs to %s <%s>, so %s is stored as %s; `assay class link` joins"
-                            + " them if they are one person")
+                    remarks.say(("the id %s belongs to %s <%s>, so %s is stored as %s; if they are one person, join"
+                            + " them with `assay class link`")
                             .formatted(student.id(), account.name(), account.email(), student.name(), student.email()));
                 });
     }
@@ -210,7 +212,8 @@ public final class Handins implements AutoCloseable {
         Path folder = top;
         for (int i = 0; ; i++) {
             if (isProject(folder)) {
-                throw new UnusableDataException("%s is a single submission; `assay grade LAB PATH` grades it".formatted(folder));
+                throw new UnusableDataException("%s is a single submission; grade it with `assay grade"
+                        + " LAB PATH`".formatted(folder));
             }
             DownloadFolder download = read(folder);
             if (download.uploads().isEmpty() && download.students().isEmpty() && i < MOST_WRAPPERS) {
@@ -250,8 +253,8 @@ public final class Handins implements AutoCloseable {
     private void passOver(Path entry) {
         String name = entry.getFileName().toString();
         remarks.say(name, TABLES.stream().limit(2).anyMatch(name.toLowerCase(Locale.ROOT)::endsWith)
-                ? "nobody's submission; if this is a roster, name it with --submissions"
-                : "nobody's submission");
+                ? "skipped, because it is not a submission; if it is a roster, pass it with --submissions"
+                : "skipped, because it is not a submission");
     }
 
     private void add(DownloadFolder download) throws IOException, UnusableDataException {
@@ -290,7 +293,8 @@ public final class Handins implements AutoCloseable {
                     try {
                         return attempts.apply(one);
                     } catch (RuntimeException | Error failure) {
-                        remarks.say(one.origin(), "its commits cannot be listed, so it has no time: " + failure);
+                        remarks.say(one.origin(), "its commits cannot be listed, so it has no submission time: "
+                                + failure);
                         return List.of(one);
                     }
                 })

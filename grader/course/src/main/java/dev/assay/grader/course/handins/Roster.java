@@ -105,14 +105,14 @@ final class Roster {
         }
         if (MoodleWorksheet.isOne(file)) {
             throw new UnusableDataException(
-                    "%s is a Moodle grading worksheet; name the .zip with --submissions and this file with --worksheet"
+                    "%s is a Moodle grading worksheet; pass the .zip with --submissions and this file with --worksheet"
                             .formatted(file));
         }
         List<String> header = Stream.of(table.rows().getFirst().values()).map(String::strip).toList();
         String near = Stream.of("student", "path")
                 .filter(column -> table.column(column.equals("path") ? PATH : STUDENT) < 0)
                 .flatMap(column -> NearName.of(column, header).stream()
-                        .map(typed -> "; is \"%s\" the column %s?".formatted(typed, column)))
+                        .map(typed -> "; is \"%s\" a misspelling of %s?".formatted(typed, column)))
                 .findFirst().orElse("");
         throw new UnusableDataException("%s: its first line must name the columns student and path; it has: %s%s".formatted(
                 file, String.join(", ", header), near));
@@ -120,8 +120,8 @@ final class Roster {
 
     private void read(DelimitedTable table) throws IOException, UnusableDataException {
         if (table.isGuess()) {
-            remarks.say(("%s is not all written in UTF-8, and the rest was read as windows-1252; if names have wrong"
-                    + " letters, save it as \"CSV UTF-8\"").formatted(file.getFileName()));
+            remarks.say(("%s is not valid UTF-8, so parts of it were read as windows-1252; if names look wrong, save"
+                    + " it as \"CSV UTF-8\"").formatted(file.getFileName()));
         }
         Set<Integer> known = new HashSet<>();
         int id = known(table, known, STUDENT);
@@ -140,13 +140,14 @@ final class Roster {
         for (CSVRecord row : table.rows().subList(1, table.rows().size())) {
             String student = DelimitedTable.cell(row, id);
             if (student.isEmpty()) {
-                throw new UnusableDataException("%s: row %d names no student".formatted(file, row.getRecordNumber()));
+                throw new UnusableDataException("%s: row %d has no student id".formatted(file, row.getRecordNumber()));
             }
             String called = !DelimitedTable.cell(row, name).isEmpty() ? DelimitedTable.cell(row, name)
                     : (DelimitedTable.cell(row, first) + " " + DelimitedTable.cell(row, last)).strip();
             Student stated = new Student(student, called.isEmpty() ? student : called, DelimitedTable.cell(row, email));
             if (students.containsKey(student) && Account.of(students.get(student)).contradicts(called, stated.email())) {
-                throw new UnusableDataException("%s: row %d gives the id %s to %s, and an earlier row gives it to %s; fix one"
+                throw new UnusableDataException("%s: row %d gives the id %s to %s, and an earlier row gives it to %s;"
+                        + " correct one of the two rows"
                         .formatted(file, row.getRecordNumber(), student, called, students.get(student).name()));
             }
             Student whole = students.merge(student, stated, Roster::together);
@@ -201,7 +202,8 @@ final class Roster {
         try {
             resolved = unpacked(existing(path));
         } catch (InvalidPathException e) {
-            throw new UnusableDataException("%s: row %d has the path \"%s\", which no file here can have".formatted(
+            throw new UnusableDataException("%s: row %d has the path \"%s\", which is not valid on"
+                    + " this system".formatted(
                     file, row.getRecordNumber(), path));
         }
         if (!commit.isEmpty()) {
@@ -271,7 +273,7 @@ final class Roster {
         } catch (TimeText.Unclear e) {
             throw new UnusableDataException("%s: row %d has the time \"%s\": %s%s".formatted(
                     file, row.getRecordNumber(), text, e.getMessage(),
-                    e.lacksZone() ? ", or say whose clocks these are, like --time-zone Europe/Berlin" : ""));
+                    e.lacksZone() ? ", or set the time zone, for example --time-zone Europe/Berlin" : ""));
         }
     }
 }

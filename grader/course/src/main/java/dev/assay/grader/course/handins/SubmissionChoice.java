@@ -55,11 +55,12 @@ final class SubmissionChoice {
         }
         for (Upload file : files) {
             if (!chosen.contains(file) && !file.name().equals(Upload.BY_PLATFORM)) {
-                remarks.say(file.path().getFileName().toString(), "passed over, beside a submission of the same student");
+                remarks.say(file.path().getFileName().toString(), "skipped, because another file from the same student"
+                        + " is the submission");
             }
         }
         if (chosen.size() > 1 && chosen.getFirst().number() == chosen.getLast().number()) {
-            remarks.say("%s has %d projects, and nothing says which came last; %s counts as the last".formatted(
+            remarks.say("%s submitted %d projects without timestamps; %s counts as the latest".formatted(
                     Identifier.parse(chosen.getLast().student().id()).value(), chosen.size(), chosen.getLast().name()));
         }
         List<Handin> handins = new ArrayList<>();

@@ -68,8 +68,8 @@ final class WorksheetJoin {
         unmatched.forEach(upload -> download.remarks()
                 .say(
                         upload.path().getFileName().toString(),
-                        "matches no row of the worksheet, so it has no time and no grade goes back to Moodle; download"
-                                + " the worksheet again, or use `assay class link`"));
+                        "matches no row of the worksheet, so it has no submission time and its grade cannot be"
+                                + " exported to Moodle; download the worksheet again, or use `assay class link`"));
         uploads.addAll(unmatched);
         for (MoodleWorksheet.Participant row : worksheet.participants()) {
             describe(row);
@@ -125,8 +125,8 @@ final class WorksheetJoin {
                 download.remarks()
                         .say(
                                 row.label(),
-                                "in the download, but not submitted according to the worksheet, so the time is unknown;"
-                                        + " download the worksheet again");
+                                "in the download, but not submitted according to the worksheet, so the submission time"
+                                        + " is unknown; download the worksheet again");
             case UNKNOWN ->
                 throw new UnusableDataException(
                         "needs the status of each submission, and \"%s\" in %s is not one of Moodle's standard texts"
@@ -165,7 +165,7 @@ final class WorksheetJoin {
             return Optional.of(TimeText.read(text, Optional.of(options.zone().orElse(ZoneOffset.UTC)))
                     .toInstant());
         } catch (TimeText.Unclear e) {
-            throw new UnusableDataException("needs the times in %s, and \"%s\" is unclear: %s"
+            throw new UnusableDataException("needs the timestamps in %s, but \"%s\" cannot be read: %s"
                     .formatted(worksheet.file(), text, e.getMessage()));
         }
     }

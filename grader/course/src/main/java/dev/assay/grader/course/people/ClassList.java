@@ -135,7 +135,8 @@ public final class ClassList {
                     .map(key -> Identifier.parse(key).toString())
                     .collect(Collectors.joining(" and "));
             return Optional.of(new Notice(
-                    "counted as one student; `assay class link` confirms a match, and `assay class separate` undoes it",
+                    "counted as one student; confirm the match with `assay class link`, or undo it with `assay class"
+                            + " separate`",
                     "%s (by %s)".formatted(accounts, finding.evidence())));
         }
         boolean isDecided = involved.stream()
@@ -146,8 +147,8 @@ public final class ClassList {
         }
         String students = involved.stream().map(one -> one.student().label()).collect(Collectors.joining(" and "));
         return Optional.of(new Notice(
-                "counted as different students; `assay class link FROM TO` joins two, and `assay"
-                        + " class separate` confirms that they differ",
+                "counted as different students; join them with `assay class link FROM TO`, or confirm that they differ"
+                        + " with `assay class separate`",
                 "%s (who share %s)".formatted(students, finding.evidence())));
     }
 

@@ -233,7 +233,7 @@ class ClassFeedbackTest {
         handIn(Student.of("ann"), TestStatus.PASSED, TestStatus.FAILED);
         Path folders = Files.createDirectories(folder.resolve("in/ann")).getParent();
         assertTrue(assertThrows(UnusableDataException.class, () -> feedback(Optional.of(folders)))
-                .getMessage().contains("no names in it that Canvas or Moodle give"));
+                .getMessage().contains("no file names in Canvas or Moodle format"));
     }
 
     @Test

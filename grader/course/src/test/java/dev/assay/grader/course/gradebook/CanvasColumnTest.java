@@ -60,9 +60,10 @@ class CanvasColumnTest {
         assertEquals("Raft (77)", filled.column());
         assertEquals(
                 List.of(
-                        "1 mark, out of 20 points", 
-                        "no mark, so what is there stays (Nothing was handed in that counts.): max",
-                        "not in the export: eva", "not assigned to them in Canvas, so nothing was filled in: zoe"),
+                        "1 grade, out of 20 points",
+                        "no final grade, so the cell is unchanged (No submission.): max",
+                        "not in the export: eva",
+                        "not assigned this assignment in Canvas, so no grade was filled in: zoe"),
                 filled.notes());
     }
 
@@ -90,16 +91,16 @@ class CanvasColumnTest {
     @Test
     @DisplayName("is refused with the reason where marks would be wrong")
     void refused() throws Exception {
-        refused("the points possible of \"Raft (77)\" are \"0.00\"", EXPORT.replace("20.00", "0.00"));
-        refused("the points possible of \"Raft (77)\" are \"(read only)\"", EXPORT.replace("20.00", "(read only)"));
-        refused("canvas.csv, line 3: the points possible of \"Raft (77)\" are \"1.000\"", EXPORT.replace("20.00", "1.000"));
-        refused("several assignments called \"raft\"; --column names one of: \"Raft (77)\", \"Raft (78)\"",
+        refused("\"Points Possible\" for \"Raft (77)\" is \"0.00\"", EXPORT.replace("20.00", "0.00"));
+        refused("\"Points Possible\" for \"Raft (77)\" is \"(read only)\"", EXPORT.replace("20.00", "(read only)"));
+        refused("canvas.csv, line 3: \"Points Possible\" for \"Raft (77)\" is \"1.000\"", EXPORT.replace("20.00", "1.000"));
+        refused("several assignments called \"raft\"; use --column with one of: \"Raft (77)\", \"Raft (78)\"",
                 EXPORT.replace("Essay", "Raft"));
         refused("has no assignment \"raft\"", EXPORT.replace("Raft", "Chat"));
         refused("it has no columns Student and ID", "a,b\n1,2\n");
-        refused("line 4: a quotation mark is missing", EXPORT.replace("Ann\",501", "Ann,501"));
-        refused("line 6: a quotation mark is missing", EXPORT.replace("Zoë\",", "Zoë,"));
-        refused("is a workbook", "PK\3\4 and so on");
+        refused("line 4: unbalanced quotation marks", EXPORT.replace("Ann\",501", "Ann,501"));
+        refused("line 6: unbalanced quotation marks", EXPORT.replace("Zoë\",", "Zoë,"));
+        refused("is a spreadsheet workbook", "PK\3\4 and so on");
     }
 
     @Test
@@ -127,7 +128,7 @@ class CanvasColumnTest {
         assertEquals(EXPORT, text(filled(EXPORT, broken)));
         assertTrue(text(filled(EXPORT.replace("15.00", ""), broken)).contains("502,max,A,0,"));
         CanvasColumn other = filled(EXPORT, mark("max", 10_000));
-        assertTrue(other.notes().contains("had another mark, which was replaced: max (15.00)"), other.notes().toString());
+        assertTrue(other.notes().contains("had a different grade, which was replaced: max (15.00)"), other.notes().toString());
         assertEquals(1, filled(EXPORT, mark("max", 7_500)).notes().size(), "the same mark");
     }
 

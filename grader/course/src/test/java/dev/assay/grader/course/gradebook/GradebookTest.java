@@ -197,9 +197,9 @@ class GradebookTest {
                 MarkTable.MOODLE.of(marks, terms));
         String notes = String.join("\n", MarkTable.MOODLE.notes(marks, terms));
         assertTrue(notes.contains("1 student has no e-mail address"), notes);
-        assertTrue(notes.contains("does not have their addresses: eva@example.org"), notes);
-        assertTrue(notes.contains("no mark: bob@example.org"), notes);
-        assertTrue(notes.contains("no more than 20 points, so that is what they get: Ann@example.org (20.5)"), notes);
+        assertTrue(notes.contains("does not have their e-mail addresses: eva@example.org"), notes);
+        assertTrue(notes.contains("in Moodle is unchanged: bob@example.org"), notes);
+        assertTrue(notes.contains("capped at Moodle's maximum of 20 points: Ann@example.org (20.5)"), notes);
     }
 
     @Test

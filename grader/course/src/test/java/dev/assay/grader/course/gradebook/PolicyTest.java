@@ -38,10 +38,10 @@ class PolicyTest {
         Policy policy = Policy.read(file(TYPED.getBytes(StandardCharsets.UTF_8)));
         assertEquals(
                 List.of(
-                        "students names \"ana.berg\", whom nobody knows (did you mean \"anna.berg\"?)",
-                        "students.ben.cole names the lab \"poker\", which there is not",
-                        "due names the lab \"raft\", which there is not (did you mean \"raft-election\"?)",
-                        "students.ben.cole names the lab \"raft-electoin\", which there is not (did you mean"
+                        "students lists the unknown student \"ana.berg\" (did you mean \"anna.berg\"?)",
+                        "students.ben.cole lists the unknown lab \"poker\"",
+                        "due lists the unknown lab \"raft\" (did you mean \"raft-election\"?)",
+                        "students.ben.cole lists the unknown lab \"raft-electoin\" (did you mean"
                                 + " \"raft-election\"?)"),
                 policy.unknown(List.of("chat", "raft-election"), List.of("anna.berg", "ben.cole")));
     }

@@ -42,7 +42,7 @@ class HandinsTest {
                 .file("notes.txt").file(".DS_Store");
         try (Handins handins = in(folder)) {
             assertEquals(List.of("alice", "bob", "cleo"), ids(handins));
-            assertEquals(List.of("notes.txt: nobody's submission"), handins.remarks());
+            assertEquals(List.of("notes.txt: skipped, because it is not a submission"), handins.remarks());
         }
     }
 
@@ -52,7 +52,7 @@ class HandinsTest {
         files().project("autumn/handed-in/anna.zip").project("autumn/handed-in/ben.zip").file("autumn/notes.txt");
         try (Handins handins = in(folder)) {
             assertEquals(List.of("anna", "ben"), ids(handins));
-            assertEquals(List.of("notes.txt: nobody's submission"), handins.remarks());
+            assertEquals(List.of("notes.txt: skipped, because it is not a submission"), handins.remarks());
         }
         Path zip = folder.resolve("handed-in.zip");
         new ClassFiles(folder.resolve("packed")).project("handed-in/anna.zip").file("handed-in/notes.txt").zipTo(zip);
@@ -131,7 +131,7 @@ class HandinsTest {
         Path unpacked;
         try (Handins handins = in(zip)) {
             assertEquals(List.of("1", "3"), ids(handins));
-            assertEquals(List.of("../../evil.zip: a name that no file can have here"), handins.remarks());
+            assertEquals(List.of("../../evil.zip: skipped, because the file name is not valid on this system"), handins.remarks());
             unpacked = Path.of(handins.all().getFirst().path()).getParent();
         }
         assertFalse(Files.exists(unpacked));
@@ -154,7 +154,7 @@ class HandinsTest {
     void unfit() throws Exception {
         files().source("one/src/main/java/A.java").file("grades.xlsx");
         assertTrue(message(folder.resolve("one")).contains("single submission"));
-        assertTrue(message(folder.resolve("nowhere")).contains("neither a folder"));
+        assertTrue(message(folder.resolve("nowhere")).contains("is not a folder"));
         assertTrue(message(folder.resolve("grades.xlsx")).contains("save it as \"CSV UTF-8\""));
     }
 

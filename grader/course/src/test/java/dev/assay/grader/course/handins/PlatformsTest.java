@@ -80,7 +80,7 @@ class PlatformsTest {
                             "9001", List.of("berganna_9001_999_raft-1.zip", "berganna_9001_1001_raft.zip")),
                     found(handins));
             assertEquals(
-                    List.of("coleben_9002_554_work-log.zip: passed over, beside a submission of the same student"),
+                    List.of("coleben_9002_554_work-log.zip: skipped, because another file from the same student is the submission"),
                     handins.remarks());
         }
     }
@@ -110,7 +110,7 @@ class PlatformsTest {
             assertEquals(List.of("project.zip"), found(handins).get("4711"));
             assertEquals(1, found(handins).get("4712").size(), "who gets a reason");
             assertEquals(List.of("RaftServer.java", "Solution.java"), inside(handins.all().get(1)));
-            assertEquals(List.of("report.pdf: passed over, beside a submission of the same student"), handins.remarks());
+            assertEquals(List.of("report.pdf: skipped, because another file from the same student is the submission"), handins.remarks());
         }
         files.text("roster.csv", "student,path\nann@example.org,Ann Lee_4711_assignsubmission_file\n");
         try (Handins handins = Handins.in(folder.resolve("roster.csv"), Optional.empty())) {
@@ -180,7 +180,7 @@ class PlatformsTest {
             assertEquals("Cleo Díaz", handins.students().getLast().name(), "who has handed in nothing");
         }
         files.text("export/submission_metadata.yml", "submission_1: [");
-        assertTrue(assertThrows(UnusableDataException.class, this::read).getMessage().contains("export them again"));
+        assertTrue(assertThrows(UnusableDataException.class, this::read).getMessage().contains("export them from Gradescope again"));
     }
 
     @Test

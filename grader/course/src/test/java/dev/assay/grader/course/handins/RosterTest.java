@@ -156,11 +156,11 @@ class RosterTest {
     @DisplayName("is refused with the row that a spreadsheet shows, the value and the way out")
     void unfit() throws Exception {
         assertTrue(message("who,where\na,b\n").contains("student and path; it has: who, where"));
-        assertTrue(message("student,paths\na,b\n").endsWith("is \"paths\" the column path?"));
+        assertTrue(message("student,paths\na,b\n").endsWith("is \"paths\" a misspelling of path?"));
         String time = message("Autumn\n\nstudent,path,submitted_at\n,,\na,b,2026-10-09 20:00\n");
-        assertTrue(time.contains("row 5 has the time \"2026-10-09 20:00\": it has no offset from UTC"), time);
+        assertTrue(time.contains("row 5 has the time \"2026-10-09 20:00\": it has no UTC offset"), time);
         assertTrue(time.contains("--time-zone"), time);
-        assertTrue(message("student,path\n\"two\nlines\",b\n,c\n").contains("row 3 names no student"));
+        assertTrue(message("student,path\n\"two\nlines\",b\n,c\n").contains("row 3 has no student id"));
         assertTrue(message("").contains("is empty"));
     }
 
