@@ -85,7 +85,7 @@ public record Branch(String name, PlayOrder.Start start, List<Turn> turns) {
 
     static Turn turn(String move, String note) throws PlayRefused {
         if (!MOVE.matcher(move).matches()) {
-            throw new PlayRefused("A move is a verb and a few plain words, such as: run 1000");
+            throw new PlayRefused("A move is a verb followed by its arguments, for example: run 1000");
         }
         return new Turn(move.strip(), note);
     }

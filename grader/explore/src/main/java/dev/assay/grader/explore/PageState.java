@@ -47,7 +47,7 @@ record PageState(
     record Side(String name, List<String> moves, PlayView view, String verdict) {
         Side(String name, List<String> moves, PlayView view, PlayView end) {
             this(name, moves, view, end.run().rule().isEmpty()
-                    ? "No rule is broken."
+                    ? "No rule was violated."
                     : "%s at step %d: %s".formatted(end.run().rule(), end.lastStep(), end.run().message()));
         }
     }

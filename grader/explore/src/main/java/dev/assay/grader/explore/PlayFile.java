@@ -88,7 +88,7 @@ public record PlayFile(String labId, String labVersion, Branch branch, PlayOutco
             try {
                 turns.add(Branch.turn(Objects.toString(turn.move(), ""), Objects.toString(turn.note(), "")));
             } catch (PlayRefused refused) {
-                throw new PlayRefused("step %d has no move. %s".formatted(turns.size() + 1, refused.getMessage()));
+                throw new PlayRefused("step %d has an invalid move. %s".formatted(turns.size() + 1, refused.getMessage()));
             }
         }
         return turns;
@@ -104,7 +104,7 @@ public record PlayFile(String labId, String labVersion, Branch branch, PlayOutco
 
     private static void require(boolean holds, String field) throws PlayRefused {
         if (!holds) {
-            throw new PlayRefused("\"%s\" is missing, or is not as %s has it".formatted(field, SCHEMA));
+            throw new PlayRefused("\"%s\" is missing or does not match the schema %s".formatted(field, SCHEMA));
         }
     }
 }

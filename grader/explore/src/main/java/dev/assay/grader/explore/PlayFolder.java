@@ -30,7 +30,7 @@ public record PlayFolder(Path folder, LabManifest lab) implements PlaySession.Sa
             import java.util.List;
             import org.junit.jupiter.api.Test;
 
-            /** A play from assay explore. Keep it in src/test/java/plays: it fails whenever its moves break a rule. */
+            /** A session saved by assay explore. Keep it in src/test/java/plays. It fails if its moves violate a rule. */
             final class %s {
                 private static final List<String> SCRIPT = List.of(%s);
 

@@ -51,7 +51,7 @@ public final class PlayRunners implements AutoCloseable {
         public PlayView run(PlayOrder order) throws IOException {
             PlayView view = child.run(order);
             if (!view.trouble().isEmpty()) {
-                throw new IOException("the lab cannot play this: " + PrintableText.line(view.trouble(), 2_000));
+                throw new IOException("the lab cannot run this session: " + PrintableText.line(view.trouble(), 2_000));
             }
             return view;
         }

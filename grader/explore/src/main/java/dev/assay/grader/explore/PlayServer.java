@@ -113,7 +113,7 @@ public final class PlayServer implements AutoCloseable {
         try (exchange) {
             Response response = isOwn(exchange)
                     ? answer(exchange)
-                    : Response.text(403, "Open the address that assay explore has printed.");
+                    : Response.text(403, "Open the address that assay explore printed in the terminal.");
             Headers headers = exchange.getResponseHeaders();
             headers.set("Content-Type", response.type() + "; charset=utf-8");
             headers.set("Content-Security-Policy", POLICY);
@@ -137,7 +137,7 @@ public final class PlayServer implements AutoCloseable {
     private Response answer(HttpExchange exchange) throws IOException {
         String name = exchange.getRequestURI().getRawPath().substring(root.length());
         if (!exchange.getRequestMethod().equals(name.equals("act") ? "POST" : "GET")) {
-            return Response.text(405, "Actions are posted, and nothing else is.");
+            return Response.text(405, "Use POST for actions and GET for everything else.");
         }
         return switch (name) {
             case "act" -> act(exchange.getRequestBody().readNBytes(MOST_REQUEST_BYTES));
@@ -156,16 +156,16 @@ public final class PlayServer implements AutoCloseable {
         try {
             Asked asked = JSON.fromJson(new String(body, StandardCharsets.UTF_8), Asked.class);
             if (asked == null || asked.action() == null) {
-                return Response.text(400, "The request names no action.");
+                return Response.text(400, "The request has no action.");
             }
             PageState state = session.act(asked.action(), Objects.toString(asked.text(), ""), asked.number());
             return new Response(200, "application/json", JSON.toJson(state).getBytes(StandardCharsets.UTF_8));
         } catch (JsonParseException e) {
-            return Response.text(400, "The request is no JSON of an action, or is too long.");
+            return Response.text(400, "The request is not a valid JSON action, or it is too long.");
         } catch (PlayRefused refused) {
             return Response.text(409, refused.getMessage());
         } catch (IOException e) {
-            return Response.text(500, "Assay has failed, which says nothing about your code: " + e.getMessage());
+            return Response.text(500, "Internal error in Assay (this says nothing about your code): " + e.getMessage());
         }
     }
 

@@ -55,7 +55,7 @@ public final class PlaySession implements AutoCloseable {
      */
     public synchronized void open(Branch branch, int at) throws PlayRefused, IOException {
         if (branch.start().test().isEmpty() && !runner.ready().hasPlayground()) {
-            throw new PlayRefused("the lab \"%s\" offers no cluster and no services to play with".formatted(title));
+            throw new PlayRefused("the lab \"%s\" has no cluster and no services to explore".formatted(title));
         }
         step = view(branch, at).lastStep();
         if (!branches.contains(branch)) {
@@ -147,13 +147,13 @@ public final class PlaySession implements AutoCloseable {
 
     private String move(Branch.Turn turn) throws PlayRefused, IOException {
         if (step == Branch.MOST_MOVES) {
-            throw new PlayRefused("A play has 10,000 moves at most.");
+            throw new PlayRefused("A session can have at most 10,000 moves.");
         }
         Branch old = branch();
         Branch longer = old.continuedAt(step, turn);
         PlayView view = view(longer, step + 1);
         if (view.lastStep() <= step) {
-            throw new PlayRefused("A broken rule ends the play. Go back a step to try something else.");
+            throw new PlayRefused("A rule violation ends the session. Go back a step to try something else.");
         }
         if (!view.steps().getLast().refusal().isEmpty()) {
             throw new PlayRefused(view.steps().getLast().refusal());
@@ -162,7 +162,7 @@ public final class PlaySession implements AutoCloseable {
             branches.set(current, longer);
         } else if (!old.turns().get(step).move().equals(turn.move())) {
             open(longer, step + 1);
-            return "This is a new branch. \"%s\" is kept as it was.".formatted(old.name());
+            return "Started a new branch. The branch \"%s\" is unchanged.".formatted(old.name());
         }
         step++;
         return "";
@@ -182,7 +182,7 @@ public final class PlaySession implements AutoCloseable {
 
     private void rename(String name) throws PlayRefused {
         if (name.isEmpty() || name.length() > MOST_NAME_CHARS || (isTaken(name) && !name.equals(branch().name()))) {
-            throw new PlayRefused("A name has 1 to 60 characters, and no other branch has it.");
+            throw new PlayRefused("A branch name must be unique and 1 to 60 characters long.");
         }
         branches.set(current, branch().named(name));
     }
@@ -191,8 +191,8 @@ public final class PlaySession implements AutoCloseable {
         int mismatch = Arrays.mismatch(one.moves().toArray(), other.moves().toArray());
         int shared = !one.start().equals(other.start()) ? 0 : mismatch < 0 ? one.turns().size() : mismatch;
         String start =
-                shared == 0 ? "The branches share no move." : "The branches are the same up to step " + shared + ".";
-        return new Comparison(start + " This is how they end.", end(one, shared), end(other, shared));
+                shared == 0 ? "The branches have no moves in common." : "The branches are the same up to step " + shared + ".";
+        return new Comparison(start + " Their final states are compared below.", end(one, shared), end(other, shared));
     }
 
     private Side end(Branch branch, int shared) throws IOException {
@@ -204,10 +204,11 @@ public final class PlaySession implements AutoCloseable {
         PlayOutcome outcome = PlayOutcome.of(view(branch().whole()));
         try {
             List<Path> files = saver.save(branch(), outcome);
-            return "Saved as %s, for replay and explore, and as the test %s, to keep in src/test/java/plays."
+            return "Saved the session as %s (for replay and explore) and as the JUnit test %s. To keep the test, move"
+                    + " it to src/test/java/plays."
                     .formatted(files.getFirst(), files.getLast());
         } catch (IOException e) {
-            throw new PlayRefused("The play cannot be saved: " + e);
+            throw new PlayRefused("The session could not be saved: " + e);
         }
     }
 
@@ -225,11 +226,11 @@ public final class PlaySession implements AutoCloseable {
             PlayView is = next.run(branch().whole());
             OptionalInt parting = PlayOutcome.of(was).parting(PlayOutcome.of(is));
             if (parting.isEmpty()) {
-                changed(null, "With the new code this play goes the same way.");
+                changed(null, "With the new code, this session runs exactly as before.");
             } else {
                 int at = parting.getAsInt();
                 changed(new Comparison(
-                        "With the new code this play goes another way from step %d on.".formatted(at),
+                        "With the new code, this session diverges at step %d.".formatted(at),
                         new Side("Old code", List.of(), view(branch(), at), was),
                         new Side("New code", List.of(), next.run(branch().upTo(at, 0)), is)), "");
                 step = at;

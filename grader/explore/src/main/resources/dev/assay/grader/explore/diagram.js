@@ -149,7 +149,7 @@ export function diagram(view, pixels, scale) {
   return [
     svg('svg', {class: 'names', 'aria-hidden': 'true', ...size(HEAD)}, at.lanes.map(lane => heading(lane, at))),
     at.first > 0 && button('Earlier events', 'events', count - end + EVENTS_A_PAGE),
-    svg('svg', {role: 'img', 'aria-label': 'Events and messages; this step follows in words', ...size(at.height)},
+    svg('svg', {role: 'img', 'aria-label': 'Diagram of events and messages; a description of this step follows', ...size(at.height)},
       end > firstNew && svg('rect', {
         class: rule ? 'present broken' : 'present',
         x: 0, y: at.y(firstNew) - ROW / 2, width: at.width, height: (end - firstNew) * ROW,

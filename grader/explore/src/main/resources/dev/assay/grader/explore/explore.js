@@ -4,7 +4,7 @@ import {fill, html, millis} from './elements.js';
 import * as panels from './panels.js';
 
 const POLL_MILLIS = 400;
-const ENDED = 'assay explore does not answer. Start it again, and open the address that it prints.';
+const ENDED = 'assay explore is not responding. Start it again and open the address that it prints.';
 const $ = id => document.getElementById(id);
 const main = document.querySelector('main');
 
@@ -26,7 +26,7 @@ function act(make) {
   unanswered++;
   main.ariaBusy = 'true';
   queue = queue.then(make).then(action => action && send(action))
-    .catch(error => say(`The page has failed: ${error}`))
+    .catch(error => say(`Internal error in the page: ${error}`))
     .finally(() => { main.ariaBusy = String(--unanswered > 0); });
 }
 
@@ -69,7 +69,7 @@ function show() {
   fill($('show-branches'), `Branches (${state.branches.length}): `, html('strong', {}, $('name').value));
   fill($('verdict'),
     state.codeProblems && html('div', {class: 'banner broken'},
-      'The code that you saved cannot run. The page keeps the code that ran last.',
+      'The code that you saved cannot run. The session still uses the last version that could.',
       html('pre', {}, state.codeProblems)),
     view.run.rule && html('p', {class: 'banner broken'}, html('strong', {}, `✗ ${view.run.rule} `), view.run.message));
   say(state.notice);

@@ -4,7 +4,7 @@ import {button, firstEventOfStep, html, inWords} from './elements.js';
 
 const MOST_EVENTS_IN_WORDS = 8;
 const LONGEST_FORMER_VALUE = 30;
-const KINDS = {message: 'Messages under way', call: 'Calls about to leave', timer: 'Timers'};
+const KINDS = {message: 'Messages in flight', call: 'Pending calls', timer: 'Timers'};
 
 const moveButton = (choice, about, attributes = {}) => button(choice.label, 'move', choice.move,
   {title: choice.move, 'aria-label': `${choice.label}: ${about}`, ...attributes});
@@ -34,7 +34,8 @@ function link(links, from, to) {
   const verb = links[from][to] ? 'cut' : 'mend';
   const move = `${verb} S${from} S${to}`;
   return button(links[from][to] ? '→' : '✕', 'move', move,
-    {class: verb, id: `link-${from}-${to}`, title: move, 'aria-label': `${verb} the link from S${from} to S${to}`});
+    {class: verb, id: `link-${from}-${to}`, title: move,
+      'aria-label': `${links[from][to] ? 'Cut' : 'Heal'} the link from S${from} to S${to}`});
 }
 
 function network(links, isBothWays) {
@@ -47,26 +48,26 @@ function network(links, isBothWays) {
         row.map((_, to) => html('td', {}, from !== to && link(links, from, to)))))),
     html('div', {class: 'row'},
       html('label', {}, html('input', {type: 'checkbox', id: 'both', checked: isBothWays}), ' both directions'),
-      links.flat().includes(false) && button('Mend all', 'move', 'heal')),
+      links.flat().includes(false) && button('Heal all', 'move', 'heal')),
   ];
 }
 
 export function choices(view, isBothWays) {
   if (view.run.rule) {
     return html('p', {class: 'quiet'},
-      'A broken rule ends the play. Go back to see how it came about, or to make another move.');
+      'A rule violation ends the session. Go back to see what caused it, or to make a different move.');
   }
   let key = 0;
   return [
     view.offers.includes('follow') && html('p', {class: 'quiet'},
-      '“Next event” follows the test. With any other move you take over, and only the monitors judge.'),
+      '“Next event” follows the test. Any other move takes over from it, and then only the lab’s monitors check the run.'),
     offers(view, 'ask', 'Clients'),
     Object.entries(KINDS).map(([kind, title]) => {
       const some = view.waiting.filter(one => one.kind === kind);
       return some.length > 0 && [html('h3', {}, title), html('ul', {}, some.map(one => waiting(view, one, ++key)))];
     }),
     network(view.links, isBothWays),
-    offers(view, 'check', 'End the trouble and check'),
+    offers(view, 'check', 'Stop all faults and check'),
   ];
 }
 
@@ -106,7 +107,7 @@ function party(view, one, before) {
       ['disk', 'memory'].includes(group) && html('h4', {}, group), values(one, before, group))),
     crashPoints.length > 0 && html('details', {id: `crash-${one.name}`},
       html('summary', {}, 'Crash inside its next handler'),
-      html('p', {class: 'quiet'}, 'After so many effects, such as sends and writes:'),
+      html('p', {class: 'quiet'}, 'Crash after this many effects (such as sends and writes):'),
       html('div', {class: 'row'},
         crashPoints.map(choice => moveButton(choice, `effects before ${one.name} crashes`)))));
 }
@@ -117,7 +118,7 @@ export function parties({view, before}) {
   return [
     html('ul', {}, view.parties.map(one => party(view, one, earlier(one)))),
     view.printed && html('details', {id: 'printed'},
-      html('summary', {}, 'What your code has printed'), html('pre', {}, view.printed)),
+      html('summary', {}, 'Output of your code'), html('pre', {}, view.printed)),
   ];
 }
 
@@ -131,7 +132,7 @@ function sentence(view, event) {
       ` from ${name(message.from)}`];
   }
   const timer = view.links.length > 0 ? ' handles the timer ' : ': ';
-  const verb = {BOOT: ' boots', CRASH: ' crashes', TIMER: timer, REQUEST: ' begins '}[event.kind];
+  const verb = {BOOT: ' boots', CRASH: ' crashes', TIMER: timer, REQUEST: ' starts '}[event.kind];
   return event.lane < 0 ? event.what : [name(event.lane), verb, html('code', {}, event.what)];
 }
 
@@ -143,7 +144,7 @@ function eventsOfStep(view) {
     count === 0 && html('p', {class: 'quiet count'}, 'No code runs in this step.'),
     count > events.length && html('p', {class: 'quiet count'}, `${count} events, among them:`),
     html('ul', {class: 'events'}, events.map(event => html('li', {},
-      sentence(view, event), event.isStruck && ', and crashes over it',
+      sentence(view, event), event.isStruck && ', and crashes inside the handler',
       [...event.journal.filter(line => line !== 'asked by the tests'),
         ...event.remarks.map(remark => `your trace: ${remark}`),
         ...event.changes.length > 0 ? [`now ${inWords(event.changes)}`] : [],
@@ -158,10 +159,10 @@ export function step({view, turns, lab, branches, branch}) {
   const note = turn ? turn.note : lab.scenarios.find(one => one.id === branches[branch].name)?.title;
   return [
     html('div', {class: 'row'},
-      html('h2', {}, turn ? [`Step ${number} `, html('code', {}, turn.move)] : 'The beginning'),
+      html('h2', {}, turn ? [`Step ${number} `, html('code', {}, turn.move)] : 'Start'),
       turns[number] && !view.run.rule && html('p', {class: 'quiet'}, 'then ', html('code', {}, turns[number].move))),
     note && html('p', {class: 'note'}, note),
-    refusal && html('p', {class: 'banner'}, `With this code the move cannot be made. ${refusal}`),
+    refusal && html('p', {class: 'banner'}, `This move is not possible with the current code. ${refusal}`),
     eventsOfStep(view),
   ];
 }
@@ -187,8 +188,8 @@ export function comparison({sentence: title, left, right}) {
     html('div', {class: 'row'}, html('h2', {}, title), button('Back to the diagram', 'events', 0)),
     html('table', {},
       html('tr', {}, html('td', {}), [left, right].map(side => html('th', {scope: 'col'}, side.name))),
-      row('In the end', side => side.verdict),
-      isOfBranches ? row('Own moves', moves) : row('In this step', side => eventsOfStep(side.view)),
+      row('Result', side => side.verdict),
+      isOfBranches ? row('Moves in this branch only', moves) : row('In this step', side => eventsOfStep(side.view)),
       differing.map(name => row(name, (_, index) => html('code', {}, states[index].get(name) ?? '–')))),
     differing.length === 0 && html('p', {class: 'quiet'}, 'The states are the same.'));
 }
@@ -202,6 +203,6 @@ export const branchList = state => state.branches.map(({name, steps}, index) => 
   ]));
 
 export const scenarioList = ({lab}) => [
-  html('li', {}, button([html('strong', {}, 'Nothing'), ' A fresh start; you make every move'], 'fresh', '')),
+  html('li', {}, button([html('strong', {}, 'No scenario'), ' Start fresh and make every move yourself'], 'fresh', '')),
   lab.scenarios.map(({id, title}) => html('li', {}, button([html('strong', {}, id), ` ${title}`], 'scenario', id))),
 ];

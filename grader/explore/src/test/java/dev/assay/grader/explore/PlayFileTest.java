@@ -34,7 +34,7 @@ class PlayFileTest {
             assertTrue(refusal(TEXT.replace('"' + field + "\":", "\"other\":")).contains(field), field);
         }
         assertTrue(refusal(TEXT.replace("/v1", "/v2")).contains("schema"));
-        assertTrue(refusal(TEXT.replace("run 5", "run \\\"")).startsWith("step 1 has no move"));
+        assertTrue(refusal(TEXT.replace("run 5", "run \\\"")).startsWith("step 1 has an invalid move"));
         assertTrue(refusal(TEXT.substring(0, 40)).startsWith("its JSON is malformed at line 3"));
     }
 }

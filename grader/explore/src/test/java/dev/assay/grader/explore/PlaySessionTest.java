@@ -50,9 +50,9 @@ class PlaySessionTest {
     @Test
     void newCodeLeadsToTheFirstStepThatDiffersAndNoMoveIsLost() throws Exception {
         PlaySession session = code.after("a", "b", "c");
-        assertEquals("With the new code this play goes the same way.", session.codeChanged(new ScriptedRunner("x")));
+        assertEquals("With the new code, this session runs exactly as before.", session.codeChanged(new ScriptedRunner("x")));
         assertEquals(
-                "With the new code this play goes another way from step 2 on.",
+                "With the new code, this session diverges at step 2.",
                 session.codeChanged(new ScriptedRunner("b")));
         assertEquals(2, session.act("go", "", 3).view().lastStep());
         session.codeChanged(code);

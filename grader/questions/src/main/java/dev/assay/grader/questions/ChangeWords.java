@@ -94,7 +94,7 @@ final class ChangeWords {
     /** The change as a sentence, where the lines are shown beside it. */
     String sentence(Mutant change) {
         if (change.kind() == Mutant.Kind.NEIGHBOURS_SWAPPED) {
-            return "Two statements change places, as shown.";
+            return "Two statements are swapped, as shown.";
         }
         return "%s %s %s.".formatted(
                 lineNumbers(change), marked(change, Mark.REMOVED).size() == 1 ? "is" : "are",
@@ -140,13 +140,13 @@ final class ChangeWords {
     static String inPassing(Mutant change) {
         String form = switch (change.kind()) {
             case STATEMENT_LEFT_OUT -> "without line %d";
-            case NEIGHBOURS_SWAPPED -> "with line %d after the next statement";
+            case NEIGHBOURS_SWAPPED -> "with line %d moved after the next statement";
             case HALF_OF_CONDITION -> "with half of the condition in line %d";
-            case CONDITION_NEGATED -> "with the contrary of the condition in line %d";
-            case CONDITION_ALWAYS_TRUE -> "with a condition that is always true in line %d";
-            case BOUND -> "with the other bound in line %d";
-            case NUMBER -> "with another number in line %d";
-            case RETURN_VALUE -> "with another value returned in line %d";
+            case CONDITION_NEGATED -> "with the condition in line %d negated";
+            case CONDITION_ALWAYS_TRUE -> "with the condition in line %d always true";
+            case BOUND -> "with the boundary of the comparison in line %d changed";
+            case NUMBER -> "with a different number in line %d";
+            case RETURN_VALUE -> "with a different return value in line %d";
         };
         return form.formatted(change.line());
     }
@@ -158,15 +158,15 @@ final class ChangeWords {
      */
     String followUp(Mutant change, String test) {
         String form = switch (change.kind()) {
-            case STATEMENT_LEFT_OUT -> "What is %s there for?";
+            case STATEMENT_LEFT_OUT -> "What is the purpose of %s?";
             case NEIGHBOURS_SWAPPED -> "Why does %s have to come before the next statement?";
-            case HALF_OF_CONDITION -> "In which case does the missing half of the condition in %s decide?";
-            case CONDITION_NEGATED, CONDITION_ALWAYS_TRUE -> "In which case is the condition in %s false?";
-            case BOUND -> "When are both sides of the comparison in %s equal, and what has to happen then?";
-            case NUMBER -> "Where does the number in %s come from, and which others would do?";
-            case RETURN_VALUE -> "Who uses what %s returns, and for what?";
+            case HALF_OF_CONDITION -> "In which case does the removed half of the condition in %s matter?";
+            case CONDITION_NEGATED, CONDITION_ALWAYS_TRUE -> "When is the condition in %s false?";
+            case BOUND -> "When are both sides of the comparison in %s equal, and what must happen then?";
+            case NUMBER -> "Where does the number in %s come from, and which other values would work?";
+            case RETURN_VALUE -> "Which code uses the value that %s returns, and for what?";
         };
         return form.formatted("line " + change.line() + method(change).map(" of %s()"::formatted).orElse(""))
-                + " Tell step by step how the test \u201c%s\u201d comes to fail.".formatted(test);
+                + " Explain step by step why the test \u201c%s\u201d fails.".formatted(test);
     }
 }

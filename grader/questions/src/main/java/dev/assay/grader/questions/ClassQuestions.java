@@ -71,7 +71,7 @@ public record ClassQuestions(Bundle files, int students, Map<Student, String> si
                 submission = grade.flatMap(filed -> store.submission(filed.key().submission()));
             }
             try {
-                SubmittedSources code = submission.orElseThrow(() -> new NothingToAsk("nothing handed in"));
+                SubmittedSources code = submission.orElseThrow(() -> new NothingToAsk("no submission"));
                 return new Asked.Sheet(student, questioner.ask(
                         code, student.name(), key + '\n' + student.id(), count, grade.flatMap(ClassQuestions::failed),
                         childrenEach));

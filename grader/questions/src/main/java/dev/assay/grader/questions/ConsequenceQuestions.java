@@ -71,7 +71,7 @@ final class ConsequenceQuestions {
                 .filter(one -> one.isBrief() && !words.givesAway(one, mutant))
                 .min(Comparator.comparingInt(findings::frequency))
                 .flatMap(truth -> question(
-                        Kind.WHAT_BREAKS, "What does a short test find then?", change, truth, truth.words(), wrong));
+                        Kind.WHAT_BREAKS, "Which failure does a short test then report?", change, truth, truth.words(), wrong));
     }
 
     /** Two changes that break one rule in one test may do the same harm, also where only one is seen to. */
@@ -95,14 +95,14 @@ final class ConsequenceQuestions {
                         Consequence.titleId(test),
                         test,
                         reader.testTitle(test),
-                        change.isReachedBy(test) ? "It passes all the same." : "It never runs this code.",
+                        change.isReachedBy(test) ? "This test still passes." : "This test never runs the changed code.",
                         plausibility(test, change),
                         change.isReachedBy(test))));
         return change.failures().stream()
                 .filter(failure -> !reader.isHidden(failure.testId()) && failure.status() == Outcome.Status.FAILED)
                 .findFirst()
                 .flatMap(first -> question(
-                        Kind.WHICH_TEST, "One of these tests fails then. Which one?", change, reader.title(first),
+                        Kind.WHICH_TEST, "Which of these tests then fails?", change, reader.title(first),
                         reader.testTitle(first.testId()), wrong));
     }
 

@@ -80,11 +80,11 @@ final class LineQuestions {
         boolean isOneFile = wrong.stream().allMatch(truth::isOfSameFile);
         String happens = consequence.isTitle()
                 ? "t" + consequence.words().substring(1)
-                : "the test %s fails, and says: \u201c%s\u201d"
+                : "the test %s fails with the message: \u201c%s\u201d"
                         .formatted(findings.reader().testName(test), consequence.words());
         Question question = new Question(
                 Kind.WHICH_LINE,
-                "One of these changes is made to %s. Then %s Which change is it?".formatted(
+                "One of these changes is made to %s. As a result, %s Which change is it?".formatted(
                         isOneFile ? ChangeWords.fileName(truth.mutant()) : "your program", happens),
                 Optional.empty(),
                 List.of(),
@@ -150,10 +150,10 @@ final class LineQuestions {
         Optional<Consequence> instead =
                 findings.of(change).stream().filter(one -> one.testId().equals(test)).findFirst();
         if (instead.isPresent()) {
-            return "With it that test says: " + instead.get().words();
+            return "With this change, that test reports: " + instead.get().words();
         }
-        String passes = change.isReachedBy(test) ? "That test passes with it." : "That test never runs this code.";
-        return passes + whatItBreaks(change).map(" Elsewhere: "::concat).orElse("");
+        String passes = change.isReachedBy(test) ? "That test still passes with this change." : "That test never runs this code.";
+        return passes + whatItBreaks(change).map(" Another test reports: "::concat).orElse("");
     }
 
     private Optional<String> whatItBreaks(ExaminedChange change) {
@@ -188,7 +188,7 @@ final class LineQuestions {
             return Optional.empty();
         }
         String asked = isAboutAllTests
-                ? "Three of these changes to %s make a test fail. Which one makes no difference that a test can see?"
+                ? "Three of these changes to %s make a test fail. Which one does no test detect?"
                 : "Three of these changes to %s make a short test fail. Which one does not?";
         Question question = new Question(
                 Kind.UNNOTICED,
@@ -199,11 +199,12 @@ final class LineQuestions {
                 shown.indexOf(change),
                 new Key(
                         isAboutAllTests
-                                ? "With this change the program passes every test that counts."
-                                : "With this change the program passes every short test. The longer ones were not run.",
+                                ? "With this change, the program passes every graded test."
+                                : "With this change, the program passes every short test. The longer tests were"
+                                    + " not run.",
                         shown.stream().map(one -> whatItBreaks(one).map("With this change: "::concat).orElse(""))
                                 .toList(),
-                        "Why does the change of line %d make no difference there? Could it ever make one?"
+                        "Why does the change in line %d make no difference in these tests? Could it ever make one?"
                                 .formatted(change.mutant().line()),
                         Optional.empty()));
         return Optional.of(new Candidate(

@@ -132,13 +132,13 @@ final class NextSteps {
             String truth = did(words, event);
             Map<String, String> wrong = new LinkedHashMap<>();
             draw.shuffled(List.copyOf(different.entrySet()), one -> "next " + id + one.getKey()).forEach(one ->
-                    wrong.put(one.getKey(), "That is what it does %s.".formatted(ChangeWords.inPassing(one.getValue()))));
+                    wrong.put(one.getKey(), "The program would do that %s.".formatted(ChangeWords.inPassing(one.getValue()))));
             // It is known what the program does here, so whatever else it does elsewhere is wrong.
             own.events().stream()
                     .filter(one -> one.id() != id && isStudents(one) && one.kind() == event.kind())
                     .map(one -> did(words, one))
                     .filter(one -> !one.equals(truth))
-                    .forEach(one -> wrong.putIfAbsent(one, "That is what it does at another moment of this run."));
+                    .forEach(one -> wrong.putIfAbsent(one, "The program does that at a different point in this run."));
             if (wrong.size() >= LEAST_ANSWERS - 1) {
                 questions.add(question(event, truth, wrong, different.values().iterator().next()));
             }
@@ -163,16 +163,17 @@ final class NextSteps {
         steps.add(words.came(event) + ".");
         Question question = new Question(
                 Kind.NEXT_STEP,
-                "This is the beginning of a run of your own program, as %s sees it. What does %s do after the last step?"
+                "These are the first steps of a run of your program, as seen by %s. What does %s do after the"
+                        + " last step?"
                         .formatted(words.place(event), words.place(event)),
                 Optional.empty(),
                 steps,
                 answers,
                 right,
                 new Key(
-                        "The program was run, and did this (a run of %s).".formatted(testId),
+                        "The program did this in a run of the test %s.".formatted(testId),
                         why,
-                        "Which lines of your program decide that?",
+                        "Which lines of your program cause this behavior?",
                         Optional.empty()));
         return new Candidate(question, change, Consequence.none("next " + event.id()), steps.size() / 2);
     }

@@ -39,18 +39,19 @@ final class OwnFailure {
         }
         List<Answer> answers = new ArrayList<>(wrong.stream().map(one -> Answer.of(one.words())).toList());
         List<String> others = new ArrayList<>(wrong.stream()
-                .map(one -> "It passes %s, which would say so.".formatted(one.testId()))
+                .map(one -> "The test %s would report this, but the program passes it.".formatted(one.testId()))
                 .toList());
         int right = draw.below(WRONG_ANSWERS + 1, "own failure");
         answers.add(right, Answer.of(failure.words()));
         others.add(right, "");
         Optional<FailedRun> told = run.filter(one -> one.events().size() <= MOST_STEPS && !failure.isTitle());
         String asked = failure.isTitle()
-                ? "One of these things happens with your program as it is. Which one?"
-                : "The test \u201c%s\u201d fails with your program as it is. What does it say?".formatted(title);
+                ? "Which of these happens with your program as submitted?"
+                : "The test \u201c%s\u201d fails with your program as submitted. What is the failure"
+                    + " message?".formatted(title);
         Question question = new Question(
                 Kind.OWN_FAILURE,
-                told.isPresent() ? "Your program breaks a rule in this run. What goes wrong?" : asked,
+                told.isPresent() ? "Your program violates a rule in this run. What goes wrong?" : asked,
                 Optional.empty(),
                 told.map(OwnFailure::steps).orElse(List.of()),
                 answers,

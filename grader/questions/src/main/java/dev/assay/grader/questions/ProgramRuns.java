@@ -57,7 +57,8 @@ final class ProgramRuns implements AutoCloseable {
         this.examining = solutions.forAnotherProgram(this::examine);
         this.original = switch (examining.prepare(submission)) {
             case PreparedSolution.Fit fit -> fit;
-            case SolutionResult.Unfit unfit -> throw new NothingToAsk("nothing can be asked: it " + unfit.why());
+            case SolutionResult.Unfit unfit -> throw new NothingToAsk("no questions, because the submission "
+                    + unfit.why());
         };
         this.mutants = new MutantCompiler(submission, original.compiled(), examining::compile);
     }

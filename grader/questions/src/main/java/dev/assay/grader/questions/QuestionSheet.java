@@ -20,7 +20,7 @@ public record QuestionSheet(
         List<String> tests,
         List<Question> questions) {
     /** What students have to be told, for questions speak of it. */
-    public static final String SHORT_TEST = "A short test is one of the lab's tests that play one small case.";
+    public static final String SHORT_TEST = "A short test is a test of the lab that runs one small case.";
 
     /** So many digits of a digest tell submissions of a class apart. */
     private static final int DIGITS = 12;

@@ -107,13 +107,13 @@ public final class Questioner implements AutoCloseable {
             Background<List<Mutant>> changes = new Background<>(() -> changes(submission));
             ShortTests tests = new ShortTests(manifest, runs, atOnce);
             if (tests.all().isEmpty()) {
-                throw new NothingToAsk("nothing can be asked: it passes no test");
+                throw new NothingToAsk("no questions, because the submission passes no test");
             }
             List<Question> questions = new SheetMaker(
                             manifest, new ConsequenceReader(manifest), runs, tests, draw, atOnce)
                     .questions(new ChangeWords(submission), changes.result(), suspects, count);
             if (questions.isEmpty()) {
-                throw new NothingToAsk("nothing can be asked: no line of it can be changed so that a test notices");
+                throw new NothingToAsk("no questions, because no test detects any change to the submission");
             }
             List<String> ids =
                     manifest.tests().stream().map(LabManifest.Test::id).filter(tests.ids()::contains).toList();

@@ -59,7 +59,7 @@ class QuestionsIT {
         assertEquals(0, assay.run("class", "questions", "--lab", "payment-gateway", "--count", "2").exitCode());
         assertEquals(0, assay.run("questions", "payment-gateway", "in/ada", "--count", "2", "--student", "ada",
                 "--all-tests", "--out", "alone").exitCode());
-        assertTrue(Files.readString(folder.resolve("alone/questions.html")).contains("with your program as it is"));
+        assertTrue(Files.readString(folder.resolve("alone/questions.html")).contains("with your program as submitted"));
         assertEquals(-1, Files.mismatch(folder.resolve("questions/keys/ada.html"), folder.resolve("alone/key.html")));
     }
 
@@ -96,8 +96,8 @@ class QuestionsIT {
                 "class", "questions", "--lab", "raft-election", "--count", "4", "--format", "html,moodle");
         assertEquals(0, asked.exitCode(), asked.err());
         Path page = folder.resolve("questions/students/ada/questions.html");
-        assertFalse(Files.readString(page).contains("Ask aloud"));
-        assertTrue(Files.readString(folder.resolve("questions/keys/ada.html")).contains("Ask aloud"));
+        assertFalse(Files.readString(page).contains("Follow-up question"));
+        assertTrue(Files.readString(folder.resolve("questions/keys/ada.html")).contains("Follow-up question"));
         assertTrue(Files.exists(folder.resolve("questions/quizzes.moodle.xml")));
         // Alone, a student has all processors; beside another one, fewer.
         assertEquals(0, assay.run("class", "questions", "--lab", "raft-election", "--count", "4", "--student", "grace",

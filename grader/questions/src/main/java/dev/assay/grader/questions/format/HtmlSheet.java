@@ -20,7 +20,7 @@ final class HtmlSheet {
         try (InputStream in = HtmlSheet.class.getResourceAsStream("questions.css")) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new UncheckedIOException("questions.css cannot be read; build again", e);
+            throw new UncheckedIOException("questions.css cannot be read; rebuild Assay", e);
         }
     }
 
@@ -30,8 +30,9 @@ final class HtmlSheet {
             main.add(asked(sheet.questions().get(i), i + 1));
         }
         String student = sheet.student().isEmpty() ? "Name:" : sheet.student();
-        return page(sheet, "Questions about your program", student, "Every question has one true answer. "
-                + "All are about the code that you handed in; nothing has to be run. " + QuestionSheet.SHORT_TEST,
+        return page(sheet, "Questions about your program", student, "Each question has one correct answer. All"
+                + " questions are about the code that you submitted, and you do not need to run anything. "
+                + QuestionSheet.SHORT_TEST,
                 main);
     }
 
@@ -40,9 +41,9 @@ final class HtmlSheet {
         for (int i = 0; i < sheet.questions().size(); i++) {
             main.add(answered(sheet.questions().get(i), i + 1));
         }
-        return page(sheet, "Answers", sheet.student(), "For those who ask. Every answer was found by changing the program "
-                + "and running tests. The short tests are "
-                + String.join(", ", sheet.tests()) + ".", main);
+        return page(sheet, "Answers", sheet.student(), "For instructors. Every answer was determined by changing the"
+                + " program and running the tests. The short tests are " + String.join(", ", sheet.tests())
+                + ".", main);
     }
 
     private static byte[] page(QuestionSheet sheet, String what, String whose, String about, Element main) {
@@ -73,7 +74,7 @@ final class HtmlSheet {
             Element answer = Element.of("li", i == question.right() ? "right" : "")
                     .add(HtmlParts.answer(question.answers().get(i)));
             if (i == question.right()) {
-                answer.text("strong", "truth", " \u2713 true");
+                answer.text("strong", "truth", " \u2713 correct");
             } else if (!question.key().others().get(i).isEmpty()) {
                 answer.text("div", "quiet", question.key().others().get(i));
             }
@@ -81,9 +82,9 @@ final class HtmlSheet {
         }
         Element article = article(question, number).add(answers)
                 .add(Element.of("p", "because").text("strong", "", "Why: ").text(question.key().because()))
-                .add(Element.of("p", "aloud").text("strong", "", "Ask aloud: ").text(question.key().followUp()));
+                .add(Element.of("p", "aloud").text("strong", "", "Follow-up question: ").text(question.key().followUp()));
         question.key().run().ifPresent(run -> article.add(Element.of("details", "story").add(
-                Element.of("summary").text("The run in which it shows"),
+                Element.of("summary").text("Diagram of the failing run"),
                 Element.of("div", "drawing").with("tabindex", "0").with("role", "region")
                         .with("aria-label", "Diagram for question " + number)
                         .add(TraceFigure.element(run, "run_" + number, "What happens in question " + number)))));

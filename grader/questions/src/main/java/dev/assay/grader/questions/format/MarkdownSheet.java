@@ -33,16 +33,16 @@ final class MarkdownSheet {
 
     private byte[] written(String what, QuestionSheet sheet, boolean withAnswers) {
         lines.add("# %s: %s".formatted(what, plain(sheet.title())));
-        paragraph("Every question has one true answer. " + QuestionSheet.SHORT_TEST);
+        paragraph("Each question has one correct answer. " + QuestionSheet.SHORT_TEST);
         for (int i = 0; i < sheet.questions().size(); i++) {
             Question question = sheet.questions().get(i);
             paragraph("## Question " + (i + 1));
             asked(question);
             answers(question, withAnswers);
             if (withAnswers) {
-                paragraph("**%s is true.** %s".formatted(
+                paragraph("**%s is correct.** %s".formatted(
                         Question.letter(question.right()), plain(question.key().because())));
-                paragraph("**Ask aloud:** " + plain(question.key().followUp()));
+                paragraph("**Follow-up question:** " + plain(question.key().followUp()));
             }
         }
         paragraph("Submission `%s`".formatted(sheet.submissionMark()));
