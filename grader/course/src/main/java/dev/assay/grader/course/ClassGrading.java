@@ -250,8 +250,8 @@ public final class ClassGrading {
         GradeKey key = finished.job.key();
         Optional<byte[]> scoreJson = store.score(key);
         if (scoreJson.isEmpty()) {
-            return new Result(finished.handin, Status.TROUBLE, "no worker could grade it; see the workers' output for"
-                    + " the reason");
+            return new Result(finished.handin, Status.TROUBLE,
+                    "no worker could grade it; see the workers' output for the reason");
         }
         grading.file(run, finished.handin, key, scoreJson.get());
         return Result.ofGrade(finished.handin, finished.status, scoreJson.get()).noting(finished.notes);

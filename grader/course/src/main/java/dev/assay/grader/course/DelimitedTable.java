@@ -50,8 +50,8 @@ public record DelimitedTable(String place, List<CSVRecord> rows, boolean isGuess
         try {
             content = TextFile.read(file);
         } catch (CharacterCodingException e) {
-            throw new UnusableDataException("%s is not a text file; save it as \"CSV UTF-8\" in your"
-                    + " spreadsheet program".formatted(file));
+            throw new UnusableDataException(
+                    "%s is not a text file; save it as \"CSV UTF-8\" in your spreadsheet program".formatted(file));
         }
         String text = content.text();
         Matcher told = SEPARATOR_LINE.matcher(text);

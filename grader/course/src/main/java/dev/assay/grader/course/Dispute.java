@@ -60,14 +60,14 @@ public record Dispute(boolean isTheSame, String difference, Bundle evidence) {
         String labId = lab.manifest().id();
         var all = store.filed(labId, studentId);
         if (all.isEmpty()) {
-            throw new Nothing("%s has no submission for %s; `assay class status` lists the students who"
-                    + " have one".formatted(
+            throw new Nothing(
+                    "%s has no submission for %s; `assay class status` lists the students who have one".formatted(
                     studentId, labId));
         }
         ClassStore.Filed filed = all.getLast();
         SubmittedSources submission = store.submission(filed.key().submission())
-                .orElseThrow(() -> new Nothing("the submission of %s could not be read when it was graded; its"
-                        + " score.json gives the reason"
+                .orElseThrow(() -> new Nothing(
+                        "the submission of %s could not be read when it was graded; its score.json gives the reason"
                         .formatted(studentId)));
         return switch (grader.grade(lab, submission, Grader.Watcher.NOBODY)) {
             case Graded.Trouble(String message, var run) -> throw new Nothing("the submission could not be regraded: "

@@ -154,8 +154,9 @@ final class StoreDatabase implements AutoCloseable {
             }
             int version = version(statement, isFile);
             if (version > VERSION) {
-                throw new SQLException("it was created by a newer version of Assay (schema version %d); upgrade Assay"
-                        + " to use it".formatted(version));
+                throw new SQLException(
+                        "it was created by a newer version of Assay (schema version %d); upgrade Assay to use it"
+                                .formatted(version));
             }
         }
     }
@@ -322,8 +323,8 @@ final class StoreDatabase implements AutoCloseable {
                 return number.getFirst();
             }
         }
-        throw new StoreException("too many commands are writing to the grade database %s;"
-                + " try again".formatted(place), null);
+        throw new StoreException(
+                "too many commands are writing to the grade database %s; try again".formatted(place), null);
     }
 
     /** Counts the writes through this object, so that a cached snapshot can tell that it is out of date. */

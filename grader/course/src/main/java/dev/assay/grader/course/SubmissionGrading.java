@@ -131,8 +131,8 @@ final class SubmissionGrading {
                 file(run, handin, key, json);
                 yield isAsBefore
                         ? Result.ofGrade(handin, Status.GRADED, json)
-                        : new Result(handin, Status.DIFFERENT, "the same submission, lab and grader gave two"
-                                + " different scores");
+                        : new Result(handin, Status.DIFFERENT,
+                                "the same submission, lab and grader gave two different scores");
             }
         };
     }

@@ -88,7 +88,8 @@ public record PlayFile(String labId, String labVersion, Branch branch, PlayOutco
             try {
                 turns.add(Branch.turn(Objects.toString(turn.move(), ""), Objects.toString(turn.note(), "")));
             } catch (PlayRefused refused) {
-                throw new PlayRefused("step %d has an invalid move. %s".formatted(turns.size() + 1, refused.getMessage()));
+                throw new PlayRefused(
+                        "step %d has an invalid move. %s".formatted(turns.size() + 1, refused.getMessage()));
             }
         }
         return turns;

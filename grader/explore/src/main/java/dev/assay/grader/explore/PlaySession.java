@@ -204,8 +204,8 @@ public final class PlaySession implements AutoCloseable {
         PlayOutcome outcome = PlayOutcome.of(view(branch().whole()));
         try {
             List<Path> files = saver.save(branch(), outcome);
-            return "Saved the session as %s (for replay and explore) and as the JUnit test %s. To keep the test, move"
-                    + " it to src/test/java/plays."
+            return ("Saved the session as %s (for replay and explore) and as the JUnit test %s. To keep the test, move"
+                    + " it to src/test/java/plays.")
                     .formatted(files.getFirst(), files.getLast());
         } catch (IOException e) {
             throw new PlayRefused("The session could not be saved: " + e);

@@ -163,8 +163,8 @@ final class NextSteps {
         steps.add(words.came(event) + ".");
         Question question = new Question(
                 Kind.NEXT_STEP,
-                "These are the first steps of a run of your program, as seen by %s. What does %s do after the"
-                        + " last step?"
+                ("These are the first steps of a run of your program, as seen by %s. What does %s do after the"
+                        + " last step?")
                         .formatted(words.place(event), words.place(event)),
                 Optional.empty(),
                 steps,

@@ -47,8 +47,8 @@ final class OwnFailure {
         Optional<FailedRun> told = run.filter(one -> one.events().size() <= MOST_STEPS && !failure.isTitle());
         String asked = failure.isTitle()
                 ? "Which of these happens with your program as submitted?"
-                : "The test \u201c%s\u201d fails with your program as submitted. What is the failure"
-                    + " message?".formatted(title);
+                : ("The test \u201c%s\u201d fails with your program as submitted. What is the failure"
+                    + " message?").formatted(title);
         Question question = new Question(
                 Kind.OWN_FAILURE,
                 told.isPresent() ? "Your program violates a rule in this run. What goes wrong?" : asked,

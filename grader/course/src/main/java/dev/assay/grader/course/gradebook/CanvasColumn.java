@@ -190,8 +190,8 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
                     without.add("no final grade, so the cell is unchanged (%s)".formatted(mark.remark()), id);
                 } else if (own.isEmpty()) {
                     unknown.add(id + rows.namesakes(mark.student())
-                            .map(" [same name as %s; if they are one person, join them with `assay"
-                                    + " class link`]"::formatted)
+                            .map((" [same name as %s; if they are one person, join them with `assay"
+                                    + " class link`]")::formatted)
                             .orElse(""));
                 } else if (own.size() > 1) {
                     several.add(id);

@@ -73,8 +73,8 @@ public record FilledWorksheet(byte[] file, List<String> notes) {
                     .ifPresentOrElse(
                             person -> rows.computeIfAbsent(person.id(), _ -> new ArrayList<>())
                                     .add(row),
-                            () -> skipped.add("dropped, or not in the grade database, so the row is"
-                                    + " unchanged", row.label()));
+                            () -> skipped.add(
+                                    "dropped, or not in the grade database, so the row is unchanged", row.label()));
         }
         if (rows.isEmpty()) {
             throw new UnusableDataException(

@@ -90,8 +90,8 @@ final class ClassArchive {
                 }
             }
         } catch (ZipException e) {
-            throw new UnusableDataException("%s is not a readable zip file (%s); download it again, or unpack it and"
-                    + " pass the folder"
+            throw new UnusableDataException(
+                    "%s is not a readable zip file (%s); download it again, or unpack it and pass the folder"
                     .formatted(archive, e.getMessage()));
         }
     }

@@ -58,8 +58,8 @@ final class Gradescope implements Platform {
                 Student student = submitter;
                 if (addresses.getOrDefault(submitter.id(), Set.of()).size() > 1 && !submitter.email().isEmpty()) {
                     student = new Student(submitter.email(), submitter.name(), submitter.email());
-                    folder.remarks().say(student.id(), "identified by e-mail address, because several students"
-                            + " have the id " + submitter.id());
+                    folder.remarks().say(student.id(),
+                            "identified by e-mail address, because several students have the id " + submitter.id());
                 }
                 folder.note(student);
                 if (isThere) {
@@ -86,8 +86,8 @@ final class Gradescope implements Platform {
         } catch (YAMLException e) {
             // Said below.
         }
-        throw new UnusableDataException("%s cannot be read, so submissions cannot be matched to students; export them"
-                + " from Gradescope again"
+        throw new UnusableDataException(
+                "%s cannot be read, so submissions cannot be matched to students; export them from Gradescope again"
                 .formatted(metadata.getFileName()));
     }
 

@@ -103,8 +103,9 @@ public final class Handins implements AutoCloseable {
             folder(new ClassArchive(temporary, remarks).unpack(place), FileNames.stem(place.getFileName().toString()));
         } else if (Files.isRegularFile(place) && TABLES.stream().anyMatch(name::endsWith)) {
             if (options.worksheet().isPresent()) {
-                throw new UnusableDataException("%s is a table; with --worksheet, pass Moodle's download of the"
-                        + " submissions instead".formatted(place));
+                throw new UnusableDataException(
+                        "%s is a table; with --worksheet, pass Moodle's download of the submissions instead"
+                                .formatted(place));
             }
             Roster roster = new Roster(place, options.zone(), choice, new ClassArchive(temporary, remarks), remarks);
             isRoster = true;
@@ -112,8 +113,8 @@ public final class Handins implements AutoCloseable {
             facts.addAll(roster.facts());
             addAll(roster.deliveries(), git::ofRow);
         } else if (Files.isRegularFile(place) && SPREADSHEETS.stream().anyMatch(name::endsWith)) {
-            throw new UnusableDataException("%s is a spreadsheet; save it as \"CSV UTF-8\" and pass"
-                    + " that file".formatted(place));
+            throw new UnusableDataException(
+                    "%s is a spreadsheet; save it as \"CSV UTF-8\" and pass that file".formatted(place));
         } else {
             throw new UnusableDataException("%s is not a folder, an archive or a .csv roster".formatted(place));
         }
@@ -212,8 +213,8 @@ public final class Handins implements AutoCloseable {
         Path folder = top;
         for (int i = 0; ; i++) {
             if (isProject(folder)) {
-                throw new UnusableDataException("%s is a single submission; grade it with `assay grade"
-                        + " LAB PATH`".formatted(folder));
+                throw new UnusableDataException(
+                        "%s is a single submission; grade it with `assay grade LAB PATH`".formatted(folder));
             }
             DownloadFolder download = read(folder);
             if (download.uploads().isEmpty() && download.students().isEmpty() && i < MOST_WRAPPERS) {

@@ -146,8 +146,8 @@ final class Roster {
                     : (DelimitedTable.cell(row, first) + " " + DelimitedTable.cell(row, last)).strip();
             Student stated = new Student(student, called.isEmpty() ? student : called, DelimitedTable.cell(row, email));
             if (students.containsKey(student) && Account.of(students.get(student)).contradicts(called, stated.email())) {
-                throw new UnusableDataException("%s: row %d gives the id %s to %s, and an earlier row gives it to %s;"
-                        + " correct one of the two rows"
+                throw new UnusableDataException(("%s: row %d gives the id %s to %s, and an earlier row gives it to %s;"
+                        + " correct one of the two rows")
                         .formatted(file, row.getRecordNumber(), student, called, students.get(student).name()));
             }
             Student whole = students.merge(student, stated, Roster::together);
@@ -202,8 +202,8 @@ final class Roster {
         try {
             resolved = unpacked(existing(path));
         } catch (InvalidPathException e) {
-            throw new UnusableDataException("%s: row %d has the path \"%s\", which is not valid on"
-                    + " this system".formatted(
+            throw new UnusableDataException(
+                    "%s: row %d has the path \"%s\", which is not valid on this system".formatted(
                     file, row.getRecordNumber(), path));
         }
         if (!commit.isEmpty()) {

@@ -55,8 +55,8 @@ final class SubmissionChoice {
         }
         for (Upload file : files) {
             if (!chosen.contains(file) && !file.name().equals(Upload.BY_PLATFORM)) {
-                remarks.say(file.path().getFileName().toString(), "skipped, because another file from the same student"
-                        + " is the submission");
+                remarks.say(file.path().getFileName().toString(),
+                        "skipped, because another file from the same student is the submission");
             }
         }
         if (chosen.size() > 1 && chosen.getFirst().number() == chosen.getLast().number()) {

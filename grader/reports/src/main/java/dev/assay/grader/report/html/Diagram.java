@@ -50,8 +50,8 @@ final class Diagram {
                 .with("viewBox", "0 0 %d %d".formatted(layout.width(), layout.height()))
                 .add(Element.of("title").with("id", id + "_title").text(title))
                 .add(Element.of("desc").with("id", id + "_desc").text(
-                        "%d events on %d nodes; time runs downwards. The list next to the diagram describes the"
-                                + " same steps."
+                        ("%d events on %d nodes; time runs downwards. The list next to the diagram describes the"
+                                + " same steps.")
                                 .formatted(run.events().size(), words.lanesInUse().size())));
         layout.events().stream().filter(row -> words.isFailing(row.event())).forEach(row -> svg.add(band(row)));
         words.lanesInUse().forEach(lane -> lane(svg, lane));

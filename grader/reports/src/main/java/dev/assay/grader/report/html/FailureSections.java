@@ -37,8 +37,8 @@ final class FailureSections {
         }
         int length = story.toString().length();
         if (chars + length > MOST_CHARS) {
-            return Element.of("p", "quiet").text("The trace does not fit in this report."
-                    + " It is in ").text("code", "", file).text(".");
+            return Element.of("p", "quiet")
+                    .text("The trace does not fit in this report. It is in ").text("code", "", file).text(".");
         }
         chars += length;
         return story;

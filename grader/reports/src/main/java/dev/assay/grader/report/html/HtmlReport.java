@@ -84,8 +84,8 @@ public final class HtmlReport {
         entry(list, "Grader", "Assay " + card.grader().version(), "");
         entry(list, "Java", card.grader().jdk(), "");
         return Element.of("footer")
-                .text("p", "quiet", "The score depends only on the four inputs below. The same inputs always give the"
-                        + " same score.")
+                .text("p", "quiet",
+                        "The score depends only on the four inputs below. The same inputs always give the same score.")
                 .add(list);
     }
 
