@@ -16,11 +16,11 @@ import java.io.PrintWriter;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.IVersionProvider;
-import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -29,26 +29,29 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(
         name = "assay",
         mixinStandardHelpOptions = true,
-        description = "Grades distributed-systems labs: one submission, one lab, one grader, one score.",
-        synopsisSubcommandLabel = "COMMAND",
+        description = {
+            "Assay is an autograder for distributed-systems labs. It tests Java solutions in a deterministic"
+                    + " simulation with fault injection.",
+            "Run `assay COMMAND --help` for the options and exit codes of a command."
+        },
         sortOptions = false,
+        descriptionHeading = "%n",
+        optionListHeading = "%nOptions:%n",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:graded, whatever the score; or all that was asked about holds",
-            "1:something asked about does not hold",
-            "2:the command line is wrong",
-            "3:the submission cannot be graded; its score.json says why",
-            "4:Assay failed: no verdict, and never a zero"
+            "0:Success. For grading, this means that the submission was graded, whatever its score.",
+            "1:A check failed, such as a test in `check` or the limit set with `grade --fail-under`.",
+            "2:The command line is invalid.",
+            "3:The submission cannot be graded, for example because it does not compile.",
+            "4:Internal error. No score is produced; never record this as a zero."
         },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  assay labs",
-            "  assay check my-solution --watch",
-            "  assay grade raft-election my-solution",
-            "  assay grade --help"
+            "  assay start raft-election my-raft",
+            "  assay check my-raft --watch",
+            "  assay grade raft-election my-raft"
         })
 public final class Assay {
-    private static final String NO_VERDICT = "nothing is said about a submission:";
 
     private Assay() {}
 
@@ -64,7 +67,7 @@ public final class Assay {
         int exitCode = all.execute(arguments);
         // A PrintStream hides failed writes until it is asked.
         if (terminal.out().checkError() && exitCode == ExitCode.HOLDS) {
-            terminal.say("standard output could not be written; check for a full disk or a closed pipe");
+            terminal.say("could not write to standard output; check for a full disk or a closed pipe");
             exitCode = ExitCode.TROUBLE;
         }
         if (exitCode == ExitCode.HOLDS) {
@@ -115,8 +118,7 @@ public final class Assay {
         CommandLine all = new CommandLine(new Assay());
         CommandGroups groups = new CommandGroups(all, hasCheckout);
         CommandGroups.connect(all, terminal, stage);
-        all.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
-        all.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, groups::render);
+        HelpLayout.apply(all, groups);
         if (!hasCheckout && !stage.get().hasHiddenTests()) {
             forStudents(all);
         }
@@ -135,8 +137,9 @@ public final class Assay {
     private static void forStudents(CommandLine all) {
         all.getSubcommands().get("grade").getCommandSpec().usageMessage().hidden(true);
         all.getCommandSpec().usageMessage().footer(
-                "  assay check", "  assay check --watch", "  assay stress",
-                "  assay replay assay-out/traces/P1.json --steps");
+                Stream.of("check", "check --watch", "stress", "replay assay-out/traces/P1.json --steps")
+                        .map(example -> "  %s %s".formatted(Terminal.program(), example))
+                        .toArray(String[]::new));
     }
 
     private static PrintWriter writer(PrintStream stream) {
@@ -164,11 +167,12 @@ public final class Assay {
             }
             case InvalidLab invalid -> {
                 invalid.problems().forEach(err::println);
-                err.println("assay: " + NO_VERDICT + " the lab has to be mended first.");
+                err.println("assay: the lab is invalid, so nothing was graded. Fix the problems"
+                        + " listed above and try again.");
                 return ExitCode.TROUBLE;
             }
             case DiscoveryFailed failed -> {
-                err.println("assay: the tests of the lab cannot be listed: " + failed.getMessage());
+                err.println("assay: cannot list the lab's tests: " + failed.getMessage());
                 return ExitCode.TROUBLE;
             }
             case UserFacingException known -> {
@@ -182,8 +186,9 @@ public final class Assay {
                 return ExitCode.TROUBLE;
             }
             default -> {
-                err.println("assay: %s Assay has failed; `%s doctor` may know more."
-                        .formatted(NO_VERDICT, Terminal.program()));
+                err.println(("assay: internal error; this is not a problem with the submission. Run `%s doctor` to"
+                        + " check this machine.")
+                        .formatted( Terminal.program()));
                 trouble.printStackTrace(err);
                 return ExitCode.TROUBLE;
             }

@@ -1,6 +1,7 @@
 package dev.assay.grader.cli;
 
 import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.io.Folders;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -13,7 +14,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.commons.io.file.PathUtils;
 
 /**
  * Makes the start-up caches after {@code check} has returned, in a process that repeats the check and outlives this
@@ -74,7 +74,7 @@ public final class BackgroundPreparation {
                     Assay.ofThisProcess(Terminal.ofThisProcess())
                             .execute("check", arguments[1], arguments[2], "--no-own-tests", "--out", out.toString());
                 } finally {
-                    PathUtils.deleteDirectory(out);
+                    Folders.delete(out);
                 }
             }
         }

@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import picocli.CommandLine;
-import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** The top-level commands, grouped by who uses them, in the order of {@code assay --help}. */
@@ -57,6 +56,7 @@ final class CommandGroups {
             add(INSTRUCTORS, new PublishCommand(), new ClassCommand(), new WorkerCommand());
             add(INSTRUCTORS, new QuestionsCommand(), new SimilarCommand());
             add(AUTHORS, new NewLabCommand(), new VerifyCommand(), new SkeletonCommand(), new HandoutsCommand());
+            add(AUTHORS, new ReferenceCommand(this));
         }
     }
 
@@ -84,16 +84,5 @@ final class CommandGroups {
                 .forEach(command ->
                         visible.computeIfAbsent(heading, _ -> new ArrayList<>()).add(command)));
         return visible;
-    }
-
-    /** The command list of {@code assay --help}. */
-    String render(Help help) {
-        StringBuilder text = new StringBuilder();
-        visible().forEach((heading, commands) -> {
-            text.append(help.createHeading("%n%s:%n", heading));
-            commands.forEach(command -> text.append("  %-10s %s%n"
-                    .formatted(command.name(), command.usageMessage().description()[0])));
-        });
-        return text.toString();
     }
 }

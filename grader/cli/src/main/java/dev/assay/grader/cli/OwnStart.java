@@ -5,6 +5,7 @@ import dev.assay.grader.aot.JvmStart;
 import dev.assay.grader.aot.TrainingRun;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.io.Folders;
 import dev.assay.grader.lab.Installation;
 import java.io.BufferedReader;
 import java.io.File;
@@ -15,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -85,10 +85,7 @@ public final class OwnStart {
                 process.getOutputStream().close();
                 process.getInputStream().transferTo(OutputStream.nullOutputStream());
             } finally {
-                // Recordings of failures lie in a folder of their own.
-                try (Stream<Path> files = Files.walk(out)) {
-                    files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
-                }
+                Folders.delete(out);
             }
         };
     }

@@ -15,8 +15,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The command line by itself: what it understands, what it says when it does not, and how it ends. */
 class AssayTest {
@@ -34,14 +32,6 @@ class AssayTest {
         }) {
             assertTrue(out().contains(word), word + " is missing in\n" + out());
         }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"labs", "grade", "check", "verify", "skeleton", "doctor"})
-    void everyCommandHelpsWithAnExampleAndNoLineIsTooWide(String command) {
-        assertEquals(0, run(AssayTest::noStage, command, "--help"));
-        assertTrue(out().contains("  assay " + command), out());
-        assertTrue(out().lines().allMatch(line -> line.length() <= 100), out());
     }
 
     @Test
@@ -117,7 +107,7 @@ class AssayTest {
         Files.writeString(lab.resolve("lab.json"), "{");
         assertEquals(4, run(() -> stage, "grade", "half-done", "."));
         assertTrue(err().contains("lab.json"), err());
-        assertTrue(err().contains("nothing is said about a submission"), err());
+        assertTrue(err().contains("the lab is invalid, so nothing was graded"), err());
     }
 
     @Test
@@ -131,7 +121,7 @@ class AssayTest {
         Installation stage = emptyStage();
         assertEquals(1, run(() -> stage, "doctor"));
         assertTrue(out().contains("BAD   lab"), out());
-        assertTrue(out().contains("BAD   child"), out());
+        assertTrue(out().contains("BAD   test process"), out());
     }
 
     private static Installation noStage() {

@@ -65,7 +65,7 @@ class ClassCorrectTest {
         String before = run("status").out();
         Result done = correct("anna", "--points", "93,5", "--reason", "Shown in the exam.");
         assertEquals("anna, raft-election: 100 -> 93.5 points\n", done.out().replace("\r\n", "\n"), done.err());
-        assertTrue(done.err().contains("--submission names: 2796ecfc4650 (2026-10-08T10:00:00Z, 6 points)"), done.err());
+        assertTrue(done.err().contains("select with --submission: 2796ecfc4650 (2026-10-08T10:00:00Z, 6 points)"), done.err());
         String sentence = "Corrected from 100 to 93.5 points: Shown in the exam.";
         assertTrue(run("status").out().contains(sentence));
         for (String format : List.of("csv", "json", "moodle", "lti")) {
@@ -100,15 +100,15 @@ class ClassCorrectTest {
     void refused() {
         String before = run("status").out();
         refused("test A2 is worth 0 to 5 points", "anna", "--test", "A2", "--points", "6", "--reason", "x");
-        refused("has no test \"Z9\"; there are: P1, ", "anna", "--test", "Z9", "--points", "6", "--reason", "x");
+        refused("has no test \"Z9\"; its tests are: P1, ", "anna", "--test", "Z9", "--points", "6", "--reason", "x");
         refused("a submission is worth 0 to 100 points", "anna", "--points", "1.234", "--reason", "x");
-        refused("could not be graded, so it has no tests", "ben", "--test", "A2", "--points", "5", "--reason", "x");
-        refused("nothing of dora is on file", "dora", "--points", "5", "--reason", "x");
-        refused("the student reads it", "anna", "--points", "5", "--reason", " ");
-        refused("begins the digest of no submission", "anna", "--submission", "9", "--points", "5", "--reason", "x");
+        refused("could not be graded, so it has no test results", "ben", "--test", "A2", "--points", "5", "--reason", "x");
+        refused("dora has no submission", "dora", "--points", "5", "--reason", "x");
+        refused("--reason must have 1 to 250", "anna", "--points", "5", "--reason", " ");
+        refused("matches no submission", "anna", "--submission", "9", "--points", "5", "--reason", "x");
         assertEquals(before, run("status").out());
         assertEquals(0, correct("anna", "--points", "50", "--reason", "x").exitCode());
-        refused("the sum of this submission was corrected", "anna", "--test", "A2", "--points", "5", "--reason", "x");
+        refused("total score of this submission is overridden", "anna", "--test", "A2", "--points", "5", "--reason", "x");
     }
 
     private void refused(String why, String student, String... arguments) {

@@ -60,12 +60,12 @@ class CheckIT {
         assertTrue(result.out().contains("✗ P4  A crashed leader is replaced\n    M9    No leader"), result.out());
         assertTrue(result.out().contains("hint  Followers that hear nothing campaign in a new term."), result.out());
         assertFalse(result.out().contains("A1"), result.out());
-        assertTrue(result.err().contains("traces/P8.json in assay-out cannot be replaced"), result.err());
+        assertTrue(result.err().contains("could not replace traces/P8.json in assay-out"), result.err());
         assertTrue(result.out().contains("rerun assay replay assay-out/traces/P4.json "), result.out());
         assertFalse(Files.exists(folder.resolve("scratch/assay-out/traces/P1.json")), "it has passed");
         String page = Files.readString(folder.resolve("scratch/assay-out/check.html"));
         assertTrue(page.contains("What happened in P4") && !page.contains("Score by part"), page);
-        assertTrue(result.err().contains("check.html shows how it happened"), result.err());
+        assertTrue(result.err().contains("check.html to see a diagram"), result.err());
         Program.Result replay = assay.run("replay", "assay-out/traces/P4.json", path());
         assertEquals(1, replay.exitCode(), replay.out() + replay.err());
         assertTrue(replay.out().contains("REPRODUCED"), replay.out());
@@ -128,7 +128,7 @@ class CheckIT {
         project.edited(MAJORITY, ALL);
         Process process = assay.start(List.of(), "check", path(), "--watch");
         try {
-            awaitErr(process, "Ctrl-C ends");
+            awaitErr(process, "Ctrl-C to stop");
             awaitOut(process, "5 of 8 tests passed.", 1);
             project.edited(ALL, MAJORITY);
             awaitOut(process, "All 8 tests passed.", 1);
@@ -137,7 +137,7 @@ class CheckIT {
             project.edited("votes.size() > nothing", MAJORITY);
             awaitOut(process, "All 8 tests passed.", 2);
             Files.move(project.folder(), folder.resolve("away"));
-            awaitErr(process, "has no sources any more; waiting for them");
+            awaitErr(process, "no longer contains any source files; waiting");
             Files.move(folder.resolve("away"), project.folder());
             awaitOut(process, "All 8 tests passed.", 3);
             project.edited(MAJORITY, ALL);

@@ -76,7 +76,7 @@ class ClassIT {
         assertTrue(Files.readString(folder.resolve("pages/class.html")).contains("Raft leader election"));
 
         Program.Result dispute = run("class", "dispute", "--lab", "raft-election", "bob", "A1");
-        assertEquals("The grade is the same to the byte.", dispute.out().strip(), dispute.err());
+        assertEquals("The new result is identical, byte for byte.", dispute.out().strip(), dispute.err());
         try (ZipFile evidence = new ZipFile(folder.resolve("dispute.zip").toFile())) {
             assertNotNull(evidence.getEntry("score-again.json"));
             String summary = new String(
@@ -99,12 +99,12 @@ class ClassIT {
             Process unfit = program.start(
                     List.of(), "worker", "--store", "shared.db", "--jobs", "1", "--course-key", "key");
             running.add(unfit);
-            awaited(program, unfit, "ready for 1 ");
+            awaited(program, unfit, "ready to grade 1 ");
             Process all = program.start(
                     List.of(), "class", "grade", "--workers", "--store", "shared.db", "--lab", "raft-election",
                     "--submissions", "roster.csv");
             running.add(all);
-            awaited(program, unfit, "submissions for raft-election wait for a worker with another version or key of: ");
+            awaited(program, unfit, "submissions for raft-election are waiting for another worker, because this one differs in: ");
             running.add(program.start(List.of(), "worker", "--store", "shared.db", "--jobs", "1"));
             assertEquals(0, all.waitFor(), program.errSoFar(all));
             assertTrue(program.outSoFar(all).contains("    1 graded"), program.outSoFar(all));
@@ -155,7 +155,7 @@ class ClassIT {
         Program.Result second = run(grade);
         assertEquals(0, second.exitCode(), second.err());
         assertTrue(
-                second.out().matches("(?s)raft-election: 4 submissions\\n +\\d graded\\n +[23] known.*"), second.out());
+                second.out().matches("(?s)raft-election: 4 submissions\\n +\\d graded\\n +[23] already graded.*"), second.out());
     }
 
     @Test
@@ -173,7 +173,7 @@ class ClassIT {
         String[] regrade = {"class", "regrade", "--lab", "raft-election", "--overrides", "overrides.json"};
         Program.Result first = run(regrade);
         assertEquals(
-                "bob: 94 -> 100, because of the lab: D2 failed -> gone\nraft-election: 1 grades have changed\n",
+                "bob: 94 -> 100, because of the lab: D2 failed -> removed\nraft-election: 1 grades have changed\n",
                 first.out(), first.err());
         assertEquals(1, first.exitCode());
         assertEquals("raft-election: 0 grades have changed", run(regrade).out().strip());
@@ -203,7 +203,7 @@ class ClassIT {
         };
         Program program = new Program(folder);
         Process first = program.start(List.of(), regrade);
-        while (first.isAlive() && !program.errSoFar(first).contains("1 graded again")) {
+        while (first.isAlive() && !program.errSoFar(first).contains("1 regraded")) {
             Thread.sleep(20);
         }
         first.destroy();
@@ -235,7 +235,7 @@ class ClassIT {
                     .forEach(ProcessHandle::destroyForcibly);
         }
         assertEquals(4, all.waitFor(), program.errSoFar(all));
-        assertTrue(program.outSoFar(all).contains("    2 graded\n      1 without a grade"), program.outSoFar(all));
+        assertTrue(program.outSoFar(all).contains("    2 graded\n      1 not graded"), program.outSoFar(all));
     }
 
     private static boolean hasDownload(Path temporary) throws Exception {

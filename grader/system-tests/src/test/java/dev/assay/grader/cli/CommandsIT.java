@@ -40,8 +40,8 @@ class CommandsIT {
     void theDoctorFindsNothingBad() throws Exception {
         Program.Result result = new Program(folder).run("doctor");
         assertEquals(0, result.exitCode(), result.out());
-        assertTrue(result.out().contains("ok    child"), result.out());
-        assertTrue(result.out().matches("(?s).*(ok|note) +isolation +level [0-3] of 3.*"), result.out());
+        assertTrue(result.out().contains("ok    test process"), result.out());
+        assertTrue(result.out().matches("(?s).*(ok|note) +sandbox +level [0-3] of 3.*"), result.out());
     }
 
     @Test

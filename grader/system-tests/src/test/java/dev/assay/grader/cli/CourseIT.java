@@ -84,7 +84,7 @@ class CourseIT {
         assertTrue(known.out().contains("REPRODUCED") && known.err().isEmpty(), known.out() + known.err());
         Program.Result without = new Program(folder).run("replay", trace, project.toString());
         assertTrue(without.out().contains("REPRODUCED"), without.out());
-        assertTrue(without.err().contains("for a course whose key or overrides are not given"), without.err());
+        assertTrue(without.err().contains("a course key or overrides that are not given"), without.err());
     }
 
     @Test

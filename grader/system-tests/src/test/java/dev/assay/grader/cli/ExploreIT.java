@@ -99,7 +99,7 @@ class ExploreIT {
         lookAt("new-code", 1440, 900, "dark");
         press("End");
         assertEquals("", text("#verdict"));
-        replay(0, "FIXED: no rule is broken in this play; it goes another way from step 6",
+        replay(0, "FIXED: no rule is violated. The session differs from the recording from step 6",
                 "assay-out/plays/play.json");
     }
 
@@ -137,7 +137,7 @@ class ExploreIT {
         assertTrue(commands.toString().contains("public.jar") && !commands.toString().contains("hidden.jar"));
 
         Files.writeString(trace, Files.readString(trace).replace("\"P6\"", "\"D2\""));
-        refused("no public test", trace.toString());
+        refused("not a public test", trace.toString());
     }
 
     @Test

@@ -107,6 +107,6 @@ class InstalledProgramIT {
         }
         Run verify = assay("verify", "raft-election");
         assertEquals(2, verify.exitCode(), verify.output());
-        assertTrue(verify.output().contains("raft-election came without solutions"), verify.output());
+        assertTrue(verify.output().contains("the solutions of raft-election are not part"), verify.output());
     }
 }

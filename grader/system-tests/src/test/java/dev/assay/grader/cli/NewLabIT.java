@@ -30,7 +30,7 @@ class NewLabIT {
         assertTrue(proof.contains("everything holds") && proof.contains("2 of 2 are caught"), proof);
         Map<String, String> known = Map.of("ASSAY_LABS", folder.resolve("pack").toString());
         assertEquals(
-                "two-clocks: lab.json was right already\n", run(known, "verify", "two-clocks", "--write-manifest"));
+                "two-clocks: lab.json is up to date\n", run(known, "verify", "two-clocks", "--write-manifest"));
         run(known, "grade", "two-clocks", "pack/solutions/two-clocks/reference", "--fail-under", "100");
     }
 }

@@ -34,7 +34,7 @@ class OwnRaftIT {
         assertSays(2, "--allow-own", new Program(folder).runIn(atHome, check));
 
         assertSays(0, ".zip", run("publish", "students", LAB, "--allow-own", "--out", "."));
-        assertSays(0, "running on your raft-log in mine", new Program(folder).runIn(atHome, check));
+        assertSays(0, "using your own raft-log solution in mine", new Program(folder).runIn(atHome, check));
         try (Stream<Path> files = Files.walk(folder.resolve(LAB))) {
             assertEquals(
                     List.of(),
@@ -82,7 +82,7 @@ class OwnRaftIT {
     @DisplayName("is refused where there is no such folder, or no earlier lab")
     void usage() throws Exception {
         assertSays(2, "there is no nowhere", run("check", LAB, SERVICE, "--on", "nowhere"));
-        assertSays(2, "builds on another", run("publish", "students", "raft-log", "--allow-own", "--out", "."));
+        assertSays(2, "builds on an earlier lab", run("publish", "students", "raft-log", "--allow-own", "--out", "."));
     }
 
     private static Path reference(String lab) {

@@ -127,7 +127,7 @@ class PublishedIT {
         assertEquals("of a year", Files.readString(work));
         Path zip = Files.writeString(folder.resolve("leaderboard.zip"), "somebody's");
         result = new Program(folder).run("publish", "students", "leaderboard", "--out", folder.toString());
-        assertTrue(result.err().contains("leaderboard.zip is in the way"), result.err());
+        assertTrue(result.err().contains("leaderboard.zip already exists"), result.err());
         assertEquals("somebody's", Files.readString(zip));
         assertEquals(2, new Program(folder).run("publish", "students", "chatt", "--out", "out").exitCode());
         assertEquals(2, new Program(folder).run("publish", "students", "chat", "--out", work.toString()).exitCode());

@@ -202,7 +202,7 @@ class ReplayIT {
                 folder.resolve("other.json"),
                 text.replaceFirst("\"digest\": \"[0-9a-f]{64}\"", "\"digest\": \"" + "0".repeat(64) + "\""));
         Program.Result result = replay(other, twoStepSave);
-        assertTrue(result.err().contains("another build of raft-election"), result.err());
+        assertTrue(result.err().contains("different build of raft-election"), result.err());
         assertEquals(1, result.exitCode(), "it is tried all the same");
         assertEquals(2, replay(folder.resolve("nowhere.json"), twoStepSave).exitCode());
         assertEquals(2, replay(sound, folder.resolve("nowhere")).exitCode());

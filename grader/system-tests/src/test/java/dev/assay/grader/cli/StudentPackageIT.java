@@ -81,7 +81,7 @@ class StudentPackageIT {
         assertTrue(again.find(), check.output());
         Run replay = assay(again.group(1).split(" "));
         assertTrue(replay.output().contains("REPRODUCED"), replay.output());
-        assertFalse(replay.output().contains("another build"), replay.output());
+        assertFalse(replay.output().contains("different build"), replay.output());
         assertFalse(Files.exists(project.resolve(".assay/cache")), "what is handed in would be large");
     }
 
@@ -126,7 +126,7 @@ class StudentPackageIT {
         assertFalse(help.output().matches("(?s).*\n  (grade|verify|skeleton|publish) .*"), help.output());
         Run grade = assay("grade", "raft-election", ".");
         assertEquals(2, grade.exitCode(), grade.output());
-        assertTrue(grade.output().contains("`assay check` runs the public ones"), grade.output());
+        assertTrue(grade.output().contains("`assay check` runs the public tests"), grade.output());
     }
 
     @Test

@@ -176,7 +176,7 @@ class TermIT {
 
         String said = new String(export.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(4, export.waitFor(), said);
-        assertTrue(said.contains("standard output could not be written"), said);
+        assertTrue(said.contains("could not write to standard output"), said);
     }
 
     @Test

@@ -70,7 +70,7 @@ class WorkersIT {
             started.add(program.start(List.of(), "worker", "--store", store, "--jobs", "1"));
         }
         for (Process worker : started) {
-            while (!program.errSoFar(worker).contains("ready for")) {
+            while (!program.errSoFar(worker).contains("ready to grade")) {
                 assertTrue(worker.isAlive(), program.errSoFar(worker));
                 Thread.sleep(LOOK_MILLIS);
             }

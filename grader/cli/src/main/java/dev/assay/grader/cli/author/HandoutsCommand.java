@@ -19,25 +19,27 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "handouts",
         description = {
-            "Writes the transcripts and drawings in the handouts again.",
-            "People write handouts/LAB.md; where a comment such as <!-- run: check flawed/NAME --> stands in it, that "
-                    + "flawed solution is run, and what a student would see is put below. Only public tests are run."
+            "Regenerate the transcripts and diagrams in the handouts.",
+            "You write handouts/LAB.md by hand. For each comment such as <!-- run: check flawed/NAME -->, this"
+                    + " command runs the public tests on that buggy solution and inserts the output that a student"
+                    + " would see below the comment."
         },
         exitCodeList = {
-            "0:written; with --check: the handouts show what runs show",
-            "1:one shows something else, or names a solution that does not exist; the output says where",
-            "2:there is no such lab"
+            "0:The handouts were written, or (with --check) are up to date.",
+            "1:A handout is out of date or refers to a solution that does not exist. The output says where.",
+            "2:The lab does not exist.",
+            ExitCode.ERROR_HELP
         },
         footer = {
-            "  assay handouts                 after a message, a public test or a flawed solution has changed",
-            "  assay handouts raft-election   while writing one",
-            "  assay handouts --check         in CI"
+            "  assay handouts                 # after changing a message, a public test or a buggy solution",
+            "  assay handouts raft-election   # one lab only",
+            "  assay handouts --check         # in CI"
         })
 public final class HandoutsCommand extends LabCommand {
-    @Parameters(paramLabel = "LAB", arity = "0..*", description = "Labs by id; without any, all.")
+    @Parameters(paramLabel = "LAB", arity = "0..*", description = "Lab ids (default: all labs).")
     private List<String> labIds = List.of();
 
-    @Option(names = "--check", description = "Write nothing; compare with what is there.")
+    @Option(names = "--check", description = "Report handouts that are out of date, without writing anything.")
     private boolean check;
 
     @Override
@@ -73,7 +75,7 @@ public final class HandoutsCommand extends LabCommand {
         line.clear();
         sentences.forEach(terminal.out()::println);
         if (sentences.isEmpty()) {
-            terminal.out().println("%s is as it should be".formatted(handout.place()));
+            terminal.out().println("%s is up to date".formatted(handout.place()));
         }
         return isRight;
     }

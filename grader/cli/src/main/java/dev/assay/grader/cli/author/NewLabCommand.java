@@ -17,30 +17,35 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "new-lab",
         description = {
-            "Begins a new lab with a small, complete example: contract, tests, solutions, skeleton, handout.",
-            "`assay verify` proves it as it is. Replace it piece by piece, and verify as you go; CONTRIBUTING.md walks "
-                    + "through the pieces."
+            "Create a new lab from a small working example.",
+            "The example has a contract, tests, solutions, a skeleton and a handout, and passes `assay verify`."
+                    + " Replace it piece by piece, and verify after each change. See docs/how-to/write-a-lab.md."
         },
         exitCodeList = {
-            "0:it is there",
-            "2:the id is not valid, or is taken"
+            "0:The lab was created.",
+            "2:The id is invalid or already in use, or the folder is not writable.",
+            "4:Internal error."
         },
         footer = {
-            "  assay new-lab lamport-clock                       in this repository",
-            "  assay new-lab lamport-clock --dir my-labs         in a project of your own, which it may begin",
+            "  assay new-lab lamport-clock                 # in this repository",
+            "  assay new-lab lamport-clock --dir my-labs   # in your own lab pack",
             "  assay verify lamport-clock --labs my-labs"
         })
 public final class NewLabCommand extends AssayCommand {
-    @Parameters(index = "0", paramLabel = "ID", description = "Small letters, digits and hyphens: raft-election.")
+    @Parameters(
+            index = "0",
+            paramLabel = "ID",
+            description = "The new lab's id, in lowercase letters, digits and hyphens, such as lamport-clock.")
     private String id;
 
-    @Option(names = "--title", paramLabel = "TITLE", description = "What people call it (default: made from the id).")
+    @Option(names = "--title", paramLabel = "TITLE", description = "The lab's title (default: derived from the id).")
     private String title;
 
     @Option(
             names = "--dir",
             paramLabel = "PACK",
-            description = "A project of your own, outside of this repository; --labs takes labs from there.")
+            description = "Create the lab in this lab pack, a project outside the Assay repository. The pack is"
+                    + " created if needed. Pass it to other commands with --labs.")
     private Path pack;
 
     @Override
@@ -51,7 +56,7 @@ public final class NewLabCommand extends AssayCommand {
             told.forEach(terminal.out()::println);
             terminal.out().println();
             terminal.out().println(
-                    "assay verify %s%s   proves it".formatted(id, pack == null ? "" : " --labs " + quoted(pack)));
+                    "Next, run: assay verify %s%s".formatted(id, pack == null ? "" : " --labs " + quoted(pack)));
             return ExitCode.HOLDS;
         } catch (FileSystemException e) {
             String why = Optional.ofNullable(e.getReason()).orElse(e.getClass().getSimpleName());

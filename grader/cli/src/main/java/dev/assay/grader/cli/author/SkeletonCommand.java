@@ -15,25 +15,26 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "skeleton",
         description = {
-            "Makes the projects that students start from.",
-            "skeletons/LAB gets the reference without its marked regions, the public tests, and a Maven project around "
-                    + "them. Nothing hidden is in it."
+            "Generate the skeleton projects that students start from.",
+            "skeletons/LAB is a Maven project with the public tests and the reference solution, minus the regions"
+                    + " marked for removal. It contains no hidden tests."
         },
         exitCodeList = {
-            "0:written; with --check: nothing differs",
-            "1:with --check: something differs, and the output says where",
-            "2:there is no such lab"
+            "0:The skeletons were written, or (with --check) are up to date.",
+            "1:With --check: a skeleton is out of date. The output says where.",
+            "2:The lab does not exist.",
+            ExitCode.ERROR_HELP
         },
         footer = {
-            "  assay skeleton                 after the reference or a public test has changed",
-            "  assay skeleton raft-election",
-            "  assay skeleton --check         in CI"
+            "  assay skeleton                 # after changing a reference solution or a public test",
+            "  assay skeleton raft-election   # one lab only",
+            "  assay skeleton --check         # in CI"
         })
 public final class SkeletonCommand extends LabCommand {
-    @Parameters(paramLabel = "LAB", arity = "0..*", description = "Labs by id; without any, all.")
+    @Parameters(paramLabel = "LAB", arity = "0..*", description = "Lab ids (default: all labs).")
     private List<String> labIds = List.of();
 
-    @Option(names = "--check", description = "Write nothing; compare with what is there.")
+    @Option(names = "--check", description = "Report skeletons that are out of date, without writing anything.")
     private boolean check;
 
     @Override
@@ -45,7 +46,7 @@ public final class SkeletonCommand extends LabCommand {
             List<String> sentences = check ? skeleton.check() : skeleton.write();
             sentences.forEach(terminal.out()::println);
             if (sentences.isEmpty()) {
-                terminal.out().println("skeletons/%s is as it should be".formatted(id));
+                terminal.out().println("skeletons/%s is up to date".formatted(id));
             }
             holds &= !check || sentences.isEmpty();
         }

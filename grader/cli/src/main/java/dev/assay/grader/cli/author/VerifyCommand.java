@@ -34,24 +34,24 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "verify",
         description = {
-            "Proves labs by solutions that are known to be right or wrong.",
-            "The reference has to score everything, the skeleton its stated floor, every unusual solution everything, "
-                    + "and every flawed one has to be caught by the test that it names. Also, lab.json has to list the "
-                    + "tests as their annotations state them."
+            "Validate a lab's tests against known correct and buggy solutions.",
+            "The reference solution and every alternative solution must get full points. The skeleton must get the"
+                    + " score that the lab declares for it. Every buggy solution must fail the test that it names."
+                    + " The tests listed in lab.json must match their annotations."
         },
         exitCodeList = {
-            "0:everything holds",
-            "1:something does not, and the output says what",
-            "2:there is no such lab",
-            "4:something could not be checked"
+            "0:All checks passed.",
+            "1:A check failed. The output says which.",
+            "2:The lab does not exist, or the options conflict.",
+            "4:A check could not be completed."
         },
         footer = {
-            "  assay verify                                    all labs",
-            "  assay verify raft-election --only TwoStepSave   while writing a flawed solution",
-            "  assay verify raft-election --matrix             which test catches which",
-            "  assay verify raft-election --mutants            what do the tests not notice?",
-            "  assay verify raft-election --write-manifest     after a test was added or changed",
-            "  assay verify --seed-factor 10 --root-seed 7     does any other schedule fail a correct solution?"
+            "  assay verify                                    # all labs",
+            "  assay verify raft-election --only TwoStepSave   # while writing a buggy solution",
+            "  assay verify raft-election --matrix             # which test catches which bug",
+            "  assay verify raft-election --mutants            # find bugs that the tests miss",
+            "  assay verify raft-election --write-manifest     # after adding or changing a test",
+            "  assay verify --seed-factor 10 --root-seed 7     # try other schedules on correct solutions"
         })
 public final class VerifyCommand extends LabCommand {
     private static final int MOST_SEEDS = 1_000;
@@ -59,60 +59,73 @@ public final class VerifyCommand extends LabCommand {
     @Mixin
     private CourseChoices course;
 
-    @Parameters(paramLabel = "LAB", arity = "0..*", description = "Labs by id; without any, all.")
+    @Parameters(paramLabel = "LAB", arity = "0..*", description = "Lab ids (default: all labs).")
     private List<String> labIds = List.of();
 
-    @Option(names = "--only", paramLabel = "NAME", description = "Only this solution. May be given several times.")
+    @Option(names = "--only", paramLabel = "NAME", description = "Verify only this solution. Can be repeated.")
     private List<String> only = List.of();
 
-    @Option(names = "--matrix", description = "Every flawed solution against every test, and a table of it, which "
-            + "is written to solutions/LAB/matrix.txt too, for `assay class report`.")
+    @Option(
+            names = "--matrix",
+            description = "Run every test on every buggy solution and print the kill matrix. It is also written to"
+                    + " solutions/LAB/matrix.txt, which `assay class report` reads.")
     private boolean matrix;
 
-    @Option(names = "--mutants", description = "Also make small changes of the reference, one at a time: a test has to "
-            + "fail, or solutions/LAB/mutants.txt has to say why nobody can see a difference.")
+    @Option(
+            names = "--mutants",
+            description = "Also run mutation testing on the reference solution. Each mutant must fail a test, unless"
+                    + " solutions/LAB/mutants.txt explains why its behavior cannot be told apart.")
     private boolean mutants;
 
-    @Option(names = "--mutant", paramLabel = "TEXT", description = "Only the reference and those mutants whose line, as "
-            + "--mutants shows it, contains this text: Server.java:57: for example. May be given several times.")
+    @Option(
+            names = "--mutant",
+            paramLabel = "TEXT",
+            description = "Run only the reference solution and the mutants whose line in the --mutants output"
+                    + " contains TEXT, such as Server.java:57:. Can be repeated.")
     private List<String> onlyMutants = List.of();
 
-    @Option(names = "--stress", description = "In place of the tests with points, run what students have: report "
-            + "which flawed solutions the public tests and `assay stress` expose. No correct solution may fail.")
+    @Option(
+            names = "--stress",
+            description = "Run the tests that students have instead of the graded tests, and report which buggy"
+                    + " solutions the public tests and `assay stress` catch. Every correct solution must pass.")
     private boolean stress;
 
-    @Option(names = "--runs", paramLabel = "N", description = "Runs for each solution with --stress "
-            + "(default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--runs",
+            paramLabel = "N",
+            description = "With --stress, the number of runs per solution (default: ${DEFAULT-VALUE}).")
     private int runs = StressSearch.DEFAULT_RUNS;
 
-    @Option(names = "--strict", description = "Treat advice as a failure: a hidden failure without a statement, or a "
-            + "class that no public test covers.")
+    @Option(
+            names = "--strict",
+            description = "Treat advice as a failure. Advice is given for a hidden test failure that has no statement"
+                    + " for students, and for a class that no public test covers.")
     private boolean strict;
 
     @Option(
             names = "--seed-factor",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Run N times as many schedules, for correct solutions only.")
+            description = "Run N times as many schedules on the correct solutions (default: ${DEFAULT-VALUE}).")
     private int seedFactor;
 
     @Option(
             names = "--root-seed",
             paramLabel = "N",
             split = ",",
-            description = "Derive all schedules from this number instead of the usual one. With several, everything "
-                    + "has to hold under each.")
+            description = "Derive all schedules from this seed instead of the standard one. With several seeds, all"
+                    + " checks must pass for each of them.")
     private List<Long> rootSeeds = List.of();
 
     @Option(
             names = "--write-manifest",
-            description = "Write the list of tests into labs/LAB/lab.json anew, and verify nothing.")
+            description = "Regenerate the list of tests in labs/LAB/lab.json instead of verifying.")
     private boolean writeManifest;
 
     @Mixin
     private SandboxLevelOption level;
 
-    @Option(names = "--verbose", description = "Print each solution on standard error.")
+    @Option(names = "--verbose", description = "Print each solution on standard error as it is checked.")
     private boolean verbose;
 
     @Override
@@ -122,20 +135,20 @@ public final class VerifyCommand extends LabCommand {
         }
         level.validate(spec);
         if (runs < 1 || stress && (matrix || mutants || !onlyMutants.isEmpty())) {
-            throw usage("--stress needs --runs of at least 1, and neither --matrix nor --mutants");
+            throw usage("--runs must be at least 1, and --stress cannot be combined with --matrix or --mutants");
         }
         if (!onlyMutants.isEmpty()) {
             mutants = true;
             only = only.isEmpty() ? List.of("reference") : only;
         }
         if (mutants && (!rootSeeds.isEmpty() || seedFactor > 1)) {
-            throw usage("--mutants meet the usual schedules; leave out --root-seed and --seed-factor");
+            throw usage("--mutants uses the standard schedules; remove --root-seed and --seed-factor");
         }
         if (!rootSeeds.isEmpty() && course.hasKey()) {
-            throw usage("--root-seed and a course key both say where schedules come from; choose one");
+            throw usage("--root-seed and a course key both determine the schedules; use only one of them");
         }
         if (course.hasOverrides() && labIds.size() != 1) {
-            throw usage("--overrides are those of one lab; name it");
+            throw usage("--overrides applies to one lab; name exactly one lab");
         }
         Installation program = program();
         LabFolders labFolders = program.labFolders();
@@ -148,7 +161,7 @@ public final class VerifyCommand extends LabCommand {
                 : Examiner.on(program, writeManifest ? AotCaches.none() : caches, line::announce).keepingChildren();
         Optional<String> tooLow = level.shortfall(examiner::sandboxStatus);
         if (tooLow.isPresent()) {
-            line.announce("nothing is verified: " + tooLow.get());
+            line.announce("nothing was verified: " + tooLow.get());
             return ExitCode.TROUBLE;
         }
         if (writeManifest) {
@@ -182,7 +195,7 @@ public final class VerifyCommand extends LabCommand {
             throws IOException, DiscoveryFailed {
         for (String id : chosen) {
             Optional<Path> written = ManifestCheck.write(program, examiner, id);
-            terminal.out().println(written.map(file -> "wrote " + file).orElse(id + ": lab.json was right already"));
+            terminal.out().println(written.map(file -> "wrote " + file).orElse(id + ": lab.json is up to date"));
         }
         return ExitCode.HOLDS;
     }

@@ -7,8 +7,9 @@ import picocli.CommandLine.Command;
 @Command(
         name = "class",
         description = {
-            "Grades a whole class and keeps its gradebook.",
-            "Grades are kept in a store: a file, or a PostgreSQL server. What has a grade there is not graded again."
+            "Grade a whole class and manage its gradebook.",
+            "Results are kept in the grade database, which is a file or a PostgreSQL database. A submission that"
+                    + " already has a score there is not graded again."
         },
         subcommands = {
             ClassInitCommand.class,
@@ -34,17 +35,15 @@ import picocli.CommandLine.Command;
         },
         footer = {
             "  assay class init --time-zone Europe/Berlin --lab \"raft-election=2026-10-09 23:59\"",
-            "  assay class grade --lab raft-election --submissions handed-in",
+            "  assay class grade --lab raft-election --submissions submissions.zip",
             "  assay class status --lab raft-election",
-            "  assay class export --lab raft-election --format csv",
             "  assay class report --lab raft-election",
             "  assay class feedback --lab raft-election --submissions submissions.zip",
-            "  assay class questions --lab raft-election",
-            "  assay class correct alice --lab raft-election --points 80 --reason \"Shown in the oral exam.\""
+            "  assay class export --lab raft-election --format csv"
         })
 public final class ClassCommand extends AssayCommand {
     @Override
     public Integer call() {
-        throw usage("say what to do: " + String.join(", ", spec.subcommands().keySet()));
+        throw usage("missing subcommand; choose one of: " + String.join(", ", spec.subcommands().keySet()));
     }
 }

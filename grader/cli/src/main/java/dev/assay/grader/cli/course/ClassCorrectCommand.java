@@ -26,31 +26,36 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "correct",
         description = {
-            "Gives a submission other points than were computed, with a reason that the student reads. Marks, "
-                    + "exports and"
-                    + " reports follow; the computed grade stays on file beside it.",
-            "A correction belongs to what was handed in: it stays when that is graded again, and says nothing about "
-                    + "what"
-                    + " the student hands in later. The latest one counts; all stay on file."
+            "Override the score of a submission or of one test.",
+            "The student sees your reason. Final grades, exports and reports use the override, and the computed score"
+                    + " is kept alongside it.",
+            "An override applies to one submission. It survives regrading, and does not carry over to the student's"
+                    + " later submissions. The latest override counts; earlier ones stay in the history."
         },
-        exitCodeList = {"0:corrected", "2:there is no such store, student, submission or test, or it has no such "
-                + "points"},
+        exitCodeList = {
+            "0:The override was recorded.",
+            "2:The grade database, student, submission or test does not exist, or the points are out of range.",
+            ExitCode.ERROR_HELP
+        },
         footer = {
-            "  assay class correct alice --lab chat --test D2 --points 6 --reason \"The handout allows it.\"",
-            "  assay class correct alice --lab chat --points 80 --reason \"Shown to work in the oral exam.\"",
-            "  assay class correct alice --lab chat --computed --reason \"It was somebody else.\""
+            "  assay class correct student-1 --lab chat --test D2 --points 6 --reason \"Allowed by the handout.\"",
+            "  assay class correct student-1 --lab chat --points 80 --reason \"Shown to work in the oral exam.\"",
+            "  assay class correct student-1 --lab chat --computed --reason \"Meant for another student.\""
         })
 final class ClassCorrectCommand extends AssayCommand {
     private static final int MOST_REASON_CHARS = 250;
     private static final int SHOWN_DIGITS = 12;
 
-    @Parameters(paramLabel = "STUDENT", description = "The student's id, as `assay class status` lists it.")
+    @Parameters(paramLabel = "STUDENT", description = "The student's id, as listed by `assay class status`.")
     private String student;
 
-    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "A lab's id.")
+    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id.")
     private String labId;
 
-    @Option(names = "--test", paramLabel = "TEST", description = "Only the points of this test; without it, the sum.")
+    @Option(
+            names = "--test",
+            paramLabel = "TEST",
+            description = "Override the points of this test instead of the total score.")
     private String testId;
 
     @ArgGroup(exclusive = true, multiplicity = "1")
@@ -62,25 +67,32 @@ final class ClassCorrectCommand extends AssayCommand {
                 names = "--points",
                 paramLabel = "N",
                 required = true,
-                description = "What it is worth, before anything is taken off for lateness: 0 to 100, or to the "
-                        + "test's points.")
+                description = "The new points, before any late penalty: 0 to 100, or 0 to the test's maximum with"
+                        + " --test. Either this option or --computed is required.")
         private String points;
 
-        @Option(names = "--computed", required = true, description = "Let the computed points count again.")
+        @Option(
+                names = "--computed",
+                required = true,
+                description = "Remove the override, so that the computed points count again.")
         private boolean isComputed;
     }
 
-    @Option(names = "--reason", paramLabel = "TEXT", required = true, description = "Why, in words for the student.")
+    @Option(
+            names = "--reason",
+            paramLabel = "TEXT",
+            required = true,
+            description = "The reason for the override. The student sees it.")
     private String reason;
 
     @Option(
             names = "--submission",
             paramLabel = "DIGEST",
-            description = "Which of several submissions: how its digest begins, as in score.json; without it, the "
-                    + "latest.")
+            description = "The start of the submission's digest, as shown in score.json (default: the latest"
+                    + " submission).")
     private String digest;
 
-    @Option(names = "--group", description = "For every member of the student's group.")
+    @Option(names = "--group", description = "Apply the override to every member of the student's group.")
     private boolean isForGroup;
 
     @Mixin
@@ -89,7 +101,7 @@ final class ClassCorrectCommand extends AssayCommand {
     @Override
     public Integer call() throws IOException {
         if (reason.isBlank() || reason.length() > MOST_REASON_CHARS) {
-            throw usage("--reason: the student reads it, so say it in 1 to %d characters".formatted(MOST_REASON_CHARS));
+            throw usage("--reason must have 1 to %d characters; the student sees it".formatted(MOST_REASON_CHARS));
         }
         try (ClassStore grades = store.openExisting()) {
             Person person = store.person(grades, student, labId);
@@ -125,8 +137,8 @@ final class ClassCorrectCommand extends AssayCommand {
                 .filter(attempt -> attempt.student().id().equals(student))
                 .toList();
         if (own.isEmpty()) {
-            throw usage(("nothing of %s is on file for %s; `assay class status` lists who is there, and `assay class"
-                    + " points` gives points without a submission").formatted(student, labId));
+            throw usage(("%s has no submission for %s; `assay class status` lists the submissions, and `assay class"
+                    + " points` awards points without one").formatted(student, labId));
         }
         return own;
     }
@@ -137,7 +149,7 @@ final class ClassCorrectCommand extends AssayCommand {
         }
         List<Attempt> found = own.stream().filter(one -> one.submission().startsWith(digest)).toList();
         if (digest.isBlank() || found.stream().map(Attempt::submission).distinct().count() != 1) {
-            throw usage("--submission: \"%s\" begins the digest of %s of %s; there are: %s".formatted(
+            throw usage("--submission \"%s\" matches %s of %s; choose one of: %s".formatted(
                     digest, found.isEmpty() ? "no submission" : "several submissions", student, listed(own)));
         }
         return found.getLast();
@@ -148,16 +160,17 @@ final class ClassCorrectCommand extends AssayCommand {
         int most = attempt.score().max();
         if (testId != null) {
             if (!attempt.score().isGraded()) {
-                throw usage("this submission could not be graded, so it has no tests; leave out --test");
+                throw usage("this submission could not be graded, so it has no test results; remove --test");
             }
             most = attempt.score().test(testId).map(StoredScore.Test::max)
-                    .orElseThrow(() -> usage("%s has no test \"%s\"; there are: %s".formatted(
+                    .orElseThrow(() -> usage("%s has no test \"%s\"; its tests are: %s".formatted(
                             labId, testId,
                             attempt.score().tests().stream().map(StoredScore.Test::id)
                                     .collect(Collectors.joining(", ")))));
             if (attempt.corrections().stream().anyMatch(one -> one.testId().isEmpty())) {
-                throw usage("the sum of this submission was corrected, which decides about all tests; correct the sum"
-                        + " again, or take that back first with --computed and without --test");
+                throw usage("the total score of this submission is overridden, so an override of one test would have"
+                        + " no effect; override the total again, or first remove that override with --computed and"
+                        + " without --test");
             }
         }
         if (worth.isComputed) {
@@ -171,9 +184,9 @@ final class ClassCorrectCommand extends AssayCommand {
         } catch (ArithmeticException | NumberFormatException e) {
             // Said below.
         }
-        throw usage("--points is \"%s\"; %s is worth 0 to %s points, with two decimal places at most%s".formatted(
+        throw usage("--points is \"%s\"; %s is worth 0 to %s points, with at most two decimal places%s".formatted(
                 worth.points, testId == null ? "a submission" : "test " + testId, points(most),
-                testId == null ? ". More is extraCredit in a policy" : ""));
+                testId == null ? ". To award more, use extraCredit in the course file or policy" : ""));
     }
 
     /** Who has corrected one submission may have meant another one too. */
@@ -181,7 +194,7 @@ final class ClassCorrectCommand extends AssayCommand {
         List<Attempt> others =
                 own.stream().filter(one -> !one.submission().equals(corrected.submission())).toList();
         if (!others.isEmpty()) {
-            terminal.say("%s has other submissions for this lab, which --submission names: %s".formatted(
+            terminal.say("%s has other submissions for this lab, which you can select with --submission: %s".formatted(
                     student, listed(others)));
         }
         String partners = grades.ledger().attempts(labId).stream()
@@ -191,8 +204,8 @@ final class ClassCorrectCommand extends AssayCommand {
                 .distinct()
                 .collect(Collectors.joining(", "));
         if (!partners.isEmpty()) {
-            terminal.say(("the same sources were submitted by %s, whose points stay as they are; --group"
-                    + " corrects a whole group").formatted(partners));
+            terminal.say(("the same sources were submitted by %s, whose points are unchanged; use --group to override"
+                    + " the score of a whole group").formatted(partners));
         }
     }
 

@@ -20,29 +20,31 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "dispute",
         description = {
-            "Grades a student's latest submission again from the store, compares both grades to the byte, and writes"
-                    + " all evidence as one zip: sources, grades, recordings of failures, and how to repeat them.",
-            "The zip is for instructors: it tells of hidden tests. A student who is right gets other points with "
-                    + "`assay class"
-                    + " correct`."
+            "Regrade a disputed submission and collect the evidence in a zip.",
+            "It regrades the student's latest submission from the grade database and compares the old and new results"
+                    + " byte for byte. The zip contains the sources, both results, the traces of failures, and"
+                    + " instructions to reproduce them.",
+            "The zip reveals hidden tests, so keep it from students. If the student is right, change the score with"
+                    + " `assay class correct`."
         },
         exitCodeList = {
-            "0:the grade is the same",
-            "1:it is not, and the zip says what else is different",
-            "2:there is no such lab, store, student or test"
+            "0:The two results are identical.",
+            "1:The results differ. The zip says what else has changed.",
+            "2:The lab, grade database, student or test does not exist.",
+            ExitCode.ERROR_HELP
         },
-        footer = "  assay class dispute --lab raft-election alice D2")
+        footer = "  assay class dispute --lab raft-election student-1 D2")
 final class ClassDisputeCommand extends LabCommand {
     @Parameters(
             index = "0",
             paramLabel = "STUDENT",
-            description = "The student's id, as `assay class status` lists it.")
+            description = "The student's id, as listed by `assay class status`.")
     private String student;
 
-    @Parameters(index = "1", paramLabel = "TEST", description = "The test in question.")
+    @Parameters(index = "1", paramLabel = "TEST", description = "The id of the disputed test.")
     private String testId;
 
-    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "A lab's id.")
+    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id.")
     private String labId;
 
     @Mixin
@@ -55,7 +57,7 @@ final class ClassDisputeCommand extends LabCommand {
             names = "--out",
             paramLabel = "FILE",
             defaultValue = "dispute.zip",
-            description = "Where the evidence goes (default: ${DEFAULT-VALUE}).")
+            description = "The zip file to write (default: ${DEFAULT-VALUE}).")
     private Path out;
 
     @Override
@@ -63,7 +65,7 @@ final class ClassDisputeCommand extends LabCommand {
         Installation program = program();
         Lab lab = course.on(program.labFolders().lab(labId), store.course());
         if (lab.manifest().test(testId).isEmpty()) {
-            throw usage("%s has no test \"%s\"; `assay labs` and score.json list them".formatted(labId, testId));
+            throw usage("%s has no test \"%s\"; score.json lists the lab's tests".formatted(labId, testId));
         }
         try (ClassStore grades = store.openExisting();
                 Grader grader = new Grader(program, terminal::say)) {
@@ -71,10 +73,10 @@ final class ClassDisputeCommand extends LabCommand {
             Dispute dispute = Dispute.over(lab, store.person(grades, student, labId).id(), testId, grades, grader);
             dispute.evidence().writeZip(out, "");
             terminal.out().println(dispute.isTheSame()
-                    ? "The grade is the same to the byte."
+                    ? "The new result is identical, byte for byte."
                     : dispute.difference().isEmpty()
-                            ? "The grade is another one, and nothing else is: please report this."
-                            : "The grade file is another one; so is %s.".formatted(dispute.difference()));
+                            ? "The new result differs, although nothing else has changed. Please report this as a bug."
+                            : "The new result differs. This has also changed: %s.".formatted(dispute.difference()));
             terminal.say("wrote " + out);
             return dispute.isTheSame() ? ExitCode.HOLDS : ExitCode.DOES_NOT_HOLD;
         } catch (Dispute.Nothing nothing) {

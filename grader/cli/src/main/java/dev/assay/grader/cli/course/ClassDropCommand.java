@@ -14,10 +14,13 @@ import picocli.CommandLine.Parameters;
 /** {@code assay class drop}: a student has left the course. */
 @Command(
         name = "drop",
-        description = {"Leaves a student out of all exports, reports and feedback. Their data stays in the store."},
-        footer = {"  assay class drop ada --reason \"Left the course in week 4.\""})
+        description = {
+            "Exclude a student who has left the course.",
+            "The student no longer appears in exports, reports or feedback. Their data stays in the grade database."
+        },
+        footer = "  assay class drop student-1 --reason \"Left the course in week 4.\"")
 final class ClassDropCommand extends AssayCommand {
-    @Parameters(paramLabel = "STUDENT", description = "The student's id, address or name.")
+    @Parameters(paramLabel = "STUDENT", description = "The student's id, email address or name.")
     private String student;
 
     @Mixin

@@ -19,14 +19,15 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "erase",
         description = {
-            "Deletes a student's ids, submissions, grades, corrections and history from the"
-                    + " store. This cannot be undone.",
-            "Sources stay only if another student submitted the same ones. The reason stays in"
-                    + " the history, so it should not name the student."
+            "Permanently delete a student's data.",
+            "It deletes the student's ids, submissions, scores, overrides and history from the grade database. This"
+                    + " cannot be undone.",
+            "Source files are kept only if another student submitted the same ones. Your reason stays in the history,"
+                    + " so do not name the student in it."
         },
-        footer = {"  assay class erase ada --reason \"Deletion request of 3 November.\""})
+        footer = "  assay class erase student-1 --reason \"Deletion request of 3 November.\"")
 final class ClassEraseCommand extends AssayCommand {
-    @Parameters(paramLabel = "STUDENT", description = "The student's id, address or name.")
+    @Parameters(paramLabel = "STUDENT", description = "The student's id, email address or name.")
     private String student;
 
     @Mixin
@@ -42,9 +43,9 @@ final class ClassEraseCommand extends AssayCommand {
             grades.erase(person, anonymous(reason.text(), person));
             terminal.out()
                     .println(PrintableText.line(person.student().label(), Integer.MAX_VALUE)
-                            + " is erased from the store");
-            store.say("class lists, downloads, exports, feedback and backups are not changed; remove the"
-                    + " student there too");
+                            + " was erased from the grade database");
+            store.say("class lists, downloads, exports, feedback and backups were not changed; remove the student"
+                    + " from those too");
         }
         return ExitCode.HOLDS;
     }

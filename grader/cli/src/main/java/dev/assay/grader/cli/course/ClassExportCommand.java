@@ -37,14 +37,19 @@ import picocli.CommandLine.Option;
 @Command(
         name = "export",
         description = {
-            "Turns the grades in the store into marks, by the rules of your course, and writes them as a table.",
-            "--into fills a file that you downloaded: Canvas's gradebook (every lab, or one with --lab), or Moodle's"
-                    + " offline grading worksheet. Everything else in it stays as it is, and students without a grade"
-                    + " keep what is there."
+            "Export final grades for a spreadsheet or a learning platform.",
+            "Final grades are computed from the scores and your course's rules for attempts and lateness.",
+            "With --into, it fills in a file that you downloaded: a Canvas gradebook (all labs, or one with --lab) or"
+                    + " a Moodle offline grading worksheet. The rest of the file is unchanged, and students without a"
+                    + " final grade keep their existing entry."
         },
-        exitCodeList = {"0:written", "2:a file, a lab or a column is not there, or cannot be used", "4:the result could not be written"},
+        exitCodeList = {
+            "0:The grades were exported.",
+            "2:A file, lab or column does not exist or cannot be used.",
+            "4:The output could not be written."
+        },
         footer = {
-            "  assay class export --format csv > marks.csv",
+            "  assay class export --format csv > grades.csv",
             "  assay class export --lab chat --format moodle --policy policy.json --out chat.csv",
             "  assay class export --into worksheet.csv",
             "  assay class export --lab chat --into canvas.csv --column \"Chat lab\" --out for-canvas.csv"
@@ -56,48 +61,48 @@ final class ClassExportCommand extends AssayCommand {
     @Option(
             names = "--lab",
             paramLabel = "LAB",
-            description = "Only this lab; needed for the formats moodle and lti.")
+            description = "Export only this lab. Required for the moodle and lti formats.")
     private String labId;
 
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
             defaultValue = "csv",
-            description = "csv, json, moodle or lti (default: ${DEFAULT-VALUE}).")
+            description = "Output format: csv, json, moodle or lti (default: ${DEFAULT-VALUE}).")
     private MarkTable format;
 
     @Option(
             names = "--into",
             paramLabel = "FILE",
-            description = "Your export of the Canvas gradebook, or a Moodle grading worksheet. A worksheet is filled "
-                    + "in place unless --out is given; repeat the option for the worksheets of several labs.")
+            description = "A Canvas gradebook export or a Moodle grading worksheet to fill in. A worksheet is changed"
+                    + " in place unless you give --out. Repeat the option to fill in the worksheets of several labs.")
     private List<Path> into = List.of();
 
     @Option(
             names = "--column",
             paramLabel = "TITLE",
-            description = "The assignment in it, if it is not called like the lab.")
+            description = "The assignment's name in the Canvas gradebook, if it differs from the lab's title.")
     private String column;
 
     @Option(
             names = "--out-of",
             paramLabel = "N",
-            description = "How many points the lab has in Moodle, if not 100. Canvas and LTI know.")
+            description = "With --format moodle, the assignment's maximum points in Moodle (default: 100). Canvas and"
+                    + " LTI do not need this.")
     private BigDecimal outOf = HUNDRED;
 
     @Option(
             names = "--participants",
             paramLabel = "FILE",
-            description = "A list from Moodle, of its participants or grades: others are left out, since one "
-                    + "address that Moodle does not know ends its import.")
+            description = "A participant or grade list exported from Moodle. Students who are not in it are skipped,"
+                    + " because Moodle aborts an import at an unknown email address.")
     private Path participants;
 
     @Option(
             names = "--at",
             paramLabel = "TIME",
-            description = "The time of the export that lti tells, like 2026-10-09T23:59:00Z: the same time gives "
-                    + "the same"
-                    + " bytes (default: now).")
+            description = "The timestamp to put in an lti export, such as 2026-10-09T23:59:00Z. A fixed time makes"
+                    + " the output reproducible (default: now).")
     private String time;
 
     @Mixin
@@ -106,20 +111,20 @@ final class ClassExportCommand extends AssayCommand {
     @Mixin
     private StoreOption store;
 
-    @Option(names = "--out", paramLabel = "FILE", description = "Write there instead of on standard output.")
+    @Option(names = "--out", paramLabel = "FILE", description = "Write to this file instead of standard output.")
     private Path out;
 
     @Override
     public Integer call() throws IOException {
         boolean isOfOneLab = into.isEmpty() && (format == MarkTable.MOODLE || format == MarkTable.LTI);
         if (isOfOneLab && labId == null) {
-            throw usage("--lab is missing: this table has one column of marks");
+            throw usage("--lab is required, because this format holds the grades of one lab");
         }
         if (column != null && labId == null) {
             throw usage("--column names the assignment of one lab; add --lab");
         }
         if (into.size() > 1 && (out != null || labId != null)) {
-            throw usage("several worksheets are filled in place, each for its own lab; leave out --out and --lab");
+            throw usage("with several worksheets, each is filled in place for its own lab; remove --out and --lab");
         }
         MarkTable.Terms terms = new MarkTable.Terms(time(), outOf(), known());
         try (ClassStore grades = store.openExisting()) {
@@ -147,15 +152,14 @@ final class ClassExportCommand extends AssayCommand {
         try {
             return time == null ? Instant.now() : OffsetDateTime.parse(time).toInstant();
         } catch (DateTimeException e) {
-            throw usage("--at is \"%s\"; write a time with its offset, like 2026-10-09T23:59:00Z".formatted(time));
+            throw usage("--at is \"%s\"; give a time with an offset, such as 2026-10-09T23:59:00Z".formatted(time));
         }
     }
 
     private BigDecimal outOf() {
         if (outOf.signum() <= 0 || outOf.compareTo(HUNDRED) != 0 && format != MarkTable.MOODLE) {
-            throw usage("--out-of is for --format moodle, and more than 0; other platforms are told that marks are "
-                    + "out of"
-                    + " 100 points, or say themselves how many there are");
+            throw usage("--out-of must be greater than 0 and works only with --format moodle; other formats are out"
+                    + " of 100 points, or take the maximum from the platform's file");
         }
         return outOf;
     }
@@ -174,7 +178,7 @@ final class ClassExportCommand extends AssayCommand {
                 .map(one -> one.group().toLowerCase(Locale.ROOT))
                 .collect(Collectors.toSet());
         if (known.isEmpty()) {
-            throw usage("--participants %s: there is no e-mail address in it".formatted(participants));
+            throw usage("--participants %s: the file contains no email addresses".formatted(participants));
         }
         return known;
     }
@@ -184,12 +188,13 @@ final class ClassExportCommand extends AssayCommand {
             throw usage("--into %s: there is no such file".formatted(file));
         }
         if (labs.isEmpty()) {
-            throw usage("the store has no grades yet; run `assay class grade` first");
+            throw usage("the grade database has no scores yet; run `assay class grade` first");
         }
         if (MoodleWorksheet.isOne(file)) {
             fillWorksheet(MoodleWorksheet.read(file), ledger, term);
         } else if (into.size() > 1) {
-            throw usage("--into %s is not a Moodle worksheet; a Canvas gradebook needs a command of its own".formatted(file));
+            throw usage("--into %s is not a Moodle worksheet; fill in a Canvas gradebook with a separate command"
+                    .formatted(file));
         } else {
             write(inCanvas(file, ledger, term, labs));
         }
@@ -198,7 +203,7 @@ final class ClassExportCommand extends AssayCommand {
     private void fillWorksheet(MoodleWorksheet worksheet, Ledger ledger, Term term) throws IOException, UnusableDataException {
         List<String> fitting = FilledWorksheet.labsOf(worksheet, ledger);
         if (labId == null ? fitting.size() != 1 : !fitting.isEmpty() && !fitting.contains(labId)) {
-            throw usage("--into %s fits %s; name the lab of this worksheet with --lab"
+            throw usage("--into %s matches %s; name the worksheet's lab with --lab"
                     .formatted(worksheet.file(), fitting.isEmpty() ? "no lab" : String.join(", ", fitting)));
         }
         FilledWorksheet filled =
@@ -223,7 +228,8 @@ final class ClassExportCommand extends AssayCommand {
                     .or(() -> ledger.attempts(lab).stream().findFirst().map(one -> one.score().labTitle()))
                     .orElse(lab);
             if (columns.put(title, term.marks(lab)) != null) {
-                throw usage("two labs have the column \"%s\"; give each its own in the course file".formatted(title));
+                throw usage("two labs use the column \"%s\"; give each lab its own column in the course file"
+                        .formatted(title));
             }
         }
         CanvasColumn filled = CanvasColumn.in(

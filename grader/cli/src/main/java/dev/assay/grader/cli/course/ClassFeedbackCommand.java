@@ -28,32 +28,38 @@ import picocli.CommandLine.Option;
 @Command(
         name = "feedback",
         description = {
-            "Writes for each student the report and a short text: points, what to mend first, and the command that "
-                    + "repeats the failure. It comes from the store, nothing is graded again, and it says of hidden "
-                    + "tests only what the lab lets students know.",
-            "With --submissions there is also a package that Canvas or Moodle takes back; docs/how-to/return-feedback.md says where."
+            "Write a report and a short summary for each student.",
+            "The summary gives the points, what to fix first, and the command that replays the failure. Feedback is"
+                    + " built from the grade database without regrading, and shows only what the lab allows about"
+                    + " hidden tests.",
+            "With --submissions, it also writes a zip that you can upload to Canvas or Moodle. See"
+                    + " docs/how-to/return-feedback.md."
         },
-        exitCodeList = {"0:written", "2:there is no such lab or store, or nothing in it for this lab"},
+        exitCodeList = {
+            "0:The feedback was written.",
+            "2:The lab or grade database does not exist, or nothing has been graded for this lab.",
+            ExitCode.ERROR_HELP
+        },
         footer = "  assay class feedback --lab raft-election --submissions submissions.zip --out feedback")
 final class ClassFeedbackCommand extends LabCommand {
     /** Names the files of the last time, so that what is no longer true goes. */
     private static final String LIST = ".assay-feedback";
 
-    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "A lab's id.")
+    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id.")
     private String labId;
 
     @Option(
             names = "--submissions",
             paramLabel = "PATH",
-            description = "What was graded, as `assay class grade` has taken it: the download of Canvas or Moodle, or a "
-                    + "roster whose paths lead into one. Its names tell the platform whose feedback it gets.")
+            description = "The Canvas or Moodle download that you passed to `assay class grade`, or a CSV file whose"
+                    + " paths point into one. The platform uses its file names to match feedback to students.")
     private Path submissions;
 
     @Option(
             names = "--feedback",
             paramLabel = "LEVEL",
-            description = "standard, or full to show the values, line and drawing of hidden failures (default: the "
-                    + "course file's, or standard).")
+            description = "The feedback level: standard, or full to add the values, source line and diagram of failed"
+                    + " hidden tests (default: the level in the course file, or standard).")
     private FeedbackLevel level;
 
     @Mixin
@@ -66,7 +72,8 @@ final class ClassFeedbackCommand extends LabCommand {
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "feedback",
-            description = "Where it goes: a new folder, or that of the last time (default: ${DEFAULT-VALUE}).")
+            description = "Output folder. It must be new, empty, or from an earlier run of this command (default:"
+                    + " ${DEFAULT-VALUE}).")
     private Path out;
 
     @Override
@@ -114,7 +121,8 @@ final class ClassFeedbackCommand extends LabCommand {
             terminal.say("wrote %s, %d students".formatted(out.resolve(ClassFeedback.MOODLE), feedback.moodle()));
         }
         if (!feedback.unreturned().isEmpty()) {
-            store.say("%s has nothing of these, so they are in no package: %s".formatted(
+            store.say("%s has no submission from these students, so their feedback is not in the upload zip: %s"
+                    .formatted(
                     submissions, names(feedback.unreturned())));
         }
     }

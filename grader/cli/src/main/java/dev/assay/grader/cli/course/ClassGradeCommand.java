@@ -43,72 +43,75 @@ import picocli.CommandLine.Option;
 @Command(
         name = "grade",
         description = {
-            "Grades everything that a class has handed in for a lab, several submissions at once.",
-            "Every grade is stored as soon as it is there: after Ctrl-C or a crash, the same command goes on. What was "
-                    + "graded by the same lab and grader is not graded again."
+            "Grade all submissions for a lab.",
+            "Submissions are graded in parallel, and each result is saved immediately. After Ctrl-C or a crash, run"
+                    + " the same command to resume. Submissions that were already graded with the same versions of"
+                    + " the lab and Assay are skipped."
         },
         exitCodeList = {
-            "0:everything has a grade, which may be that it cannot be graded",
-            "1:something was graded again, and not as before; both grades are kept",
-            "2:there is no such lab, its settings differ from those in the store, nothing was submitted there, or a "
-                    + "roster names a path that is not there (all others are graded)",
-            "4:some have no grade because Assay failed; run it again"
+            "0:Every submission has a result. That includes submissions that cannot be graded.",
+            "1:A submission was regraded and got a different result. Both results are kept.",
+            "2:The lab does not exist, its settings differ from those in the grade database, or no submissions were"
+                    + " found. Also used if a CSV file lists a missing path; the other submissions are still graded.",
+            "4:Some submissions have no result because of an internal error. Run the command again."
         },
         footer = {
-            "  assay class grade --lab raft-election --submissions handed-in     a folder or .zip a student",
-            "  assay class grade --lab raft-election --submissions download.zip  from a learning platform",
+            "  assay class grade --lab raft-election --submissions submissions    # one folder per student",
+            "  assay class grade --lab raft-election --submissions download.zip   # from a learning platform",
             "  assay class grade --lab raft-election --submissions moodle.zip --worksheet worksheet.csv",
-            "  assay class grade --lab raft-election --submissions roster.csv    student,path,submitted_at,commit"
+            "  assay class grade --lab raft-election --submissions roster.csv     # columns student and path"
         })
 final class ClassGradeCommand extends LabCommand {
     private static final int MOST_CHARS = 200;
     private static final String PREFIX_SETTING = "repository prefix";
     private static final long MINUTE_MILLIS = 60_000;
 
-    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "A lab's id.")
+    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id.")
     private String labId;
 
     @Option(
             names = "--submissions",
-            paramLabel = "PLACE",
+            paramLabel = "PATH",
             required = true,
-            description = "A folder with one folder or .zip a student, what Canvas, Moodle, Blackboard, Gradescope, "
-                    + ("Google Forms, GitHub Classroom or Classroom 50 give, or a .csv with the columns"
-                            + " student and path, and if you ")
-                    + "like name, email, submitted_at, commit, group.")
+            description = "A folder with one folder or archive per student; a download from Canvas, Moodle,"
+                    + " Blackboard, Gradescope, Google Forms, GitHub Classroom or Classroom 50; or a CSV file. The"
+                    + " CSV file needs the columns student and path, and may have name, email, submitted_at, commit"
+                    + " and group.")
     private Path submissions;
 
     @Option(
             names = "--worksheet",
             paramLabel = "FILE",
-            description = "Moodle's offline grading worksheet, for people, times, drafts, extensions and groups.")
+            description = "Moodle's offline grading worksheet. It supplies the students, submission times, draft"
+                    + " status, extensions and groups.")
     private Path worksheet;
 
     @Option(
             names = "--groups",
             paramLabel = "FILE",
-            description = "A CSV file with the columns student and group. A submission of a member, or under the "
-                    + "group's name, counts for every member. The store keeps the groups.")
+            description = "A CSV file with the columns student and group. A submission by any member, or under the"
+                    + " group's name, counts for every member. The groups are saved in the grade database.")
     private Path groups;
 
     @Option(
             names = "--time-zone",
-            paramLabel = "PLACE",
-            description = "Time zone for times without an offset, such as Europe/Berlin (default: the course's).")
+            paramLabel = "ZONE",
+            description = "Time zone for timestamps without an offset, such as Europe/Berlin (default: the course's"
+                    + " time zone).")
     private ZoneId timeZone;
 
     @Option(
             names = "--repository-prefix",
             paramLabel = "TEXT",
-            description = "What precedes the account in the names of git repositories.")
+            description = "The text before the student's account name in the names of git repositories.")
     private String repositoryPrefix;
 
     @Option(
             names = "--max-commits",
             paramLabel = "N",
             defaultValue = "100",
-            description = "How many commits of a repository count as attempts: the latest N that change the sources "
-                    + "(default: ${DEFAULT-VALUE}).")
+            description = "For a git repository, count the latest N commits that change the sources as attempts"
+                    + " (default: ${DEFAULT-VALUE}).")
     private int maxCommits;
 
     @Mixin
@@ -119,22 +122,25 @@ final class ClassGradeCommand extends LabCommand {
 
     @Option(
             names = "--workers",
-            description = "Grade nothing here: wait for `assay worker` processes on the same store, on any machine.")
+            description = "Queue the submissions and wait for `assay worker` processes to grade them. Workers can run"
+                    + " on any machine that can reach the grade database.")
     private boolean isForWorkers;
 
-    @Option(names = "--again", description = "Grade again what has a grade, too, and compare the two.")
+    @Option(
+            names = "--again",
+            description = "Also regrade submissions that already have a result, and compare the two results.")
     private boolean isAnew;
 
     @Mixin
     private CourseChoices course;
 
-    @Option(names = "--verbose", description = "Print each submission on standard error.")
+    @Option(names = "--verbose", description = "Print each submission on standard error as it is graded.")
     private boolean verbose;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (isForWorkers && isAnew) {
-            throw usage("--again compares grades that are made here; leave out --workers");
+            throw usage("--again regrades on this machine, so it cannot be combined with --workers");
         }
         if (maxCommits < 1) {
             throw usage("--max-commits must be at least 1");
@@ -158,8 +164,8 @@ final class ClassGradeCommand extends LabCommand {
             ClassGrading.Watcher watcher =
                     (one, count) -> tell(one, count, all.size(), (System.nanoTime() - start) / 1_000_000, line);
             if (isForWorkers) {
-                line.announce("graded by `assay worker` processes with this store, and the same Assay, JDK and course "
-                        + "key as here");
+                line.announce("waiting for `assay worker` processes; they need this grade database and the same"
+                        + " Assay version, JDK and course key");
             }
             List<Result> results = isForWorkers
                     ? grading.gradeByWorkers(run, all, new GradingQueue(grades, List.of(grading.kind())), watcher)
@@ -185,8 +191,8 @@ final class ClassGradeCommand extends LabCommand {
                     .formatted(labId, String.join("; ", differences), labId));
         }
         if (lab.courseKey().isEmpty() && GradingSettings.isKeyUnknown(grades, labId)) {
-            store.say(labId + " was graded by an earlier release, which did not record the course key. This run has"
-                    + " none; if the earlier one had a key, run `assay class regrade` with it");
+            store.say(labId + " was graded by an earlier release, which did not record the course key. This run uses"
+                    + " no key; if the earlier run used one, run `assay class regrade` with that key");
         }
         Optional<MoodleWorksheet> sheet;
         try {
@@ -226,11 +232,11 @@ final class ClassGradeCommand extends LabCommand {
         handins.remarks().forEach(store::say);
         List<Delivery> deliveries = handins.deliveries();
         if (worksheet != null) {
-            store.say("Moodle's download has only each student's latest attempt; an earlier one counts"
-                    + " only if an earlier download was graded");
+            store.say("Moodle's download has only each student's latest attempt; an earlier attempt counts only if"
+                    + " you graded an earlier download");
         } else if (deliveries.stream().anyMatch(one -> Identifier.parse(one.handin().student().id()).kind() == Identifier.Kind.MOODLE)) {
-            store.say("Moodle's download has no times, addresses, drafts, extensions or group members;"
-                    + " --worksheet reads them from the offline grading worksheet");
+            store.say("Moodle's download has no submission times, email addresses, draft status, extensions or group"
+                    + " members; use --worksheet to read them from the offline grading worksheet");
         }
         return grades.history().start(labId, ClassImport.source(submissions), zone(grades), handins.facts(), deliveries);
     }
@@ -241,7 +247,7 @@ final class ClassGradeCommand extends LabCommand {
             line.announce("%s: %s".formatted(student, PrintableText.line(result.message(), MOST_CHARS)));
         }
         long aMinute = count * MINUTE_MILLIS / Math.max(1, millis);
-        line.show("%d of %d, %d a minute, %d min left: %s".formatted(
+        line.show("%d of %d, %d per minute, %d min left: %s".formatted(
                 count, all, aMinute, aMinute == 0 ? 0 : Math.ceilDiv(all - count, aMinute), student));
     }
 
@@ -272,12 +278,12 @@ final class ClassGradeCommand extends LabCommand {
     private static String words(Status status) {
         return switch (status) {
             case GRADED -> "graded";
-            case KNOWN -> "known: graded before, by the same lab and grader";
-            case UNGRADABLE -> "cannot be graded; `assay class status` says why";
-            case MISSING -> "not there: the roster names a path that leads to nothing";
-            case TROUBLE -> "without a grade, since Assay failed; run it again";
+            case KNOWN -> "already graded with the same versions of the lab and Assay";
+            case UNGRADABLE -> "cannot be graded; `assay class status` gives the reasons";
+            case MISSING -> "missing: the path in the CSV file does not exist";
+            case TROUBLE -> "not graded because of an internal error; run the command again";
             case DIFFERENT ->
-                "graded again, and not as before: a grade must be the same every time, so please report this";
+                "regraded with a different result; grading should be deterministic, so please report this as a bug";
         };
     }
 }

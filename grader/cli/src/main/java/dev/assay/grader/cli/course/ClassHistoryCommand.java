@@ -27,7 +27,11 @@ import picocli.CommandLine.Mixin;
 /** {@code assay class history}: everything that was done to a store. */
 @Command(
         name = "history",
-        description = {"Lists the runs, actions and corrections in the store, oldest first, with their reasons."},
+        description = {
+            "List all grading runs and manual changes.",
+            "Entries are listed oldest first, with their reasons. `assay class undo` and `assay class withdraw --run`"
+                    + " take the numbers shown here."
+        },
         footer = {"  assay class history"})
 final class ClassHistoryCommand extends AssayCommand {
     @Mixin
@@ -77,7 +81,7 @@ final class ClassHistoryCommand extends AssayCommand {
             ledger.corrections(lab)
                     .forEach(one -> lines.add(new Line(
                             Optional.of(one.time()),
-                            "correction: %s of %s in %s set to %s. Reason: %s"
+                            "override: %s of %s in %s set to %s. Reason: %s"
                                     .formatted(
                                             one.testId().orElse("the score"),
                                             one.studentId(),

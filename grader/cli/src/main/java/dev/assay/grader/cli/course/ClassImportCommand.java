@@ -20,15 +20,15 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description = {
-            "Imports a class list: an export of Canvas, Moodle, Gradescope, Blackboard or"
-                    + " GitHub Classroom, or a CSV file with any of the columns student, name, email,"
-                    + " github and canvas.",
-            "Lists from several platforms add up. Submissions are matched to the list whether"
-                    + " they are graded before or after the import."
+            "Import a class list.",
+            "The list can be an export from Canvas, Moodle, Gradescope, Blackboard or GitHub Classroom, or a CSV file"
+                    + " with any of the columns student, name, email, github and canvas.",
+            "Lists from several platforms are merged. Submissions are matched to students whether you grade them"
+                    + " before or after the import."
         },
         footer = {"  assay class import canvas-gradebook.csv classroom_roster.csv"})
 final class ClassImportCommand extends AssayCommand {
-    @Parameters(paramLabel = "FILE", arity = "1..*", description = "A class list.")
+    @Parameters(paramLabel = "FILE", arity = "1..*", description = "One or more class lists.")
     private List<Path> files;
 
     @Mixin

@@ -25,9 +25,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "init",
         description = {
-            "Writes course.json and its JSON Schema. Every class command, worker and similar"
-                    + " then read their settings from it.",
-            "All options may be left out and filled in with an editor; docs/how-to/grade-a-class.md lists the fields."
+            "Create a course file.",
+            "It writes course.json and its JSON Schema. The `class`, `worker` and `similar` commands read their"
+                    + " settings from that file.",
+            "You can omit any option and edit the file afterwards. See docs/how-to/grade-a-class.md."
         },
         footer = {
             "  assay class init --time-zone Europe/Berlin --lab \"chat=2026-10-23 23:59\" --percent-per-day 10",
@@ -44,31 +45,40 @@ final class ClassInitCommand extends AssayCommand {
     @Option(names = "--title", paramLabel = "TEXT", description = "The name of the course.")
     private String title;
 
-    @Option(names = "--lab", paramLabel = "LAB[=DUE]", description = "A lab and its deadline; may be repeated.")
+    @Option(
+            names = "--lab",
+            paramLabel = "LAB[=DUE]",
+            description = "A lab's id and, optionally, its deadline. Can be repeated.")
     private List<String> labs = List.of();
 
     @Option(
             names = "--time-zone",
             paramLabel = "ZONE",
-            description = "Time zone for times without an offset, such as Europe/Berlin.")
+            description = "Time zone for timestamps without an offset, such as Europe/Berlin.")
     private String zone;
 
-    @Option(names = "--percent-per-day", paramLabel = "N", description = "The penalty for each late day.")
+    @Option(names = "--percent-per-day", paramLabel = "N", description = "The late penalty, in percent per day.")
     private Integer percentPerDay;
 
-    @Option(names = "--policy", paramLabel = "FILE", description = "Copy the rules and deadlines of a policy file.")
+    @Option(
+            names = "--policy",
+            paramLabel = "FILE",
+            description = "Copy the rules and deadlines from this policy file.")
     private Path policy;
 
-    @Option(names = "--class-list", paramLabel = "FILE", description = "An export of the class list; may be repeated.")
+    @Option(
+            names = "--class-list",
+            paramLabel = "FILE",
+            description = "A class list exported from your learning platform. Can be repeated.")
     private List<Path> classLists = List.of();
 
-    @Option(names = "--course-key", paramLabel = "FILE", description = "The file with the course key.")
+    @Option(names = "--course-key", paramLabel = "FILE", description = "The file that contains the course key.")
     private Path courseKey;
 
     @Option(
             names = "--store",
             paramLabel = "STORE",
-            description = "A file or a PostgreSQL URL without a password (default: class.db).")
+            description = "The grade database: a file, or a PostgreSQL URL without a password (default: class.db).")
     private String store = "class.db";
 
     @Override
@@ -78,7 +88,8 @@ final class ClassInitCommand extends AssayCommand {
             throw usage("%s already exists; edit it, or name another file with --course".formatted(file));
         }
         if (store.contains("password=")) {
-            throw usage("--store: a course file is not the place for a password; put the URL into ASSAY_STORE");
+            throw usage("--store: do not put a password in the course file; set the environment variable ASSAY_STORE"
+                    + " to the URL instead");
         }
         Path folder = file.toAbsolutePath().normalize().getParent();
         try {

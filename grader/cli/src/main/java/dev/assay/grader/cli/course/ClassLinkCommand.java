@@ -22,21 +22,26 @@ import picocli.CommandLine.Parameters;
         name = "link",
         aliases = "merge",
         description = {
-            "Makes two ids one student, who keeps the id TO and has the submissions of both.",
-            "FROM may be new: an id, an address, canvas:NUMBER or github:ACCOUNT becomes an alias of TO."
+            "Record that two ids belong to the same student.",
+            "The student keeps the id TO and gets the submissions of both ids.",
+            "If FROM is not in the grade database yet, it becomes an alias of TO. It can be an id, an email address,"
+                    + " canvas:NUMBER or github:ACCOUNT."
         },
         footer = {
-            "  assay class link kv-ada ada",
+            "  assay class link github:kv-fan student-1",
             "  assay class merge 417 00417 --reason \"A spreadsheet dropped the zeros.\""
         })
 final class ClassLinkCommand extends AssayCommand {
-    @Parameters(index = "0", paramLabel = "FROM", description = "The unmatched or second id.")
+    @Parameters(index = "0", paramLabel = "FROM", description = "The unmatched or duplicate id.")
     private String from;
 
-    @Parameters(index = "1", paramLabel = "TO", description = "The student.")
+    @Parameters(index = "1", paramLabel = "TO", description = "The id that the student keeps.")
     private String to;
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "Why; `assay class history` shows it.")
+    @Option(
+            names = "--reason",
+            paramLabel = "TEXT",
+            description = "The reason for the change, shown by `assay class history`.")
     private String reason = "Both ids belong to the same student.";
 
     @Mixin
@@ -53,7 +58,7 @@ final class ClassLinkCommand extends AssayCommand {
             Person target = store.person(grades, isSwapped ? from : to, "");
             String key = alias;
             if (people.find(alias, "").isEmpty()) {
-                store.say("%s is not in the store yet, so it becomes an alias".formatted(alias));
+                store.say("%s is not in the grade database yet, so it becomes an alias".formatted(alias));
                 grades.history()
                         .start("", "link", Optional.empty(), Fact.of(Student.of(alias)), List.of())
                         .finish(false);
@@ -69,7 +74,7 @@ final class ClassLinkCommand extends AssayCommand {
             ReasonOption.confirm(
                     terminal,
                     number,
-                    "%s and %s are the student %s"
+                    "%s and %s now both refer to the student %s"
                             .formatted(from, to, merged.student().label()));
         }
         return ExitCode.HOLDS;

@@ -27,14 +27,20 @@ import picocli.CommandLine.Option;
 @Command(
         name = "questions",
         description = {
-            "Writes for each student a page with questions about the submission that counts, and apart from it a key for "
-                    + "whoever asks. No two students get the same questions, even for the same code.",
-            "docs/how-to/questions.md says how to use them: as a quiz, in an oral exam, or for a sample of the class."
+            "Generate questions for each student about their own code.",
+            "Each student gets a page of questions about the submission that counts for their grade. The answer keys"
+                    + " are written separately. No two students get the same questions, even if their code is"
+                    + " identical.",
+            "See docs/how-to/questions.md for how to use them in a quiz or an oral exam."
         },
-        exitCodeList = {"0:written", "2:there is no such lab or store, or nothing in it for this lab"},
+        exitCodeList = {
+            "0:The questions were written.",
+            "2:The lab or grade database does not exist, or nothing has been graded for this lab.",
+            ExitCode.ERROR_HELP
+        },
         footer = {
             "  assay class questions --lab raft-election --out questions",
-            "  assay class questions --lab raft-election --student ada --student 4711 --count 5",
+            "  assay class questions --lab raft-election --student student-1 --student student-2 --count 5",
             "  assay class questions --lab raft-election --format moodle"
         })
 final class ClassQuestionsCommand extends LabCommand {
@@ -42,13 +48,13 @@ final class ClassQuestionsCommand extends LabCommand {
     private static final String LIST = ".assay-questions";
     private static final int MOST_CHARS = 200;
 
-    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "A lab's id.")
+    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id.")
     private String labId;
 
     @Option(
             names = "--student",
             paramLabel = "ID",
-            description = "Only this student. May be given several times.")
+            description = "Generate questions only for this student. Can be repeated.")
     private List<String> only = List.of();
 
     @Mixin
@@ -67,7 +73,8 @@ final class ClassQuestionsCommand extends LabCommand {
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "questions",
-            description = "Where it goes: a new folder, or that of the last time (default: ${DEFAULT-VALUE}).")
+            description = "Output folder. It must be new, empty, or from an earlier run of this command (default:"
+                    + " ${DEFAULT-VALUE}).")
     private Path out;
 
     @Override

@@ -26,21 +26,22 @@ import picocli.CommandLine.Option;
 @Command(
         name = "regrade",
         description = {
-            "Grades again what was graded by an older lab, grader or Java, from the sources in the store, and lists"
-                    + " what has changed: a student a line, with the tests.",
-            "From then on the new grades count. The old ones stay in the store."
+            "Regrade stored submissions after the lab, Assay or the JDK has changed.",
+            "It uses the sources in the grade database, and prints one line for each changed score with the tests"
+                    + " that changed. The new scores count from then on; the old ones stay in the database."
         },
         exitCodeList = {
-            "0:no grade has changed",
-            "1:some have",
-            "2:there is no such lab or store",
-            "4:some were not graded again, and their old grades count; run it again"
-        })
+            "0:No score changed.",
+            "1:At least one score changed.",
+            "2:The lab or grade database does not exist.",
+            "4:Some submissions could not be regraded, and keep their old scores. Run the command again."
+        },
+        footer = "  assay class regrade --lab raft-election")
 final class ClassRegradeCommand extends LabCommand {
     private static final int MOST_CHARS = 60;
     private static final int MOST_WORDS = 200;
 
-    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "A lab's id.")
+    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id.")
     private String labId;
 
     @Mixin
@@ -49,7 +50,7 @@ final class ClassRegradeCommand extends LabCommand {
     @Mixin
     private CourseChoices course;
 
-    @Option(names = "--verbose", description = "Print each submission on standard error.")
+    @Option(names = "--verbose", description = "Print each submission on standard error as it is regraded.")
     private boolean verbose;
 
     @Override
@@ -69,14 +70,15 @@ final class ClassRegradeCommand extends LabCommand {
                             troubles.incrementAndGet();
                             line.announce("%s: %s".formatted(student, PrintableText.line(result.message(), MOST_WORDS)));
                         }
-                        line.show("%d graded again: %s".formatted(count, student));
+                        line.show("%d regraded: %s".formatted(count, student));
                     });
             line.clear();
             settings.record(grades, labId);
             changes.forEach(change -> terminal.out().println(words(change)));
             terminal.out().println("%s: %d grades have changed".formatted(labId, changes.size()));
             if (troubles.get() > 0) {
-                terminal.out().println("  %5d without a new grade, since Assay failed; run it again".formatted(
+                terminal.out().println("  %5d not regraded because of an internal error; run the command again"
+                        .formatted(
                         troubles.get()));
                 return ExitCode.TROUBLE;
             }
@@ -98,7 +100,7 @@ final class ClassRegradeCommand extends LabCommand {
     private static String tests(Change change) {
         List<String> changed = new ArrayList<>();
         for (StoredScore.Test old : change.before().tests()) {
-            String now = change.after().test(old.id()).map(StoredScore.Test::status).orElse("gone");
+            String now = change.after().test(old.id()).map(StoredScore.Test::status).orElse("removed");
             if (!now.equals(old.status())) {
                 changed.add("%s %s -> %s".formatted(old.id(), old.status(), now));
             }
@@ -108,6 +110,6 @@ final class ClassRegradeCommand extends LabCommand {
                 changed.add("%s new, %s".formatted(now.id(), now.status()));
             }
         }
-        return changed.isEmpty() ? ": tests weigh otherwise" : ": " + String.join(", ", changed);
+        return changed.isEmpty() ? ": the test weights changed" : ": " + String.join(", ", changed);
     }
 }

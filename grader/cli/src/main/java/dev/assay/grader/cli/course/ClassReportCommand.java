@@ -22,14 +22,23 @@ import picocli.CommandLine.Option;
 @Command(
         name = "report",
         description = {
-            "Writes one HTML page about a lab: the spread of points, what each test has cost, mistakes that were made "
-                    + "together, who has handed in nothing.",
-            "Without --lab it writes the course page: students by labs, totals, lateness and what needs attention.",
-            "It is for instructors: it tells which hidden tests failed by which rules."
+            "Write an HTML report on one lab or on the whole course.",
+            "The lab report shows the score distribution, the points lost on each test, mistakes that occur together,"
+                    + " and who has not submitted. The course report shows each student's grade in each lab, totals,"
+                    + " lateness, and anything that needs your attention.",
+            "The report reveals which rules were violated in hidden tests, so keep it from students."
         },
-        exitCodeList = {"0:written", "2:there is no such store, or nothing in it for this lab"})
+        exitCodeList = {
+            "0:The report was written.",
+            "2:The grade database does not exist, or nothing has been graded for this lab.",
+            ExitCode.ERROR_HELP
+        },
+        footer = {
+            "  assay class report --lab raft-election",
+            "  assay class report --anonymous --out course.html"
+        })
 final class ClassReportCommand extends AssayCommand {
-    @Option(names = "--lab", paramLabel = "LAB", description = "A lab's id (default: the whole course).")
+    @Option(names = "--lab", paramLabel = "LAB", description = "Report on this lab (default: the whole course).")
     private String labId;
 
     @Mixin
@@ -38,14 +47,14 @@ final class ClassReportCommand extends AssayCommand {
     @Mixin
     private StoreOption store;
 
-    @Option(names = "--anonymous", description = "Numbers in place of names.")
+    @Option(names = "--anonymous", description = "Show numbers instead of students' names.")
     private boolean isAnonymous;
 
     @Option(
             names = "--out",
             paramLabel = "FILE",
             defaultValue = "class.html",
-            description = "Where the page goes (default: ${DEFAULT-VALUE}).")
+            description = "The HTML file to write (default: ${DEFAULT-VALUE}).")
     private Path out;
 
     @Override

@@ -15,10 +15,15 @@ import picocli.CommandLine.Parameters;
 /** {@code assay class retime}: fixes the time of a submission. */
 @Command(
         name = "retime",
-        description = {"Gives a submission another time. The new time stays when the same download is graded again."},
-        footer = {"  assay class retime ada --lab chat --to \"2026-10-09 23:40\" --reason \"Sent by e-mail.\""})
+        description = {
+            "Change the recorded time of a submission.",
+            "The new time is kept if you grade the same download again."
+        },
+        footer = {
+            "  assay class retime student-1 --lab chat --to \"2026-10-09 23:40\" --reason \"Sent by email.\""
+        })
 final class ClassRetimeCommand extends AssayCommand {
-    @Parameters(paramLabel = "STUDENT", description = "The student's id, address or name.")
+    @Parameters(paramLabel = "STUDENT", description = "The student's id, email address or name.")
     private String student;
 
     @Mixin
@@ -28,7 +33,7 @@ final class ClassRetimeCommand extends AssayCommand {
             names = "--to",
             paramLabel = "TIME",
             required = true,
-            description = "The right time, in the course's time zone unless it has an offset.")
+            description = "The new submission time. Without an offset, it is in the course's time zone.")
     private String time;
 
     @Mixin
@@ -46,7 +51,8 @@ final class ClassRetimeCommand extends AssayCommand {
                         .fact(one.labId(), one.person(), Fact.Kind.LOCAL_CLOCK)
                         .isPresent()) {
                     throw usage(
-                            "the times of %s have no time zone; first grade the download again with --time-zone"
+                            ("the submission times of %s have no time zone; first grade the download again with"
+                                    + " --time-zone")
                                     .formatted(one.labId()));
                 }
                 long number = grades.history().add(one.action(Action.Kind.RETIME, right.toString(), reason.text()));

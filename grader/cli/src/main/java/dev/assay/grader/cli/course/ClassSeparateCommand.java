@@ -16,10 +16,20 @@ import picocli.CommandLine.Parameters;
 /** {@code assay class separate}: two ids belong to different students. */
 @Command(
         name = "separate",
-        description = {"Keeps two accounts apart that were matched, or could be, by name, address or spelling."},
-        footer = {"  assay class separate moodle:chat:12 ada --reason \"Two students have this name.\""})
+        description = {
+            "Record that two accounts belong to different students.",
+            "Use it when Assay has matched, or might match, two accounts because their names, email addresses or"
+                    + " spellings are alike."
+        },
+        footer = "  assay class separate moodle:chat:12 student-1 --reason \"Two students have this name.\"",
+        exitCodeList = {
+            "0:The accounts are now separate.",
+            "1:The accounts are still joined through other links.",
+            ExitCode.USAGE_HELP,
+            ExitCode.ERROR_HELP
+        })
 final class ClassSeparateCommand extends AssayCommand {
-    @Parameters(index = "0", paramLabel = "ONE", description = "An account, as the warning about the match names it.")
+    @Parameters(index = "0", paramLabel = "ONE", description = "One account, as shown in the warning about the match.")
     private String one;
 
     @Parameters(index = "1", paramLabel = "OTHER", description = "The other account.")
@@ -49,7 +59,8 @@ final class ClassSeparateCommand extends AssayCommand {
             long number = grades.history().add(Action.of(Action.Kind.SEPARATE, first, second, reason.text()));
             ClassList people = grades.ledger().classList();
             if (people.owner(first).equals(people.owner(second))) {
-                store.say(("%s and %s are still joined through other links; undo those in `assay class" + " history`")
+                store.say(("%s and %s are still joined through other links; find those with `assay class history`"
+                                + " and revert them with `assay class undo`")
                         .formatted(one, other));
                 return ExitCode.DOES_NOT_HOLD;
             }

@@ -32,18 +32,27 @@ import picocli.CommandLine.Option;
 @Command(
         name = "status",
         description = {
-            "Without --lab, shows the term: students by labs, totals, free days left, and what needs attention. "
-                    + "Without a course file, the submissions of every lab follow.",
-            "With --lab, lists each submission with its score, time and digest, and the final grade."
+            "Show the grades of the course or of one lab.",
+            "Without --lab, it shows each student's grade in each lab, totals, free late days left, and anything that"
+                    + " needs your attention. If there is no course file, it also lists the submissions of every lab.",
+            "With --lab, it lists each submission with its score, time and digest, and the student's final grade."
         },
-        exitCodeList = {"0:listed", "2:there is no such store"})
+        exitCodeList = {
+            "0:The grades were listed.",
+            "2:The grade database does not exist.",
+            ExitCode.ERROR_HELP
+        },
+        footer = {
+            "  assay class status",
+            "  assay class status --lab raft-election"
+        })
 final class ClassStatusCommand extends AssayCommand {
     private static final int MOST_CHARS = 90;
     private static final int DETAIL_INDENT = 37;
 
     private final StringBuilder text = new StringBuilder();
 
-    @Option(names = "--lab", paramLabel = "LAB", description = "Only this lab.")
+    @Option(names = "--lab", paramLabel = "LAB", description = "List the submissions for this lab.")
     private String labId;
 
     @Mixin
@@ -134,7 +143,7 @@ final class ClassStatusCommand extends AssayCommand {
                 .filter(student -> waiting.contains(student.id()))
                 .forEach(student -> line("  %-24s          not graded yet".formatted(person(student))));
         for (Student student : missing) {
-            line("  %-24s          nothing".formatted(person(student)));
+            line("  %-24s          no submission".formatted(person(student)));
             Optional.ofNullable(finals.get(student.id())).ifPresent(this::remark);
         }
     }

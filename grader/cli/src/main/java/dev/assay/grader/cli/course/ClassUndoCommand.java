@@ -13,11 +13,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "undo",
         description = {
-            "Reverts a withdrawal, a new time, a link, a drop or manual points. The history keeps both entries."
+            "Undo a withdraw, retime, link, separate, drop or points action.",
+            "The history keeps both the original action and the undo."
         },
         footer = {"  assay class undo 3 --reason \"It was the wrong student.\""})
 final class ClassUndoCommand extends AssayCommand {
-    @Parameters(paramLabel = "ACTION", description = "The action's number in `assay class history`.")
+    @Parameters(paramLabel = "ACTION", description = "The action's number, as listed by `assay class history`.")
     private long number;
 
     @Mixin
@@ -33,7 +34,7 @@ final class ClassUndoCommand extends AssayCommand {
                     .filter(one -> one.number() == number)
                     .findFirst()
                     .orElseThrow(() -> usage(
-                            "there is no action %d that is in force; `assay class history` lists the actions"
+                            "action %d does not exist or was already undone; `assay class history` lists the actions"
                                     .formatted(number)));
             if (action.kind() == Action.Kind.ERASE) {
                 throw usage("erased data cannot be restored; grade the student's submissions again");

@@ -17,25 +17,31 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "withdraw",
         description = {
-            "Withdraws a submission, or everything that a run has read. Nothing is deleted.",
-            "A withdrawn submission stays withdrawn when the same download is graded again."
-                    + " The submissions of a withdrawn run count again if another run reads them."
+            "Stop a submission, or a whole grading run, from counting.",
+            "Nothing is deleted. A withdrawn submission stays withdrawn if you grade the same download again. The"
+                    + " submissions of a withdrawn run count again if another run includes them."
         },
         footer = {
-            "  assay class withdraw ada --lab chat --reason \"Uploaded for the wrong lab.\"",
+            "  assay class withdraw student-1 --lab chat --reason \"Uploaded for the wrong lab.\"",
             "  assay class withdraw --run last --reason \"Graded with the wrong --lab.\""
         })
 final class ClassWithdrawCommand extends AssayCommand {
-    @Parameters(paramLabel = "STUDENT", arity = "0..1", description = "The student's id, address or name.")
+    @Parameters(
+            paramLabel = "STUDENT",
+            arity = "0..1",
+            description = "The student's id, email address or name. Give either STUDENT and --lab, or --run.")
     private String student;
 
     @Mixin
     private SubmissionOption submission;
 
-    @Option(names = "--all", description = "All of the student's submissions for the lab.")
+    @Option(names = "--all", description = "Withdraw all of the student's submissions for the lab.")
     private boolean isEvery;
 
-    @Option(names = "--run", paramLabel = "N", description = "A run's number in `assay class history`, or last.")
+    @Option(
+            names = "--run",
+            paramLabel = "N",
+            description = "Withdraw this grading run: its number in `assay class history`, or the word last.")
     private String run;
 
     @Mixin
@@ -71,7 +77,8 @@ final class ClassWithdrawCommand extends AssayCommand {
                         || (run.equals("last") && (one.submissions() > 0 || !one.isFinished())))
                 .findFirst()
                 .orElseThrow(() ->
-                        usage("--run %s: there is no such run that still counts; `assay class history` lists them"
+                        usage(("--run %s: this run does not exist or is already withdrawn; `assay class history`"
+                                + " lists the runs")
                                 .formatted(run)));
         long before = counted(grades, meant.labId());
         long number = grades.withdrawRun(meant.number(), reason.text());

@@ -52,20 +52,21 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
         name = "grade",
         description = {
-            "Grades a submission: prints its scorecard, and writes score.json and report.html.",
-            "Only the Java sources under src/main/java count (without such a folder, all). Build files, tests and "
-                    + "class files that were handed in are never used."
+            "Grade one submission.",
+            "It prints the scorecard and writes score.json and report.html.",
+            "Only the Java sources under src/main/java are graded, or all Java sources if that folder does not exist."
+                    + " Submitted build files, tests and class files are ignored."
         },
         exitCodeList = {
-            "0:graded, whatever the score",
-            "1:graded, and below --fail-under",
-            "2:there is no such lab or path",
-            "3:it cannot be graded; score.json says why",
-            "4:Assay failed: no score.json, and never a zero"
+            "0:The submission was graded, whatever its score.",
+            "1:The submission was graded, and its score is below --fail-under.",
+            "2:The lab or path does not exist.",
+            "3:The submission cannot be graded. score.json gives the reason.",
+            "4:Internal error. No score.json is written; never record this as a zero."
         },
         footer = {
             "  assay grade raft-election my-solution",
-            "  assay grade raft-election handed-in.zip --out results/alice",
+            "  assay grade raft-election submission.zip --out results/student-1",
             "  assay grade raft-election git:my-repository@main --fail-under 60",
             "  assay grade raft-election . --formats junit,markdown --audience instructor"
         })
@@ -78,17 +79,17 @@ public final class GradeCommand extends LabCommand {
     @Mixin
     private CourseChoices course;
 
-    @Parameters(index = "0", paramLabel = "LAB", description = "A lab's id, as `assay labs` lists them.")
+    @Parameters(index = "0", paramLabel = "LAB", description = "The lab's id, as listed by `assay labs`.")
     private String labId;
 
-    @Parameters(index = "1", paramLabel = "PATH", description = "A folder, an archive, or git:DIR@REF.")
+    @Parameters(index = "1", paramLabel = "PATH", description = "The submission: a folder, an archive, or git:DIR@REF.")
     private String path;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "assay-out",
-            description = "Where score.json, run.json and traces/ go (default: ${DEFAULT-VALUE}).")
+            description = "Folder for score.json, run.json, the reports and traces/ (default: ${DEFAULT-VALUE}).")
     private Path out;
 
     @Option(
@@ -98,16 +99,17 @@ public final class GradeCommand extends LabCommand {
             converter = FormatReader.class,
             defaultValue = "html",
             description = {
-                "What to write besides score.json, with commas between (default: ${DEFAULT-VALUE}):",
-                "json          score.json: the grade for programs, always written",
-                "html          report.html: a page for people, in one file",
+                "Comma-separated reports to write in addition to score.json (default: ${DEFAULT-VALUE}):",
+                "json          score.json: always written",
+                "html          report.html: a self-contained page",
                 "junit         junit.xml: GitLab, Artemis, Jenkins",
-                "gradescope    gradescope-results.json: copy to /autograder/results/results.json",
-                "classroom50   classroom50-result.json: result.json of an autograder",
-                "prairielearn  prairielearn-results.json: copy to /grade/results/results.json",
-                "github        github-annotations.txt; in a workflow they are printed, and the step gets a summary",
+                "gradescope    gradescope-results.json: copy it to /autograder/results/results.json",
+                "classroom50   classroom50-result.json: the autograder's result.json",
+                "prairielearn  prairielearn-results.json: copy it to /grade/results/results.json",
+                "github        github-annotations.txt: in a workflow, also prints the annotations and writes a step"
+                        + " summary",
                 "sarif         assay.sarif: editors, code scanning",
-                "markdown      report.md: for people"
+                "markdown      report.md: the report as Markdown"
             })
     private Set<ReportFormat> formats;
 
@@ -115,8 +117,8 @@ public final class GradeCommand extends LabCommand {
             names = "--audience",
             paramLabel = "WHO",
             defaultValue = "student",
-            description = "Who reads the results: students see of hidden tests only what the lab allows, "
-                    + "instructors see everything (student or instructor; default: ${DEFAULT-VALUE}).")
+            description = "Who will read the results: student or instructor. Students see only what the lab allows"
+                    + " about hidden tests; instructors see everything (default: ${DEFAULT-VALUE}).")
     private Reader reader;
 
     @Mixin
@@ -124,8 +126,8 @@ public final class GradeCommand extends LabCommand {
 
     @Option(
             names = "--after-due-date",
-            description = "With --feedback full and --formats gradescope: Gradescope shows the full feedback only after "
-                    + "the due date, and all other output has the standard feedback.")
+            description = "With --feedback full and --formats gradescope: Gradescope shows the full feedback only"
+                    + " after the deadline. All other output has standard feedback.")
     private boolean afterDueDate;
 
     /** The values of {@code --audience}. */
@@ -136,10 +138,13 @@ public final class GradeCommand extends LabCommand {
 
     @Option(
             names = "--public",
-            description = "Run the public tests alone, as students have them: practice on a platform, for no points.")
+            description = "Run only the public tests, which award no points. Use this for practice on a platform.")
     private boolean publicTests;
 
-    @Option(names = "--fail-under", paramLabel = "POINTS", description = "Exit with 1 when the score is lower.")
+    @Option(
+            names = "--fail-under",
+            paramLabel = "POINTS",
+            description = "Exit with code 1 if the score is below POINTS.")
     private BigDecimal failUnder;
 
     @Mixin
@@ -154,7 +159,7 @@ public final class GradeCommand extends LabCommand {
         public ReportFormat convert(String word) {
             return ReportFormat.of(word)
                     .orElseThrow(() -> new TypeConversionException(
-                            "there is no format \"%s\"; there are: %s".formatted(word, ReportFormat.words())));
+                            "unknown format \"%s\"; the formats are: %s".formatted(word, ReportFormat.words())));
         }
     }
 
@@ -165,7 +170,7 @@ public final class GradeCommand extends LabCommand {
         Audience audience = audience();
         Optional<Classroom50.Call> classroom50 = classroom50();
         if (publicTests && course.hasOverrides()) {
-            throw usage("--overrides are about points, and public tests have none; leave one of the options out");
+            throw usage("--overrides cannot be combined with --public, because public tests award no points");
         }
         Installation program = program();
         Lab onShelf = program.labFolders().lab(labId);
@@ -174,8 +179,8 @@ public final class GradeCommand extends LabCommand {
         ProgressLine line = new ProgressLine(terminal, verbose);
         Graded graded;
         if (lab.lacksHiddenTests()) {
-            throw usage("the hidden tests of %s are not here, and without them there is no grade; %s".formatted(
-                    labId, "`assay check` runs the public ones"));
+            throw usage("cannot grade %s, because its hidden tests are not installed; %s".formatted(
+                    labId, "`assay check` runs the public tests"));
         }
         // Whatever ends this, nobody takes an earlier submission's grade for this one's.
         forget(folder, Set.of());
@@ -183,7 +188,7 @@ public final class GradeCommand extends LabCommand {
         try (Grader grader = new Grader(program, line::announce)) {
             Optional<String> tooLow = level.shortfall(grader::sandboxStatus);
             if (tooLow.isPresent()) {
-                line.announce("nothing is graded: " + tooLow.get());
+                line.announce("nothing was graded: " + tooLow.get());
                 return ExitCode.TROUBLE;
             }
             graded = grader.grade(lab, path, line.watcher());
@@ -200,9 +205,9 @@ public final class GradeCommand extends LabCommand {
         return switch (graded) {
             case Graded.Trouble(String message, var run) -> {
                 boolean tells = audience == Audience.INSTRUCTOR;
-                terminal.say("Assay has failed, which says nothing about the submission: "
-                        + (tells ? message : RunReport.FOR_INSTRUCTORS + "; `assay doctor` looks at the machine"));
-                terminal.say("more is in " + runJson);
+                terminal.say("internal error (not a problem with the submission): "
+                        + (tells ? message : RunReport.FOR_INSTRUCTORS + "; run `assay doctor` to check this machine"));
+                terminal.say("details are in " + runJson);
                 yield ExitCode.TROUBLE;
             }
             case Graded.Verdict(Scorecard whole, List<SourceFile> sources, var all, var run) -> {
@@ -217,8 +222,9 @@ public final class GradeCommand extends LabCommand {
                 terminal.out().print(TerminalCard.render(card, terminal.style().of(path, out.toString())));
                 terminal.out().flush();
                 if (card.dependsOnMachine()) {
-                    terminal.say("warning: grading was stopped because it used far more CPU time than its counted work"
-                            + " explains. This grade depends on the machine; an instructor should review it.");
+                    terminal.say("warning: grading was stopped because the submission used far more CPU time than"
+                            + " its instruction count explains. This score depends on the machine, so an instructor"
+                            + " should review it.");
                 }
                 tellGitHub(content);
                 written.forEach(file -> terminal.say("wrote " + file));
@@ -230,7 +236,7 @@ public final class GradeCommand extends LabCommand {
     private Audience audience() {
         boolean isFull = feedback.level() == FeedbackLevel.FULL;
         if (afterDueDate && (!isFull || !formats.contains(ReportFormat.GRADESCOPE) || reader == Reader.INSTRUCTOR)) {
-            throw usage("--after-due-date needs --feedback full and --formats gradescope, for students");
+            throw usage("--after-due-date needs --feedback full, --formats gradescope and --audience student");
         }
         if (reader == Reader.INSTRUCTOR) {
             return Audience.INSTRUCTOR;

@@ -10,7 +10,7 @@ final class JobsOption {
             names = "--jobs",
             paramLabel = "N",
             defaultValue = "0",
-            description = "How many submissions at once (default: one for each processor).")
+            description = "Number of submissions to grade in parallel (default: one per processor).")
     private int jobs;
 
     /**

@@ -26,8 +26,9 @@ final class MarksOption {
     @Option(
             names = "--policy",
             paramLabel = "FILE",
-            description = "Rules for attempts, deadlines, late days and exceptions, instead of the course file's; "
-                    + "docs/how-to/final-grades.md has an example. Without either, the best attempt counts and nothing is late.")
+            description = "A policy file (see docs/how-to/final-grades.md) with rules for attempts, deadlines, late"
+                    + " days and exceptions. It replaces the rules in the course file. Without either file, the best"
+                    + " attempt counts and there is no late penalty.")
     private Path policy;
 
     /**
@@ -62,7 +63,8 @@ final class MarksOption {
     /** Ends the command unless a lab has final grades. */
     static void requireLab(StoreOption options, Term term, String labId) {
         if (!term.labs().contains(labId)) {
-            throw options.usage("nothing was graded for \"%s\"; the store has: %s".formatted(labId, String.join(", ", term.labs())));
+            throw options.usage("nothing was graded for \"%s\"; the grade database has these labs: %s"
+                    .formatted(labId, String.join(", ", term.labs())));
         }
     }
 
@@ -70,8 +72,8 @@ final class MarksOption {
         if (policy == null) {
             if (options.course().isEmpty()) {
                 store.history().setting("", SETTING).ifPresent(earlier -> options.say(
-                        ("no policy applies, but an earlier command used --policy %s; `assay class init"
-                                + " --policy` keeps it for every command")
+                        ("no policy is in effect, but an earlier command used --policy %s; run `assay class init"
+                                + " --policy` to apply it to every command")
                                 .formatted(earlier)));
             }
             return options.course().map(CourseFile::policy).orElse(Policy.LENIENT);
@@ -89,7 +91,8 @@ final class MarksOption {
         try {
             store.history().record("", SETTING, ClassImport.source(policy));
         } catch (StoreException readOnly) {
-            options.say("later commands cannot warn if --policy is forgotten: " + readOnly.getMessage());
+            options.say("could not record the policy, so later commands will not warn you if you forget --policy: "
+                    + readOnly.getMessage());
         }
     }
 

@@ -26,26 +26,27 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "questions",
         description = {
-            "Writes questions about a submission, to be answered by whoever wrote it: what breaks if this line is left "
-                    + "out, which of these lines keeps a rule, what the program does next.",
-            "Every answer is computed: the program is changed a little, and the lab's tests say what goes wrong. Students "
-                    + "get questions.html; key.html has the answers. docs/how-to/questions.md says how to use them."
+            "Generate questions that test whether a student understands their code.",
+            "The questions ask what breaks if a line is removed, which line enforces a rule, or what the program does"
+                    + " next. Assay computes every answer by making a small change to the program and running the"
+                    + " lab's tests.",
+            "Give questions.html to the student; key.html has the answers. See docs/how-to/questions.md."
         },
         exitCodeList = {
-            "0:written",
-            "2:there is no such lab or path",
-            "3:nothing can be asked: the code does not compile, or no test notices a change of it",
-            "4:Assay failed: nothing is written"
+            "0:The questions were written.",
+            "2:The lab or path does not exist.",
+            "3:No questions could be generated: the code does not compile, or no test detects a change to it.",
+            "4:Internal error. Nothing was written."
         },
         footer = {
             "  assay questions raft-election my-raft",
-            "  assay questions raft-election my-raft --count 5 --student ada --format html,moodle --out ada"
+            "  assay questions raft-election my-raft --count 5 --student student-1 --format html,moodle"
         })
 public final class QuestionsCommand extends LabCommand {
-    @Parameters(index = "0", paramLabel = "LAB", description = "A lab's id.")
+    @Parameters(index = "0", paramLabel = "LAB", description = "The lab's id.")
     private String labId;
 
-    @Parameters(index = "1", paramLabel = "PATH", description = "The code: a folder, an archive, or git:DIR@REF.")
+    @Parameters(index = "1", paramLabel = "PATH", description = "The submission: a folder, an archive, or git:DIR@REF.")
     private String path;
 
     @Mixin
@@ -55,14 +56,15 @@ public final class QuestionsCommand extends LabCommand {
             names = "--student",
             paramLabel = "NAME",
             defaultValue = "",
-            description = "Whose it is: stands on the page, and gives other questions than somebody else with the same "
-                    + "code gets.")
+            description = "The student's name, printed on the page. Different names get different questions for the"
+                    + " same code.")
     private String student;
 
     @Option(
             names = "--all-tests",
-            description = "Looks for the program's own first failure in all tests, which takes as long as a grade. "
-                    + "Without it, a failure late in a hidden test of a large program gets no question.")
+            description = "Run all tests to find the submission's first failure, which takes as long as grading."
+                    + " Without this option, a large program that fails late in a hidden test gets no question about"
+                    + " that failure.")
     private boolean withAllTests;
 
     @Mixin
@@ -72,7 +74,7 @@ public final class QuestionsCommand extends LabCommand {
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "questions",
-            description = "Where it goes (default: ${DEFAULT-VALUE}).")
+            description = "Output folder (default: ${DEFAULT-VALUE}).")
     private Path out;
 
     @Override
@@ -85,7 +87,7 @@ public final class QuestionsCommand extends LabCommand {
         QuestionSheet sheet;
         try (Questioner questioner = new Questioner(program, lab, line::announce)) {
             SubmittedSources submission = new Intake().forPackage(lab.manifest().studentPackage()).read(path);
-            line.show("changing the program, and looking what breaks");
+            line.show("testing small changes to the program");
             String key = QuestionsOption.secret(lab) + '\n' + student;
             sheet = withAllTests
                     ? questioner.askAfterAllTests(submission, student, key, count)
@@ -107,7 +109,7 @@ public final class QuestionsCommand extends LabCommand {
         int asked = sheet.questions().size();
         terminal.out().println("%s: %d %s%s".formatted(
                 labId, asked, asked == 1 ? "question" : "questions",
-                asked < count ? "; more cannot be asked about this program" : ""));
+                asked < count ? "; no more could be generated for this program" : ""));
         for (var file : files.items().entrySet()) {
             terminal.say("wrote " + folder.write(file.getKey(), file.getValue().bytes()));
         }

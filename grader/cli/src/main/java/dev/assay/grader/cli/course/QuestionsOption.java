@@ -24,8 +24,8 @@ final class QuestionsOption {
             names = "--count",
             paramLabel = "N",
             defaultValue = "12",
-            description = "How many questions are asked, from 1 to 40; fewer about a short program (default: "
-                    + "${DEFAULT-VALUE}).")
+            description = "Number of questions, from 1 to 40. A short program may yield fewer (default:"
+                    + " ${DEFAULT-VALUE}).")
     private int count;
 
     @Option(
@@ -34,8 +34,8 @@ final class QuestionsOption {
             split = ",",
             defaultValue = "html",
             converter = ByWord.class,
-            description = "What is written: html, markdown, and with their answers moodle (XML), gift, canvas (QTI). "
-                    + "Several with commas between (default: ${DEFAULT-VALUE}).")
+            description = "Comma-separated output formats: html, markdown, moodle (XML), gift or canvas (QTI). The"
+                    + " last three include the answers (default: ${DEFAULT-VALUE}).")
     private List<QuestionFormat> formats;
 
     /** Finds a format by its word. */
@@ -46,7 +46,8 @@ final class QuestionsOption {
             return Arrays.stream(QuestionFormat.values())
                     .filter(format -> format.name().equals(plain))
                     .findFirst()
-                    .orElseThrow(() -> new TypeConversionException("there is no format \"%s\"; there are: %s".formatted(
+                    .orElseThrow(() -> new TypeConversionException("unknown format \"%s\"; the formats are: %s"
+                            .formatted(
                             word, Arrays.stream(QuestionFormat.values())
                                     .map(format -> format.name().toLowerCase(Locale.ROOT))
                                     .collect(Collectors.joining(", ")))));

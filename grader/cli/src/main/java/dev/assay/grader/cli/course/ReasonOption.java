@@ -18,7 +18,7 @@ final class ReasonOption {
             names = "--reason",
             paramLabel = "TEXT",
             required = true,
-            description = "Why; `assay class history` shows it.")
+            description = "The reason for the change, shown by `assay class history`.")
     private String reason;
 
     /**

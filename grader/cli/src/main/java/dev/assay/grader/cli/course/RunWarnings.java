@@ -46,7 +46,7 @@ final class RunWarnings {
                                 .allMatch(one ->
                                         before.classList().owner(one.key()).isEmpty())) {
                     found.add(
-                            "new students; `assay class link FROM TO` joins an id to an earlier one",
+                            "new students; if one is a known student under a new id, run `assay class link FROM TO`",
                             person.student().label());
                 }
             }
@@ -54,7 +54,8 @@ final class RunWarnings {
         outcome.replaced().forEach(row -> add("corrected by this run, so the earlier entry no longer counts", row));
         outcome.absent()
                 .forEach(row ->
-                        add("no longer in the roster, but still an attempt; `assay class withdraw` removes one", row));
+                        add("no longer in the CSV file, but still counted as an attempt; `assay class withdraw`"
+                                + " removes it", row));
         return Stream.concat(found.notes().stream(), Term.identityWarnings(ledger).stream())
                 .toList();
     }
@@ -82,7 +83,8 @@ final class RunWarnings {
                 && counted.get(counted.size() - 2)
                         .digest()
                         .equals(counted.getLast().digest())) {
-            found.add("the same sources count at two times; `assay class withdraw` removes a wrong one", student);
+            found.add("identical sources are recorded with two submission times; `assay class withdraw` removes the"
+                    + " wrong one", student);
         }
     }
 

@@ -26,32 +26,37 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "similar",
         description = {
-            "Compares the latest submissions for a lab, each with each, and says which look alike. `assay class report` "
-                    + "shows it from then on.",
-            "JPlag does the comparing. It is a program of its own: get the jar with dependencies from "
-                    + "https://github.com/jplag/JPlag/releases (6.0 or newer). It gets numbers in place of names."
+            "Find similar submissions with JPlag.",
+            "It compares the students' latest submissions for a lab in pairs. The result also appears in `assay class"
+                    + " report` afterwards.",
+            "JPlag is a separate program. Download the jar with dependencies (6.0 or newer) from"
+                    + " https://github.com/jplag/JPlag/releases. Assay passes it numbers instead of students' names."
         },
-        exitCodeList = {"0:compared", "2:there is no such lab, store or jar, or too few submissions", "4:JPlag fails"},
+        exitCodeList = {
+            "0:The submissions were compared.",
+            "2:The lab, grade database or jar does not exist, or there are fewer than two submissions.",
+            "4:JPlag failed."
+        },
         footer = "  assay similar raft-election --jplag jplag.jar")
 public final class SimilarCommand extends LabCommand {
     private static final int MOST_CHARS = 60;
     private static final int SHOWN = 10;
 
-    @Parameters(paramLabel = "LAB", description = "A lab's id.")
+    @Parameters(paramLabel = "LAB", description = "The lab's id.")
     private String labId;
 
     @Mixin
     private StoreOption store;
 
-    @Option(names = "--jplag", paramLabel = "FILE", required = true, description = "JPlag's jar with dependencies.")
+    @Option(names = "--jplag", paramLabel = "FILE", required = true, description = "The JPlag jar with dependencies.")
     private Path jar;
 
     @Option(
             names = "--out",
             paramLabel = "FILE",
             defaultValue = "similar",
-            description = "Where JPlag's own report goes, which shows code side by side; its extension is added "
-                    + "(default: ${DEFAULT-VALUE}).")
+            description = "The file for JPlag's own report, which shows code side by side. The file extension is"
+                    + " added for you (default: ${DEFAULT-VALUE}).")
     private Path out;
 
     @Override
@@ -59,7 +64,8 @@ public final class SimilarCommand extends LabCommand {
         Installation program = program();
         program.labFolders().lab(labId);
         if (!Files.isRegularFile(jar)) {
-            throw usage("there is no %s; https://github.com/jplag/JPlag/releases has it".formatted(jar));
+            throw usage("%s does not exist; download JPlag from https://github.com/jplag/JPlag/releases"
+                    .formatted(jar));
         }
         Path skeleton = program.checkout(labId).resolve("skeletons").resolve(labId).resolve("src/main/java");
         try (ClassStore grades = store.openExisting()) {
@@ -69,7 +75,8 @@ public final class SimilarCommand extends LabCommand {
                         .ifPresent(submission -> latest.put(attempt.student().id(), submission));
             }
             if (latest.size() < 2) {
-                throw usage("the store has sources of %d students for %s, and a comparison takes two".formatted(
+                throw usage(("the grade database has submissions from %d students for %s, but a comparison needs at"
+                        + " least two").formatted(
                         latest.size(), labId));
             }
             terminal.say("comparing %d submissions".formatted(latest.size()));
@@ -89,7 +96,7 @@ public final class SimilarCommand extends LabCommand {
                 pair.percent(), shown(List.of(pair.one(), pair.other())))));
         similarity.groups().forEach(group -> terminal.out().println("  group  " + shown(group)));
         if (!similarity.notCompared().isEmpty()) {
-            terminal.out().println("  too small, or no Java: " + shown(similarity.notCompared()));
+            terminal.out().println("  not compared (too small, or not Java): " + shown(similarity.notCompared()));
         }
     }
 

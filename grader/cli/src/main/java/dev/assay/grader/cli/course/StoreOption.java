@@ -38,17 +38,19 @@ final class StoreOption {
 
     @Option(
             names = "--course",
+            order = 70,
             paramLabel = "FILE",
-            description = "The course file, or its folder (default: course.json in the working directory, if"
-                    + " it exists).")
+            description = "The course file, or the folder that contains it (default: course.json in the current"
+                    + " folder, if it exists).")
     private Path courseFile;
 
     @Option(
             names = "--store",
+            order = 70,
             paramLabel = "STORE",
             // Not shown as it is: there may be a password in it.
-            description = "Where grades are kept: a file, or postgresql://HOST/DATABASE?user=...&password=... "
-                    + "(default: the environment variable ASSAY_STORE, the course file's store, or class.db).")
+            description = "The grade database: a file, or postgresql://HOST/DATABASE?user=...&password=... (default:"
+                    + " the environment variable ASSAY_STORE, then the course file's setting, then class.db).")
     private String place;
 
     private CourseFile course;
@@ -91,7 +93,7 @@ final class StoreOption {
         Optional<String> ofCourse = course().flatMap(CourseFile::store);
         Optional<String> ofEnvironment = Optional.ofNullable(System.getenv(VARIABLE)).filter(text -> !text.isBlank());
         if (place == null && ofEnvironment.isPresent() && ofCourse.isPresent() && !ofCourse.equals(ofEnvironment)) {
-            say("the store is the one that %s names, not the course file's".formatted(VARIABLE));
+            say("using the grade database from %s instead of the one in the course file".formatted(VARIABLE));
         }
         return Optional.ofNullable(place)
                 .or(() -> ofEnvironment)
@@ -118,7 +120,8 @@ final class StoreOption {
         String where = place();
         boolean hasList = place == null && course().filter(file -> !file.classLists().isEmpty()).isPresent();
         if (!hasList && !where.contains(":") && !Files.exists(Path.of(where))) {
-            throw usage("there is no store %s; `assay class grade` makes it, and --store names another".formatted(where));
+            throw usage(("the grade database %s does not exist; `assay class grade` creates it, or use --store to"
+                    + " select another").formatted(where));
         }
         return withLists(connect(where));
     }
@@ -127,8 +130,8 @@ final class StoreOption {
         ClassStore store = ClassStore.open(where);
         store.networkFileSystem()
                 .ifPresent(type -> say(
-                        ("the store is on a network file system (%s), where SQLite can be corrupted if two"
-                                + " machines use it; prefer a local disk or PostgreSQL")
+                        ("the grade database is on a network file system (%s), where SQLite can be corrupted if two"
+                                + " machines use it; use a local disk or PostgreSQL instead")
                                 .formatted(type)));
         return store;
     }
@@ -174,11 +177,11 @@ final class StoreOption {
         ClassList people = store.ledger().classList();
         List<Person> found = people.find(text, labId);
         if (found.isEmpty()) {
-            throw usage("the store has no student \"%s\"%s; `assay class status` lists the students"
+            throw usage("the grade database has no student \"%s\"%s; `assay class status` lists the students"
                     .formatted(text, NearName.question(text, people.people().stream().map(Person::id).toList())));
         }
         if (found.size() > 1) {
-            throw usage("\"%s\" fits several students; use one of: %s"
+            throw usage("\"%s\" matches several students; use one of: %s"
                     .formatted(text, found.stream().map(one -> one.student().label()).collect(Collectors.joining(", "))));
         }
         return found.getFirst();

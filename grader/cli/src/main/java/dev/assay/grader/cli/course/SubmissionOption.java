@@ -16,22 +16,26 @@ import picocli.CommandLine.ParameterException;
 
 /** Selects one of a student's submissions, for the student alone or for their whole group. */
 final class SubmissionOption {
-    @Option(names = "--lab", paramLabel = "LAB", description = "A lab's id.")
+    @Option(
+            names = "--lab",
+            paramLabel = "LAB",
+            description = "The lab's id. Required to select a student's submission.")
     private String labId;
 
     @Option(
             names = "--submission",
             paramLabel = "DIGEST",
-            description = "The beginning of its digest, as `assay class status --lab` shows it (default: the latest).")
+            description = "The start of the submission's digest, as shown by `assay class status --lab` (default: the"
+                    + " latest submission).")
     private String digest = "";
 
     @Option(
             names = "--submitted-at",
             paramLabel = "TIME",
-            description = "Its time, if the same sources were submitted twice.")
+            description = "The submission's time. Needed only if the same sources were submitted twice.")
     private String time;
 
-    @Option(names = "--group", description = "For every member of the student's group.")
+    @Option(names = "--group", description = "Apply the change to every member of the student's group.")
     private boolean isForGroup;
 
     /** A submission, and a person for whom it counts. */
@@ -74,7 +78,7 @@ final class SubmissionOption {
             throw options.usage("%s has %s for %s; `assay class status --lab %s` lists them"
                     .formatted(
                             person.id(),
-                            fitting.isEmpty() ? "no such submission" : "several such submissions",
+                            fitting.isEmpty() ? "no matching submission" : "several matching submissions",
                             lab,
                             lab));
         }

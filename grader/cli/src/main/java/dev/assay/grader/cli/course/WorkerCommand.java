@@ -27,14 +27,18 @@ import picocli.CommandLine.Option;
 @Command(
         name = "worker",
         description = {
-            "Grades what `assay class grade --workers` puts into a store, for as long as it runs. Any number of "
-                    + "workers may "
-                    + "share a store; submissions and grades travel through it.",
-            "Workers may be killed at any time: what one has begun goes to another after 20 seconds, and no grade is "
-                    + "recorded twice. They need the same Assay, JDK and course key as the command that fills the "
-                    + "store, and leave work for another one to other workers."
+            "Grade submissions queued by `assay class grade --workers`.",
+            "Any number of workers can share one grade database, which holds the submissions and the results. A"
+                    + " worker runs until you stop it.",
+            "You can kill a worker at any time: another worker takes over its submissions after 20 seconds, and no"
+                    + " result is recorded twice. A worker takes only submissions that were queued with the same"
+                    + " Assay version, JDK and course key as its own."
         },
-        exitCodeList = {"0:no submission waits (with --until-empty)", "4:the store or the sandbox fails"},
+        exitCodeList = {
+            "0:With --until-empty: the queue is empty.",
+            ExitCode.USAGE_HELP,
+            "4:The grade database or the sandbox failed."
+        },
         footer = "  assay worker --store 'postgresql://grades.example.org/class?user=assay&password=...'")
 public final class WorkerCommand extends LabCommand {
     private static final int LOOK_MILLIS = 1_000;
@@ -48,11 +52,11 @@ public final class WorkerCommand extends LabCommand {
     @Option(
             names = "--lab",
             paramLabel = "LAB",
-            description = "Grade submissions for this lab only; may be repeated (default: for those of the"
-                    + " course, or all).")
+            description = "Grade only submissions for this lab. Can be repeated (default: the labs in the course"
+                    + " file, or all labs).")
     private List<String> labIds = List.of();
 
-    @Option(names = "--until-empty", description = "End when no submission waits.")
+    @Option(names = "--until-empty", description = "Exit when the queue is empty.")
     private boolean isUntilEmpty;
 
     @Mixin
@@ -66,7 +70,7 @@ public final class WorkerCommand extends LabCommand {
         int atOnce = jobs.count(spec);
         level.validate(spec);
         if (course.hasOverrides() && labIds.size() != 1) {
-            throw usage("--overrides are those of one lab; name it, and no other, with --lab");
+            throw usage("--overrides applies to one lab; name exactly one lab with --lab");
         }
         List<String> wanted =
                 labIds.isEmpty() ? store.course().map(file -> List.copyOf(file.labs().keySet())).orElse(labIds) : labIds;
@@ -75,7 +79,7 @@ public final class WorkerCommand extends LabCommand {
                 Grader grader = new Grader(program, terminal::say)) {
             Optional<String> tooLow = level.shortfall(grader::sandboxStatus);
             if (tooLow.isPresent()) {
-                terminal.say("nothing is graded: " + tooLow.get());
+                terminal.say("nothing was graded: " + tooLow.get());
                 return ExitCode.TROUBLE;
             }
             Map<Kind, ClassGrading> labs = LabNames.meant(program.labFolders(), wanted).stream()
@@ -91,7 +95,7 @@ public final class WorkerCommand extends LabCommand {
                 }
             });
             try {
-                terminal.say("ready for %d submissions at once".formatted(atOnce));
+                terminal.say("ready to grade %d submissions in parallel".formatted(atOnce));
                 Set<String> said = new HashSet<>();
                 while (!isUntilEmpty || !queue.open().isEmpty()) {
                     for (String sentence : leftToOthers(queue, labs)) {
@@ -114,7 +118,8 @@ public final class WorkerCommand extends LabCommand {
             return queue.others().stream()
                     .flatMap(other -> labs.entrySet().stream()
                             .filter(one -> one.getKey().labId().equals(other.labId()))
-                            .map(one -> "submissions for %s wait for a worker with another version or key of: %s"
+                            .map(one -> ("submissions for %s are waiting for another worker, because this one differs"
+                                    + " in: %s")
                                     .formatted(other.labId(), one.getValue().difference(other))))
                     .toList();
         } catch (StoreException trouble) {

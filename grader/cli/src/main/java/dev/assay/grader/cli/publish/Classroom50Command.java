@@ -18,21 +18,26 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "classroom50",
         description = {
-            "Writes an autograder for Classroom 50, a folder a lab: copy it to CLASSROOM/autograders/ASSIGNMENT.",
-            "Everybody can read it, so it runs the public tests only, a point each. That is practice; grade on your"
-                    + " own side."
+            "Build a practice autograder for Classroom 50.",
+            "It writes one folder per lab. Copy that folder to CLASSROOM/autograders/ASSIGNMENT.",
+            "Anyone can read the autograder there, so it runs only the public tests, for one point each. Use it for"
+                    + " practice, and grade with `assay class grade`."
         },
         exitCodeList = {
-            "0:written",
-            "2:there is no such lab",
-            "4:it cannot be written, or is too large for the platform"
+            "0:The autograders were written.",
+            "2:The lab does not exist, or --out is not writable.",
+            "4:An autograder could not be written, or is too large for the platform."
         },
         footer = "  assay publish classroom50 raft-election --out my-classroom/autograders")
 final class Classroom50Command extends LabCommand {
-    @Parameters(paramLabel = "LAB", arity = "0..*", description = "Labs by id; without any, all.")
+    @Parameters(paramLabel = "LAB", arity = "0..*", description = "Lab ids (default: all labs).")
     private List<String> labIds = List.of();
 
-    @Option(names = "--out", paramLabel = "DIR", required = true, description = "Where the folder LAB goes.")
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            required = true,
+            description = "Output folder. Each lab gets a subfolder named after its id.")
     private Path out;
 
     @Override

@@ -24,14 +24,16 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "gradescope",
         description = {
-            "Writes an autograder for Gradescope, a zip a lab: upload it under Configure Autograder.",
-            "It holds the hidden tests, so it is for instructors only; students see of them what the lab allows. "
-                    + "Java is included, and nothing is downloaded when the platform builds its image."
+            "Build an autograder for Gradescope.",
+            "It writes one zip per lab. Upload the zip in Gradescope under Configure Autograder. It includes a Java"
+                    + " runtime, so Gradescope downloads nothing when it builds the image.",
+            "The zip contains the hidden tests, so keep it from students. They see only the feedback that the lab"
+                    + " allows."
         },
         exitCodeList = {
-            "0:written",
-            "2:there is no such lab, or --jdk names no JDK 25 for Linux",
-            "4:it cannot be written"
+            "0:The autograders were written.",
+            "2:The lab does not exist, --out is not writable, or --jdk is not a JDK 25 for Linux.",
+            "4:An autograder could not be written."
         },
         footer = {
             "  assay publish gradescope raft-election --out autograders",
@@ -40,16 +42,16 @@ import picocli.CommandLine.Parameters;
 final class GradescopeCommand extends LabCommand {
     private static final double MEGABYTE = 1e6;
 
-    @Parameters(paramLabel = "LAB", arity = "0..*", description = "Labs by id; without any, all.")
+    @Parameters(paramLabel = "LAB", arity = "0..*", description = "Lab ids (default: all labs).")
     private List<String> labIds = List.of();
 
-    @Option(names = "--out", paramLabel = "DIR", required = true, description = "Where gradescope-LAB.zip goes.")
+    @Option(names = "--out", paramLabel = "DIR", required = true, description = "Folder for gradescope-LAB.zip.")
     private Path out;
 
     @Option(
             names = "--jdk",
             paramLabel = "DIR",
-            description = "The JDK 25 for Linux whose runtime is included (default: the one that runs Assay).")
+            description = "The JDK 25 for Linux to take the Java runtime from (default: the JDK that runs Assay).")
     private Path jdk;
 
     @Mixin
@@ -57,8 +59,8 @@ final class GradescopeCommand extends LabCommand {
 
     @Option(
             names = "--after-due-date",
-            description = "With --feedback full: show it only after the due date. Until then Gradescope also hides the "
-                    + "total score from students who fail a hidden test.")
+            description = "With --feedback full: show the full feedback only after the deadline. Until then,"
+                    + " Gradescope also hides the total score from students who fail a hidden test.")
     private boolean afterDueDate;
 
     @Override
@@ -80,8 +82,9 @@ final class GradescopeCommand extends LabCommand {
             throw usage("--jdk: " + e.getMessage());
         }
         if (!java.processor().equals("x86_64")) {
-            terminal.say("this Java is for %s, and Gradescope's machines are x86_64; %s".formatted(
-                    java.processor(), "publish in `docker run --platform linux/amd64` if it cannot start there"));
+            terminal.say("this JDK is for %s, but Gradescope's machines are x86_64; %s".formatted(
+                    java.processor(), "if the autograder does not start, publish it from `docker run --platform"
+                            + " linux/amd64`"));
         }
         for (String id : LabNames.meant(labFolders, labIds)) {
             Path zip = out.resolve("gradescope-%s.zip".formatted(id));

@@ -21,22 +21,27 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "prairielearn",
         description = {
-            "Writes questions for a PrairieLearn course, one a lab, and the external grader that they share.",
-            "It holds the hidden tests, in a folder that PrairieLearn shows to no student: the course's repository"
-                    + " must be private."
+            "Build questions and an external grader for PrairieLearn.",
+            "It writes one question per lab, and one grader that they share.",
+            "The grader contains the hidden tests. PrairieLearn does not show its folder to students, but the course"
+                    + " repository must be private."
         },
-        exitCodeList = {"0:written", "2:there is no such lab", "4:it cannot be written"},
+        exitCodeList = {
+            "0:The questions and the grader were written.",
+            "2:The lab does not exist, or --out is not writable.",
+            ExitCode.ERROR_HELP
+        },
         footer = "  assay publish prairielearn raft-election chat --out my-course")
 final class PrairieLearnCommand extends LabCommand {
-    @Parameters(paramLabel = "LAB", arity = "0..*", description = "Labs by id; without any, all.")
+    @Parameters(paramLabel = "LAB", arity = "0..*", description = "Lab ids (default: all labs).")
     private List<String> labIds = List.of();
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
             required = true,
-            description =
-                    "The course's folder: serverFilesCourse/assay and questions/assay-LAB are written, the rest stays.")
+            description = "The PrairieLearn course folder. Only serverFilesCourse/assay and questions/assay-LAB are"
+                    + " written.")
     private Path out;
 
     @Mixin

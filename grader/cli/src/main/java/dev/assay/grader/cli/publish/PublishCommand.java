@@ -7,8 +7,9 @@ import picocli.CommandLine.Command;
 @Command(
         name = "publish",
         description = {
-            "Writes what other people get: handouts, students' programs, packages for platforms.",
-            "Nothing that is written has hidden tests, their seeds or solutions in it, unless its help says so."
+            "Package labs for students, for the web, or for a grading platform.",
+            "The output contains no hidden tests, hidden seeds or solutions, unless the help of the subcommand says"
+                    + " so."
         },
         subcommands = {
             StudentsCommand.class,
@@ -17,11 +18,15 @@ import picocli.CommandLine.Command;
             GradescopeCommand.class,
             PrairieLearnCommand.class,
             Classroom50Command.class
+        },
+        footer = {
+            "  assay publish students raft-election --out packages",
+            "  assay publish gradescope raft-election --out autograders"
         })
 public final class PublishCommand extends AssayCommand {
     @Override
     public Integer call() {
-        throw usage("say what to publish: "
+        throw usage("missing subcommand; choose one of: "
                 + String.join(", ", spec.subcommands().keySet()));
     }
 }

@@ -20,26 +20,29 @@ import picocli.CommandLine.Option;
 @Command(
         name = "handouts",
         description = {
-            "Writes the handouts as a site: all labs, two guides, the API reference, and a search.",
-            "It opens from a folder, without a server, and loads nothing from the internet. Its texts are "
-                    + "those of handouts/ and docs/; the API reference is made of the sources of the kit and of the "
-                    + "labs' contracts. Nothing hidden is in it."
+            "Build a static website from the handouts.",
+            "The site has all handouts, the student guides, the API reference and a search function. It works from a"
+                    + " local folder, without a web server or internet access.",
+            "The pages come from handouts/ and docs/, and the API reference from the sources of the kit and the labs'"
+                    + " contracts. The site contains no hidden tests."
         },
         exitCodeList = {
-            "0:written",
-            "1:a text has to be mended first, a link that leads nowhere, say; file and line are printed",
-            "2:there can be no site in this folder"
+            "0:The site was written.",
+            "1:A page has an error, such as a broken link. The output gives the file and line.",
+            "2:The output folder is not writable, or contains other files.",
+            ExitCode.ERROR_HELP
         },
         footer = {
             "  assay publish handouts",
-            "  assay publish handouts --out public     for a web server, or to be zipped"
+            "  assay publish handouts --out public"
         })
 final class PublishHandoutsCommand extends LabCommand {
     @Option(
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "assay-out/handouts",
-            description = "Where to write it; an earlier site in there is replaced. Default: ${DEFAULT-VALUE}")
+            description = "Output folder. A site that was published there earlier is replaced (default:"
+                    + " ${DEFAULT-VALUE}).")
     private Path out;
 
     @Override
@@ -70,11 +73,11 @@ final class PublishHandoutsCommand extends LabCommand {
         }
         if (!site.problems().isEmpty()) {
             site.problems().forEach(terminal.out()::println);
-            terminal.say("nothing was written; mend what stands above first");
+            terminal.say("nothing was written; fix the problems listed above first");
             return ExitCode.DOES_NOT_HOLD;
         }
         site.withoutHandout().forEach(id ->
-                terminal.say("%s is left out: there is no handouts/%s.md".formatted(id, id)));
+                terminal.say("skipped %s, because handouts/%s.md does not exist".formatted(id, id)));
         folder.write(site.files());
         terminal.out().println("%d files written; open %s".formatted(
                 site.files().items().size(), out.resolve("index.html")));

@@ -17,13 +17,14 @@ import picocli.CommandLine.Option;
 @Command(
         name = "program",
         description = {
-            "Writes Assay as an archive to unpack anywhere, as .zip and as .tar.gz: it needs a JDK 25 and no build.",
-            "It holds the hidden tests, as classes, so it is for instructors; solutions are not in it."
+            "Package Assay itself for installation on another machine.",
+            "It writes a .zip and a .tar.gz. The unpacked program needs a JDK 25 and no build step.",
+            "The archives contain the compiled hidden tests, so keep them from students. They contain no solutions."
         },
         exitCodeList = {
-            "0:written",
-            "2:this is an installed program already, or DIR cannot be written to",
-            "4:it cannot be written"
+            "0:The archives were written.",
+            "2:This copy of Assay is an installed program and not a clone of the repository, or --out is not writable.",
+            ExitCode.ERROR_HELP
         },
         footer = {
             "  assay publish program --out dist",
@@ -32,7 +33,11 @@ import picocli.CommandLine.Option;
 final class PublishProgramCommand extends AssayCommand {
     private static final double MEGABYTE = 1e6;
 
-    @Option(names = "--out", paramLabel = "DIR", required = true, description = "Where assay-VERSION.zip and .tar.gz go.")
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            required = true,
+            description = "Folder for assay-VERSION.zip and assay-VERSION.tar.gz.")
     private Path out;
 
     @Override
@@ -40,7 +45,8 @@ final class PublishProgramCommand extends AssayCommand {
         OutputFolder.asked(spec, out);
         Installation built = installation.get();
         if (built.project().isEmpty()) {
-            throw usage("this is an installed program; copy its folder, or publish from the project's repository");
+            throw usage("an installed program cannot package itself; copy its folder, or run this command in a clone"
+                    + " of the Assay repository");
         }
         InstallableProgram program = new InstallableProgram(built);
         Bundle files = program.bundle();

@@ -26,48 +26,51 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "students",
         description = {
-            "Writes what students get: for each lab a folder, and the same as a zip.",
-            "In it are the skeleton, the public tests, the contract, the handout, and an Assay that runs them: with "
-                    + "a JDK 25, students unpack it and type ./assay check. Solutions are not in it, nor by default "
-                    + "hidden tests.",
-            "One exception: raft-key-value has the solution of raft-log, compiled. Hand it out after that lab is due."
+            "Build the packages that students work in.",
+            "It writes a folder and a zip for each lab, with the skeleton, the public tests, the contract, the"
+                    + " handout and a copy of Assay. Students need only a JDK 25: they unpack the zip and run ./assay"
+                    + " check.",
+            "A package contains no solutions and, by default, no hidden tests. The exception is raft-key-value, which"
+                    + " includes the compiled solution of raft-log. Release it after the raft-log deadline."
         },
         exitCodeList = {
-            "0:written",
-            "2:there is no such lab, or DIR has something else where a lab would go",
-            "4:a lab has to be mended first, or something cannot be written"
+            "0:The packages were written.",
+            "2:The lab does not exist, or other files in the output folder would be overwritten.",
+            "4:A lab is invalid, or a file could not be written."
         },
         footer = {
-            "  assay publish students --out handed-out",
-            "  assay publish students raft-election chat --out handed-out"
+            "  assay publish students --out packages",
+            "  assay publish students raft-election chat --out packages"
         })
 final class StudentsCommand extends LabCommand {
     private static final double MEGABYTE = 1e6;
 
-    @Parameters(paramLabel = "LAB", arity = "0..*", description = "Labs by id; without any, all.")
+    @Parameters(paramLabel = "LAB", arity = "0..*", description = "Lab ids (default: all labs).")
     private List<String> labIds = List.of();
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
             required = true,
-            description = "Where LAB/ and LAB.zip go. Files that were published there before are"
-                    + " replaced; others stay.")
+            description = "Folder for LAB/ and LAB.zip. Files that were published there earlier are replaced; other"
+                    + " files are kept.")
     private Path out;
 
     @Option(
             names = "--allow-own",
-            description = "Where a lab builds on an earlier one, as raft-key-value does on raft-log, let students run "
-                    + "its public tests on their own solution of that (assay check --on), for no points.")
+            description = "For a lab that builds on an earlier one, as raft-key-value builds on raft-log: let"
+                    + " students run the public tests on top of their own earlier solution with `assay check --on`."
+                    + " This awards no points.")
     private boolean allowsOwn;
 
     @Option(
             names = "--open-tests",
-            description = "Include the graded tests, except those whose expected value is the answer. `assay check` then "
-                    + "shows points for practice. Grade with a course key, so that the real schedules differ.")
+            description = "Include the graded tests, except those whose expected values would give away the answer."
+                    + " `assay check` then shows practice points. Grade with a course key, so that grading uses"
+                    + " different schedules.")
     private boolean openTests;
 
-    @Option(names = "--no-stress", description = "Leave out the tests of `assay stress`.")
+    @Option(names = "--no-stress", description = "Do not include the stress tests that `assay stress` runs.")
     private boolean noStress;
 
     @Override
@@ -83,7 +86,7 @@ final class StudentsCommand extends LabCommand {
             }
         }
         if (allowsOwn && earlier.isEmpty()) {
-            throw usage("--allow-own: none of these labs builds on another one; leave it out");
+            throw usage("--allow-own: none of these labs builds on an earlier lab; remove the option");
         }
         for (String id : meant) {
             StudentPackage.Contents contents = new StudentPackage.Contents(openTests, !noStress);
@@ -100,8 +103,8 @@ final class StudentsCommand extends LabCommand {
             terminal.out().println("%s (%.1f MB) and %s".formatted(zip, Files.size(zip) / MEGABYTE, folder));
         }
         if (openTests) {
-            terminal.say("students now have the graded tests; grade with --course-key, or the real grade uses the very "
-                    + "schedules that they practise on");
+            terminal.say("students now have the graded tests; grade with --course-key, or grading will use the same"
+                    + " schedules that they practice on");
         }
         return ExitCode.HOLDS;
     }
@@ -118,7 +121,8 @@ final class StudentsCommand extends LabCommand {
     private void refuseToHarm(String id) throws IOException {
         Optional<String> objection = published(id).objection();
         if (objection.isEmpty() && Files.exists(zip(id)) && !published(id).isPublished()) {
-            objection = Optional.of("%s is in the way; take it away, or name a new folder".formatted(zip(id)));
+            objection = Optional.of(("%s already exists and was not published by Assay; remove it, or choose another"
+                    + " folder").formatted(zip(id)));
         }
         if (objection.isPresent()) {
             throw usage("--out: " + objection.get());

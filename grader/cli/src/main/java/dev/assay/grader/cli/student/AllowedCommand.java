@@ -8,8 +8,16 @@ import picocli.CommandLine.Command;
 /** {@code assay allowed}: what student code may use. */
 @Command(
         name = "allowed",
-        description = "Prints what student code may use of the JDK, and what to use instead of the rest, as Markdown.",
-        footer = "  assay allowed > docs/reference/what-you-may-use.md")
+        description = {
+            "List the parts of the JDK that your code may use.",
+            "The list is printed as Markdown, and names a replacement for features that are not allowed."
+        },
+        footer = "  assay allowed",
+        exitCodeList = {
+            "0:The list was printed.",
+            ExitCode.USAGE_HELP,
+            ExitCode.ERROR_HELP
+        })
 public final class AllowedCommand extends AssayCommand {
     @Override
     public Integer call() {

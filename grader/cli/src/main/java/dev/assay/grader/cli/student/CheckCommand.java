@@ -32,16 +32,16 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "check",
         description = {
-            "Runs a lab's public tests, and your own tests in src/test/java, on your project, in the sandbox that "
-                    + "grades it. This is no grade: points that it shows are for practice.",
-            "Without LAB, the project's pom.xml says which lab it is (<assay.lab>); without PATH, it is this folder."
+            "Run the lab's public tests and your own tests on your project.",
+            "Your own tests are those in src/test/java. The tests run in the same sandbox that is used for grading."
+                    + " Any points shown are for practice and are not your grade."
         },
         exitCodeList = {
-            "0:all public tests passed",
-            "1:a test has failed, or was not run because one that it needs has failed",
-            "2:there is no such lab or path",
-            "3:it does not compile, or uses what a submission may not use",
-            "4:Assay failed; that says nothing about your code"
+            "0:All tests passed.",
+            "1:A test failed, or was skipped because a test that it depends on failed.",
+            "2:The lab, path or test does not exist.",
+            "3:Your code does not compile, or uses something that is not allowed.",
+            "4:Internal error. This is not a problem with your code."
         },
         footer = {
             "  assay check",
@@ -59,30 +59,37 @@ public final class CheckCommand extends LabCommand {
             index = "0",
             arity = "0..1",
             paramLabel = "LAB",
-            description = "A lab's id, as `assay labs` lists them.")
+            description = "The lab's id, as listed by `assay labs` (default: the <assay.lab> property in the"
+                    + " project's pom.xml).")
     private String first;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "PATH", description = "A folder, an archive, or git:DIR@REF.")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "PATH",
+            description = "Your project: a folder, an archive, or git:DIR@REF (default: the current folder).")
     private String second;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "assay-out",
-            description = "Where recordings of failures go: traces/, and drawn in " + PAGE
+            description = "Folder for the traces of failed tests and for check.html, which shows their diagrams"
                     + " (default: ${DEFAULT-VALUE}).")
     private Path out;
 
-    @Option(names = "--test", paramLabel = "ID", description = "Run only this test. May be given several times.")
+    @Option(names = "--test", paramLabel = "ID", description = "Run only this test. Can be repeated.")
     private List<String> onlyTests = List.of();
 
     @Option(
             names = "--no-own-tests",
-            description = "Do not run the project's own tests. They are not restricted as submissions are, so use this "
-                    + "for a project that you do not trust.")
+            description = "Skip the project's own tests. Use this for a project that you do not trust, because the"
+                    + " restrictions on submissions do not apply to those tests.")
     private boolean noOwnTests;
 
-    @Option(names = "--watch", description = "Check again whenever a source is saved, until Ctrl-C.")
+    @Option(
+            names = "--watch",
+            description = "Run the tests again whenever you save a source file. Press Ctrl-C to stop.")
     private boolean watch;
 
     @Option(names = "--verbose", description = "Print each step on standard error.")
@@ -97,7 +104,8 @@ public final class CheckCommand extends LabCommand {
         LabAndPath named = LabAndPath.named(first, second, program.labFolders(), spec);
         Subject subject =
                 new Subject(program, named.lab(), named.path(), on.of(named.lab(), program.labFolders()));
-        subject.earlier().ifPresent(own -> terminal.say("running on your %s in %s; a grade runs on the given one"
+        subject.earlier().ifPresent(own -> terminal.say(("using your own %s solution in %s; grading uses the supplied"
+                + " one")
                 .formatted(own.lab().manifest().id(), own.path())));
         if (watch) {
             named.requireWatchable(spec);
@@ -126,7 +134,7 @@ public final class CheckCommand extends LabCommand {
             boolean isUnknown = card.status() == Scorecard.Status.GRADED
                     && card.tests().stream().noneMatch(test -> test.id().equals(id));
             if (isUnknown) {
-                throw usage("--test: there is no test %s, or it does not compile; the supplied tests are %s".formatted(
+                throw usage("--test: test %s does not exist or does not compile; the supplied tests are %s".formatted(
                         id, String.join(", ", lab.manifest().tests().stream().map(LabManifest.Test::id).toList())));
             }
         }
@@ -147,7 +155,7 @@ public final class CheckCommand extends LabCommand {
         }
         return switch (graded) {
             case Graded.Trouble(String message, var run) -> {
-                terminal.say("Assay has failed, which says nothing about your code: " + message);
+                terminal.say("internal error (not a problem with your code): " + message);
                 yield ExitCode.TROUBLE;
             }
             case Graded.Verdict verdict -> {
@@ -172,13 +180,13 @@ public final class CheckCommand extends LabCommand {
                 }
                 return;
             }
-            line.show("preparing the next check, which will be faster; Ctrl-C skips this");
+            line.show("building start-up caches to speed up later checks; press Ctrl-C to skip");
             grader.prepareStarts();
             if (isStudents) {
                 OwnStart.prepare(program, "check", labId, Path.of(subject.path()), line::announce);
             }
         } catch (IOException e) {
-            line.announce("the next checks will take as long as this one: " + e.getMessage());
+            line.announce("could not build the start-up caches, so later checks will not be faster: " + e.getMessage());
         } finally {
             line.clear();
         }
@@ -190,7 +198,7 @@ public final class CheckCommand extends LabCommand {
                 .runOn(subject.earlier().map(EarlierSolution::path).orElse(""));
         terminal.out().print(TerminalCard.render(card, style));
         if (card.max() > 0 && card.status() == Scorecard.Status.GRADED) {
-            terminal.out().println("These points are for practice: the real grade uses other random schedules.");
+            terminal.out().println("These points are for practice: the real grade uses different random schedules.");
         }
         terminal.out().flush();
     }
@@ -213,7 +221,7 @@ public final class CheckCommand extends LabCommand {
             SourceWatch.State state = watched.look();
             checkOnce(grader, subject, folder, line);
             prepareStarts(grader, program, subject, line);
-            terminal.say("save a source to check again; Ctrl-C ends");
+            terminal.say("watching for changes; save a source file to check again, or press Ctrl-C to stop");
             while (true) {
                 SourceWatch.State now = watched.awaitChange(state);
                 String changed = changed(now.changedSince(state));
@@ -223,7 +231,8 @@ public final class CheckCommand extends LabCommand {
                     terminal.out().flush();
                 }
                 if (now.isEmpty()) {
-                    terminal.say("%s has no sources any more; waiting for them".formatted(subject.path()));
+                    terminal.say("%s no longer contains any source files; waiting for changes"
+                            .formatted(subject.path()));
                 } else {
                     terminal.say("saved " + changed);
                     checkOnce(grader, subject, folder, line);
@@ -244,7 +253,7 @@ public final class CheckCommand extends LabCommand {
         } catch (Rejected gone) {
             terminal.say(gone.getMessage());
         } catch (IOException | UncheckedIOException e) {
-            terminal.say("Assay has failed, which says nothing about your code: " + e.getMessage());
+            terminal.say("internal error (not a problem with your code): " + e.getMessage());
         }
     }
 }

@@ -23,11 +23,17 @@ import picocli.CommandLine.Command;
 @Command(
         name = "doctor",
         description = {
-            "Checks what grading needs on this machine, and says what is missing.",
-            "That is the JDK, Maven, the built program, the labs, the child process, the system. Exits with 1 when "
-                    + "something is missing without which nothing can be graded."
+            "Check that this machine can run Assay, and report what is missing.",
+            "It checks the JDK, Maven, git, the Assay installation, the labs, the test process, the temporary folder"
+                    + " and the sandbox. You must fix every line marked BAD. A note is only for information."
         },
-        footer = "  assay doctor")
+        footer = "  assay doctor",
+        exitCodeList = {
+            "0:This machine can grade.",
+            "1:Something that grading needs is missing.",
+            ExitCode.USAGE_HELP,
+            ExitCode.ERROR_HELP
+        })
 public final class DoctorCommand extends AssayCommand {
     private static final int RELEASE = 25;
 
@@ -78,7 +84,7 @@ public final class DoctorCommand extends AssayCommand {
         findings.addAll(isolation());
         for (Finding finding : findings) {
             terminal.out().println(
-                    "%-4s  %-10s  %s".formatted(finding.state.word, finding.subject, finding.text));
+                    "%-4s  %-12s  %s".formatted(finding.state.word, finding.subject, finding.text));
         }
         boolean holds = findings.stream().noneMatch(finding -> finding.state == State.BAD);
         return holds ? ExitCode.HOLDS : ExitCode.DOES_NOT_HOLD;
@@ -89,12 +95,12 @@ public final class DoctorCommand extends AssayCommand {
                 Runtime.version(), System.getProperty("java.vendor"), System.getProperty("java.home"));
         return Runtime.version().feature() == RELEASE
                 ? Finding.good("JDK", text)
-                : Finding.bad("JDK", text + "; scores are only comparable on release 25: start with ./assay");
+                : Finding.bad("JDK", text + "; scores are only comparable on JDK 25, so start Assay with ./assay");
     }
 
     private static Finding compiler() {
         return ModuleLayer.boot().findModule("jdk.compiler").isPresent()
-                ? Finding.good("compiler", "is part of it")
+                ? Finding.good("compiler", "included in the JDK")
                 : Finding.bad("compiler", "this Java has no compiler (jdk.compiler); use a full JDK");
     }
 
@@ -105,14 +111,14 @@ public final class DoctorCommand extends AssayCommand {
         return SearchPath.find(program)
                 .map(place -> Finding.good("Maven", place.toString()))
                 .orElse(Finding.note("Maven", hasWrapper
-                        ? "none on PATH; the wrapper (mvnw) fetches one when it is needed"
-                        : "none on PATH; only `mvn test` needs it"));
+                        ? "not on PATH; the wrapper (mvnw) downloads it when needed"
+                        : "not on PATH; only `mvn test` needs it"));
     }
 
     private Finding git() {
         return SearchPath.find(windows() ? "git.exe" : "git")
                 .map(place -> Finding.good("git", place.toString()))
-                .orElse(Finding.note("git", "none on PATH; paths of the form git:DIR@REF cannot be graded"));
+                .orElse(Finding.note("git", "not on PATH; install git to grade paths of the form git:DIR@REF"));
     }
 
     /** The built program: its folder, every lab, and whether a child process comes up. */
@@ -137,10 +143,10 @@ public final class DoctorCommand extends AssayCommand {
             }
         }
         if (labFolders.ids().isEmpty()) {
-            findings.add(Finding.bad("lab", "there are no labs in %s; build again".formatted(program.labs())));
+            findings.add(Finding.bad("lab", "no labs found in %s; rebuild Assay".formatted(program.labs())));
         }
         findings.add(sound.map(lab -> child(program, lab))
-                .orElse(Finding.bad("child", "not tried, for there is no lab whose tests it could list")));
+                .orElse(Finding.bad("test process", "not checked, because there is no valid lab to test it with")));
         return findings;
     }
 
@@ -149,18 +155,18 @@ public final class DoctorCommand extends AssayCommand {
         long start = System.nanoTime();
         try {
             int tests = Examiner.on(program, AotCaches.none(), text -> {}).discover(lab).tests().size();
-            return Finding.good("child", "comes up and lists the %d tests of %s in %d ms".formatted(
+            return Finding.good("test process", "started and listed the %d tests of %s in %d ms".formatted(
                     tests, lab.manifest().id(), (System.nanoTime() - start) / 1_000_000));
         } catch (DiscoveryFailed | UncheckedIOException e) {
-            return Finding.bad("child", e.getMessage());
+            return Finding.bad("test process", e.getMessage());
         }
     }
 
     private static Finding temporaryFolder() {
         Path folder = Path.of(System.getProperty("java.io.tmpdir"));
         return Files.isWritable(folder)
-                ? Finding.good("temporary", folder.toString())
-                : Finding.bad("temporary", "%s cannot be written to; set TMPDIR".formatted(folder));
+                ? Finding.good("temp folder", folder.toString())
+                : Finding.bad("temp folder", "%s is not writable; set TMPDIR to a writable folder".formatted(folder));
     }
 
     private static Finding system() {
@@ -178,22 +184,22 @@ public final class DoctorCommand extends AssayCommand {
         try {
             sandboxStatus = Examiner.on(installation.get(), text -> {}).sandboxStatus();
         } catch (IllegalStateException missing) {
-            return List.of(Finding.note("isolation", "not tried, for the program is not there"));
+            return List.of(Finding.note("sandbox", "not checked, because Assay is not built"));
         }
         List<Finding> findings = new ArrayList<>();
         String level = "level %d of %d".formatted(sandboxStatus.level(), SandboxStatus.HIGHEST);
         findings.add(sandboxStatus.level() >= SandboxStatus.HIGHEST_WITHOUT_PACKAGES
-                ? Finding.good("isolation", level)
-                : Finding.note("isolation", level));
+                ? Finding.good("sandbox", level)
+                : Finding.note("sandbox", level));
         for (SandboxStatus.Wall wall : sandboxStatus.walls()) {
             String title = wall.layer().title();
             findings.add(switch (wall.state()) {
-                case ON -> Finding.good("isolation", title);
-                case OFF -> Finding.note("isolation", "off: %s (%s)".formatted(title, wall.reason()));
-                case NOT_NEEDED -> Finding.good("isolation", "%s is not needed: %s".formatted(title, wall.reason()));
+                case ON -> Finding.good("sandbox", title);
+                case OFF -> Finding.note("sandbox", "off: %s (%s)".formatted(title, wall.reason()));
+                case NOT_NEEDED -> Finding.good("sandbox", "%s is not needed: %s".formatted(title, wall.reason()));
             });
         }
-        sandboxStatus.breaches().forEach(breach -> findings.add(Finding.note("isolation", breach)));
+        sandboxStatus.breaches().forEach(breach -> findings.add(Finding.note("sandbox", breach)));
         return findings;
     }
 

@@ -17,9 +17,11 @@ final class EarlierSolutionOption {
 
     @Option(
             names = "--on",
+            order = 60,
             paramLabel = "EARLIER",
-            description = "Run on your own solution of the lab that this one builds on, in place of the given one: a "
-                    + "folder, an archive, or git:DIR@REF. Grades never use it.")
+            description = "For a lab that builds on an earlier lab: use your own solution of the earlier lab instead"
+                    + " of the supplied one. EARLIER is a folder, an archive, or git:DIR@REF. Grading always uses the"
+                    + " supplied solution.")
     private String path;
 
     /** What the option names for a lab; empty if it is not given. */

@@ -27,14 +27,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "explore",
         description = {
-            "Runs your code in the simulator, and lets you decide in the browser what the network, the disks and the "
-                    + "clock do. Every step can be taken back.",
-            "LAB and PATH are found as for `assay check`. It runs until Ctrl-C."
+            "Step through a simulation of your code in the browser.",
+            "You decide what the network, the disks and the clock do, and you can undo any step. The command runs"
+                    + " until you press Ctrl-C."
         },
         exitCodeList = {
-            "2:there is no such lab, path, file or scenario, or nothing to play with",
-            "3:the code does not compile, or uses what a submission may not use",
-            "4:Assay failed; that says nothing about your code"
+            "2:The lab, path, file or scenario does not exist, or there is nothing to explore.",
+            "3:Your code does not compile, or uses something that is not allowed.",
+            "4:Internal error. This is not a problem with your code."
         },
         footer = {
             "  assay explore --watch",
@@ -46,29 +46,40 @@ public final class ExploreCommand extends LabCommand {
             index = "0",
             arity = "0..1",
             paramLabel = "LAB|FILE",
-            description = "A lab's id; or the trace of a public test, or a saved play, to begin at its last step.")
+            description = "The lab's id (default: the lab named in the project's pom.xml). You can instead give the"
+                    + " trace of a public test or a saved session, which opens at its last step.")
     private String first;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "PATH", description = "A folder, an archive, or git:DIR@REF.")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "PATH",
+            description = "Your project: a folder, an archive, or git:DIR@REF (default: the current folder).")
     private String second;
 
     @Option(
             names = "--scenario",
             paramLabel = "NAME|FILE",
-            description = "Show a scenario of the lab, or a saved play, from its beginning and in large type.")
+            description = "Open one of the lab's scenarios, or a saved session, at its first step and in large type"
+                    + " for lectures.")
     private String scenario;
 
-    @Option(names = "--watch", description = "Play again whenever a source is saved, and show what differs.")
+    @Option(
+            names = "--watch",
+            description = "Rerun the session whenever you save a source file, and show what changed.")
     private boolean watch;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "assay-out",
-            description = "Where plays are saved, in plays/ (default: ${DEFAULT-VALUE}).")
+            description = "Sessions are saved in the plays/ subfolder of this folder (default: ${DEFAULT-VALUE}).")
     private Path out;
 
-    @Option(names = "--no-browser", description = "Only print the address, as when no terminal is attached.")
+    @Option(
+            names = "--no-browser",
+            description = "Print the page's address without opening a browser. This is the default when no terminal"
+                    + " is attached.")
     private boolean noBrowser;
 
     @Override
@@ -92,7 +103,7 @@ public final class ExploreCommand extends LabCommand {
 
     private Optional<PlaySource> file(LabFolders labFolders) {
         if (isFile(first) && scenario != null) {
-            throw usage("a play begins from %s or from --scenario, not from both".formatted(first));
+            throw usage("give either %s or --scenario, not both".formatted(first));
         }
         return Stream.of(first, scenario)
                 .filter(ExploreCommand::isFile)
@@ -108,7 +119,8 @@ public final class ExploreCommand extends LabCommand {
                 : LabAndPath.named(first, second, labFolders, spec);
         String labId = subject.lab().manifest().id();
         if (file.isPresent() && !file.get().lab().manifest().id().equals(labId)) {
-            throw usage("%s is a play of %s, not of %s".formatted(scenario, file.get().lab().manifest().id(), labId));
+            throw usage("%s is a session of the lab %s, not of %s"
+                    .formatted(scenario, file.get().lab().manifest().id(), labId));
         }
         if (watch) {
             subject.requireWatchable(spec);
@@ -143,19 +155,19 @@ public final class ExploreCommand extends LabCommand {
             terminal.say(session.codeChanged(runners.of(subject.lab(), subject.path())));
         } catch (PlayRunners.NotRunnable | Rejected | IOException | UncheckedIOException e) {
             session.codeCannotRun(e.getMessage());
-            terminal.say("the page keeps the code that ran last:\n" + e.getMessage());
+            terminal.say("the new code cannot run, so the page still uses the previous version:\n" + e.getMessage());
         }
     }
 
     private void show(String address) {
         terminal.out().println(address);
         terminal.out().flush();
-        terminal.say("the page is at this address, for this machine only; Ctrl-C ends");
+        terminal.say("open this address in a browser on this machine; press Ctrl-C to stop");
         if (!noBrowser && terminal.live()) {
             try {
                 SystemBrowser.open(address);
             } catch (IOException e) {
-                terminal.say("no browser could be started (%s); open the address yourself".formatted(e.getMessage()));
+                terminal.say("could not start a browser (%s); open the address yourself".formatted(e.getMessage()));
             }
         }
     }

@@ -31,7 +31,7 @@ record FailurePage(Terminal terminal, OutputFolder folder, Path shown, String na
         SortedMap<String, IOException> stuck = TraceFiles.renew(folder, ids, traces);
         try {
             folder.write(name, HtmlReport.ofCheck(card, sources, traces));
-            terminal.say("%s shows how it happened".formatted(shown.resolve(name)));
+            terminal.say("open %s to see a diagram of each failure".formatted(shown.resolve(name)));
         } catch (IOException e) {
             stuck.put(name, e);
         }
@@ -51,8 +51,8 @@ record FailurePage(Terminal terminal, OutputFolder folder, Path shown, String na
 
     private void warn(SortedMap<String, IOException> stuck) {
         if (!stuck.isEmpty()) {
-            terminal.say(("%s in %s cannot be replaced and stays as an earlier check has left it; "
-                            + "does a program have it open? (%s)")
+            terminal.say(("could not replace %s in %s, so it still shows an earlier run; close any program that has"
+                    + " it open (%s)")
                     .formatted(
                             String.join(", ", stuck.keySet()),
                             shown,

@@ -44,8 +44,9 @@ record LabAndPath(Lab lab, String path) {
             case LabGuess.Answer.Found(String labId) -> new LabAndPath(labFolders.lab(labId).withPublicTests(), path);
             case LabGuess.Answer.Unknown(String why) -> throw new ParameterException(
                     command.commandLine(),
-                    "nobody can tell which lab %s is of: %s".formatted(
-                            path.equals(".") ? "this" : path, why.replace("assay check", "assay " + command.name())));
+                    "cannot tell which lab %s belongs to: %s".formatted(
+                            path.equals(".") ? "this folder" : path,
+                            why.replace("assay check", "assay " + command.name())));
         };
     }
 
@@ -53,10 +54,10 @@ record LabAndPath(Lab lab, String path) {
     void requireWatchable(CommandSpec command) {
         if (path.startsWith("git:")) {
             throw new ParameterException(
-                    command.commandLine(), "--watch needs a folder; a revision in git does not change");
+                    command.commandLine(), "--watch needs a folder, because a git revision never changes");
         }
         if (!Files.exists(Path.of(path))) {
-            throw new ParameterException(command.commandLine(), "there is no %s to watch".formatted(path));
+            throw new ParameterException(command.commandLine(), "cannot watch %s: it does not exist".formatted(path));
         }
     }
 }

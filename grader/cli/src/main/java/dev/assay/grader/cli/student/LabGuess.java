@@ -66,20 +66,20 @@ final class LabGuess {
     Answer of(String project) throws IOException {
         Path folder = Path.of(project.startsWith("git:") ? "" : project);
         if (project.startsWith("git:") || !Files.isDirectory(folder)) {
-            return unknown("only a project folder says which lab it is of");
+            return unknown("the lab can only be detected in a project folder");
         }
         Optional<String> marked = mark(folder.resolve("pom.xml"));
         if (marked.isPresent()) {
             return labFolders.ids().contains(marked.get())
                     ? new Answer.Found(marked.get())
-                    : unknown("its pom.xml says <assay.lab>%s</assay.lab>, which is no lab here".formatted(
+                    : unknown("its pom.xml says <assay.lab>%s</assay.lab>, but that lab is not installed".formatted(
                             PrintableText.line(marked.get(), MOST_SHOWN_CHARS)));
         }
         List<String> labs = labFolders.ids().stream().filter(id -> hasEntry(folder, id)).toList();
         return switch (labs.size()) {
             case 0 -> labFolders.ids().size() == 1
                     ? new Answer.Found(labFolders.ids().getFirst())
-                    : unknown("it has no pom.xml with <assay.lab>, and no lab's entry class");
+                    : unknown("it contains neither a pom.xml with <assay.lab> nor the entry class of a lab");
             case 1 -> new Answer.Found(labs.getFirst());
             default -> unknown("it could be any of %s".formatted(String.join(", ", labs)));
         };

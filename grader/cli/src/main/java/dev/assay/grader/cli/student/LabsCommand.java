@@ -9,8 +9,13 @@ import picocli.CommandLine.Command;
 /** {@code assay labs}: which labs there are. */
 @Command(
         name = "labs",
-        description = "Lists the labs: id, title, and the parts with their points.",
-        footer = {"  assay labs", "  assay labs --labs my-labs"})
+        description = "List the labs with their parts and points.",
+        footer = {"  assay labs", "  assay labs --labs my-labs"},
+        exitCodeList = {
+            "0:The labs were listed.",
+            ExitCode.USAGE_HELP,
+            ExitCode.ERROR_HELP
+        })
 public final class LabsCommand extends LabCommand {
     @Override
     public Integer call() {

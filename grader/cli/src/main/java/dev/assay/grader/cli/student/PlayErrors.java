@@ -24,10 +24,10 @@ final class PlayErrors {
         } catch (Rejected | PlayRefused e) {
             throw new ParameterException(command.commandLine(), e.getMessage());
         } catch (PlayRunners.NotRunnable e) {
-            terminal.say("the code cannot be run; mend this first:\n" + e.getMessage());
+            terminal.say("the code cannot run; fix this first:\n" + e.getMessage());
             return ExitCode.UNGRADABLE;
         } catch (IOException e) {
-            terminal.say("Assay has failed, which says nothing about your code: " + e.getMessage());
+            terminal.say("internal error (not a problem with your code): " + e.getMessage());
             return ExitCode.TROUBLE;
         }
     }

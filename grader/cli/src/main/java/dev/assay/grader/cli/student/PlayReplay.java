@@ -49,14 +49,14 @@ record PlayReplay(Terminal terminal, PlaySource.Saved saved) {
                 .filter(step -> !view.steps().get(step).refusal().isEmpty())
                 .toArray();
         if (leftOut.length > 0) {
-            print("%d of its moves could not be made, the first at step %d. %s".formatted(
+            print("%d of the saved moves could not be made, starting at step %d. %s".formatted(
                     leftOut.length, leftOut[0], view.steps().get(leftOut[0]).refusal()));
         }
         if (withEvents && !view.run().events().isEmpty()) {
             try {
                 terminal.out().print("\n" + TraceText.render(PlayChild.lastEvents(view), terminal.style()));
             } catch (MalformedTrace e) {
-                print("Its events cannot be printed (%s); assay explore shows them.".formatted(e.getMessage()));
+                print("The events cannot be printed (%s). Use `assay explore` to see them.".formatted(e.getMessage()));
             }
         }
         return now.rule().isEmpty() ? ExitCode.HOLDS : ExitCode.DOES_NOT_HOLD;
@@ -66,18 +66,18 @@ record PlayReplay(Terminal terminal, PlaySource.Saved saved) {
         OptionalInt parting = before.parting(now);
         if (parting.isEmpty()) {
             return now.rule().isEmpty()
-                    ? "HOLDS: no rule is broken in this play; it goes the same way."
+                    ? "HOLDS: no rule is violated, and the session runs as recorded."
                     : "REPRODUCED: it fails in the same way.";
         }
         return now.rule().isEmpty()
-                ? "%s: no rule is broken in this play; it goes another way from step %d on.".formatted(
+                ? "%s: no rule is violated. The session differs from the recording from step %d on.".formatted(
                         before.rule().isEmpty() ? "HOLDS" : "FIXED", parting.getAsInt())
-                : "DIVERGED at step %d: from there on the play goes another way, and it fails."
+                : "DIVERGED at step %d: the session differs from the recording from there on, and it fails."
                         .formatted(parting.getAsInt());
     }
 
     private void head() {
-        print("%s, the play \"%s\"".formatted(saved.play().labId(), saved.play().branch().name()));
+        print("%s, explore session \"%s\"".formatted(saved.play().labId(), saved.play().branch().name()));
     }
 
     private void verdict(PlayOutcome outcome) {

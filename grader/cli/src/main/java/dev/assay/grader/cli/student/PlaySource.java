@@ -58,13 +58,14 @@ sealed interface PlaySource {
             TraceFile trace = TraceJson.read(bytes);
             Lab lab = lab(labFolders, trace.lab().id(), trace.lab().version(), trace.test().id(), usage);
             if (trace.run().replay().isEmpty()) {
-                throw usage.apply("does not say how to run it again; `assay replay --steps` prints what it shows");
+                throw usage.apply("does not contain the data needed to rerun it; `assay replay --steps` prints its"
+                        + " steps");
             }
             return new Recorded(lab, trace);
         } catch (IOException e) {
-            throw usage.apply("cannot be read; is it a file that check or explore has written?");
+            throw usage.apply("cannot be read; give a file written by `assay check` or `assay explore`");
         } catch (MalformedTrace | PlayRefused e) {
-            throw usage.apply("is neither a trace nor a play: " + e.getMessage());
+            throw usage.apply("is neither a trace nor a saved explore session: " + e.getMessage());
         }
     }
 
@@ -72,12 +73,13 @@ sealed interface PlaySource {
             LabFolders labFolders, String id, String version, String test, Function<String, ParameterException> usage) {
         Lab lab = labFolders.lab(id).withPublicTests();
         if (!test.isEmpty() && lab.manifest().test(test).isEmpty()) {
-            throw usage.apply("is of %s, which is no public test of %s; only those can be played".formatted(test, id));
+            throw usage.apply("was recorded in %s, which is not a public test of %s; only public tests can be explored"
+                    .formatted(test, id));
         }
         // Moves in a playground name what they mean; the numbers of a test's acts hold for one version only.
         if (!test.isEmpty() && !lab.manifest().version().equals(version)) {
             throw usage.apply(
-                    "was made with version %s of %s; here is version %s"
+                    "was recorded with version %s of %s, but version %s is installed; record it again"
                             .formatted(version, id, lab.manifest().version()));
         }
         return lab;

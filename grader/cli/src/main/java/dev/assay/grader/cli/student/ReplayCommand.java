@@ -32,22 +32,23 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "replay",
         description = {
-            "Repeats a recorded failure, on the code that failed or on a newer version of it.",
-            "The answer is FIXED: no rule is broken any more in this run; REPRODUCED: it fails in the same way; or "
-                    + "DIVERGED at step k: from there on the run goes another way, and it fails. Run `assay check` or "
-                    + "`assay grade` after a FIXED: it speaks of one run."
+            "Rerun a recorded failure, on the same code or on a newer version.",
+            "The result is FIXED (this run no longer violates any rule), REPRODUCED (it fails in the same way), or"
+                    + " DIVERGED (it differs from the recording from some step on, and still fails).",
+            "FIXED applies to this one run only, so run `assay check` or `assay grade` afterwards."
         },
         exitCodeList = {
-            "0:FIXED, HOLDS (a play that broke no rule still breaks none), or the steps were printed",
-            "1:REPRODUCED or DIVERGED",
-            "2:there is no such trace or path, or the trace is not of a lab that is here",
-            "3:the code does not compile, or uses what a submission may not use",
-            "4:Assay failed; that says nothing about the code"
+            "0:The result is FIXED, or HOLDS (a saved explore session that violated no rule still violates none), or"
+                    + " the steps were only printed.",
+            "1:The result is REPRODUCED or DIVERGED.",
+            "2:The trace or path does not exist, or the trace belongs to a lab that is not installed.",
+            "3:The code does not compile, or uses something that is not allowed.",
+            "4:Internal error. This is not a problem with the code."
         },
         footer = {
             "  assay replay assay-out/traces/P5.json",
             "  assay replay assay-out/traces/P5.json my-raft --steps",
-            "  assay replay assay-out/traces/P5.json --steps      what the trace says, without running anything",
+            "  assay replay assay-out/traces/P5.json --steps   # print the trace without running any code",
             "  assay replay assay-out/traces/P5.json my-raft --debug"
         })
 public final class ReplayCommand extends LabCommand {
@@ -62,23 +63,26 @@ public final class ReplayCommand extends LabCommand {
     @Parameters(
             index = "0",
             paramLabel = "TRACE",
-            description = "A file that grade or check has written into traces/, or explore into plays/.")
+            description = "A trace that `assay check` or `assay grade` wrote to traces/, or a session that `assay"
+                    + " explore` saved in plays/.")
     private Path file;
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "PATH",
-            description = "The code: a folder, an archive, or git:DIR@REF (default: this folder).")
+            description = "The code to run: a folder, an archive, or git:DIR@REF (default: the current folder).")
     private String path;
 
-    @Option(names = "--steps", description = "Print the run step by step; without PATH, the one of the trace.")
+    @Option(
+            names = "--steps",
+            description = "Print the run step by step. Without PATH, print the recorded run and do not run any code.")
     private boolean steps;
 
     @Option(
             names = "--debug",
-            description = "Run in a plain JVM, without sandbox and metering, that waits for a debugger: only for code "
-                    + "that you trust.")
+            description = "Run in a plain JVM that waits for a debugger. There is no sandbox and no instruction"
+                    + " budget, so use this only for code that you trust.")
     private boolean debug;
 
     @Override
@@ -90,7 +94,8 @@ public final class ReplayCommand extends LabCommand {
         TraceFile trace = trace(bytes);
         boolean hasReplay = trace.run().replay().isPresent();
         if (debug && !hasReplay || path != null && !hasReplay && !steps) {
-            throw usage("%s cannot be run again, because %s is a hidden test; --steps prints what it shows".formatted(
+            throw usage("%s cannot be rerun, because %s is a hidden test; use --steps to print the recorded steps"
+                    .formatted(
                     file, trace.test().id()));
         }
         if (!hasReplay || path == null && steps && !debug) {
@@ -105,11 +110,13 @@ public final class ReplayCommand extends LabCommand {
 
     private int replayPlay() throws InterruptedException {
         if (spec.commandLine().getParseResult().hasMatchedOption("--on")) {
-            throw usage("%s is a play, which runs on the given solution; leave out --on".formatted(file));
+            throw usage("%s is an explore session, which always uses the supplied solution; remove --on"
+                    .formatted(file));
         }
         if (debug) {
             throw usage(
-                    "%s is a play; to debug it, run the test that was saved beside it in your editor".formatted(file));
+                    "%s is an explore session; to debug it, run the test that was saved next to it in your IDE"
+                            .formatted(file));
         }
         Installation program = program();
         PlayReplay replay =
@@ -123,7 +130,7 @@ public final class ReplayCommand extends LabCommand {
         try {
             return Files.readAllBytes(file);
         } catch (IOException e) {
-            throw usage("%s cannot be read; is it a file that grade or check has written?".formatted(file));
+            throw usage("%s cannot be read; give a trace written by `assay check` or `assay grade`".formatted(file));
         }
     }
 
@@ -131,22 +138,24 @@ public final class ReplayCommand extends LabCommand {
         try {
             return TraceJson.read(bytes);
         } catch (MalformedTrace e) {
-            throw usage("%s is no trace: %s".formatted(file, e.getMessage()));
+            throw usage("%s is not a valid trace: %s".formatted(file, e.getMessage()));
         }
     }
 
     private LabManifest.Test test(Lab lab, TraceFile trace) {
         LabManifest manifest = lab.manifest();
         if (!manifest.version().equals(trace.lab().version())) {
-            throw usage("%s was made with version %s of %s; here is version %s".formatted(
+            throw usage("%s was recorded with version %s of %s, but version %s is installed; record it again".formatted(
                     file, trace.lab().version(), manifest.id(), manifest.version()));
         }
         if (lab.lacksHiddenTests() && manifest.test(trace.test().id()).filter(LabManifest.Test::isHidden).isPresent()) {
-            throw usage("%s is of %s, a hidden test, which is not here to be run; --steps prints what it shows"
+            throw usage(("%s was recorded in the hidden test %s, which is not installed; use --steps to print the"
+                    + " recorded steps")
                     .formatted(file, trace.test().id()));
         }
         return manifest.test(trace.test().id())
-                .orElseThrow(() -> usage("%s is of test %s, which %s does not have here".formatted(
+                .orElseThrow(() -> usage("%s was recorded in test %s, which the installed version of %s does not have"
+                        .formatted(
                         file, trace.test().id(), manifest.id())));
     }
 
@@ -158,12 +167,14 @@ public final class ReplayCommand extends LabCommand {
                     ? replayer.ownTest(OwnTests.in(code, program, lab), trace)
                     : test(lab, trace);
             if (!replayer.isOfThisBuild(lab, trace)) {
-                line.announce(("the trace was made with another build of %s, or for a course whose key or overrides "
-                        + "are not given here; the run may go another way for that alone").formatted(trace.lab().id()));
+                line.announce(("the trace was recorded with a different build of %s, or with a course key or"
+                        + " overrides that are not given now; that alone can make the run differ")
+                        .formatted(trace.lab().id()));
             }
             return debug
                     ? replayer.debug(lab, test, trace, code, port -> line.announce(
-                            "waiting for a debugger at 127.0.0.1:%d, without sandbox and metering".formatted(port)))
+                            "waiting for a debugger at 127.0.0.1:%d, without sandbox or instruction budget"
+                                    .formatted(port)))
                     : replayer.replay(lab, test, trace, code);
         } catch (Rejected rejected) {
             throw usage(rejected.getMessage());
@@ -177,7 +188,7 @@ public final class ReplayCommand extends LabCommand {
     private int answer(TraceFile trace, ReplayResult replayed) {
         return switch (replayed) {
             case ReplayResult.Trouble(String message) -> {
-                terminal.err().println("assay: Assay has failed, which says nothing about the code: " + message);
+                terminal.err().println("assay: internal error (not a problem with the code): " + message);
                 yield ExitCode.TROUBLE;
             }
             case ReplayResult.Ungradable ungradable -> {
@@ -193,7 +204,7 @@ public final class ReplayCommand extends LabCommand {
                 if (steps) {
                     terminal.out().println();
                     answer.run().ifPresentOrElse(
-                            this::print, () -> terminal.out().println("There is too much of this run to show it."));
+                            this::print, () -> terminal.out().println("This run is too long to print."));
                 }
                 if (debug && !answer.printed().isEmpty()) {
                     terminal.out().println();
@@ -216,11 +227,13 @@ public final class ReplayCommand extends LabCommand {
         return switch (answer.kind()) {
             case REPRODUCED -> "REPRODUCED: it fails in the same way.";
             case FIXED -> answer.parting().isEmpty()
-                    ? "FIXED: no rule is broken in this run."
-                    : "FIXED: no rule is broken in this run; it goes another way from %s on.".formatted(step(answer));
+                    ? "FIXED: no rule is violated in this run."
+                    : "FIXED: no rule is violated in this run. It differs from the recording from %s on."
+                            .formatted(step(answer));
             case DIVERGED -> answer.parting().isEmpty()
-                    ? "DIVERGED: it fails in another way."
-                    : "DIVERGED at %s: from there on the run goes another way, and it fails.".formatted(step(answer));
+                    ? "DIVERGED: it fails in a different way."
+                    : "DIVERGED at %s: the run differs from the recording from there on, and it fails."
+                            .formatted(step(answer));
         };
     }
 
@@ -235,6 +248,6 @@ public final class ReplayCommand extends LabCommand {
                 one.file().isEmpty() ? one.message() : "%s:%d: %s".formatted(one.file(), one.line(), one.message())));
         ungradable.refusals().stream().limit(MOST_DIAGNOSTICS).forEach(one -> err.println(
                 "%s:%d: %s; %s".formatted(one.file(), one.line(), one.message(), one.instead())));
-        err.println("assay: the code cannot be run; mend this first");
+        err.println("assay: the code cannot run; fix the errors above first");
     }
 }

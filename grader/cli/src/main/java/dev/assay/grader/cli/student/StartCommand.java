@@ -16,10 +16,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "start",
         description = {
-            "Creates a project for self-study: the skeleton, the handout, the graded tests and the stress tests.",
-            "The project needs a JDK 25 and nothing else."
+            "Create a project for working through a lab on your own.",
+            "The project has the skeleton, the handout, the graded tests and the stress tests. It needs only JDK 25."
         },
-        exitCodeList = {"0:created", "2:there is no such lab, or DIR is not empty", "4:it cannot be written"},
+        exitCodeList = {
+            "0:The project was created.",
+            "2:The lab does not exist, or DIR is not empty.",
+            "4:DIR could not be written."
+        },
         footer = "  assay start raft-election ~/my-raft")
 public final class StartCommand extends LabCommand {
     @Parameters(index = "0", paramLabel = "LAB", description = "A lab's id, as `assay labs` lists them.")

@@ -38,16 +38,17 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "stress",
         description = {
-            "Searches your project for bugs with random requests and injected faults, and checks the lab's general"
-                    + " rules. It stops at the first failing run, and shrinks, explains and draws the failure.",
-            "The search is deterministic: the same code and options give the same result. It gives no points."
+            "Search your project for bugs with random requests and injected faults.",
+            "Every run is checked against the lab's general rules. The search stops at the first failing run, shrinks"
+                    + " it, explains the failure and draws a diagram.",
+            "The search is deterministic: the same code and options give the same result. It awards no points."
         },
         exitCodeList = {
-            "0:no bug was found",
-            "1:a bug was found",
-            "2:there is no such lab or path, or the lab has no stress tests",
-            "3:the project does not compile or cannot be run",
-            "4:Assay failed; that says nothing about your code"
+            "0:No bug was found.",
+            "1:A bug was found.",
+            "2:The lab or path does not exist, or the lab has no stress tests.",
+            "3:Your code does not compile or cannot run.",
+            "4:Internal error. This is not a problem with your code."
         },
         footer = {"  assay stress", "  assay stress --seed 2 --runs 1000", "  assay stress raft-election my-raft"})
 public final class StressCommand extends LabCommand {
@@ -57,31 +58,34 @@ public final class StressCommand extends LabCommand {
             index = "0",
             arity = "0..1",
             paramLabel = "LAB",
-            description = "A lab's id; by default the one that the project's pom.xml names.")
+            description = "The lab's id (default: the lab named in the project's pom.xml).")
     private String first;
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "PATH",
-            description = "A folder, an archive, or git:DIR@REF; by default this folder.")
+            description = "Your project: a folder, an archive, or git:DIR@REF (default: the current folder).")
     private String second;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Selects other random runs (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--seed",
+            paramLabel = "N",
+            description = "Seed for the search. A different seed tries different runs (default: ${DEFAULT-VALUE}).")
     private long seed = StressSearch.DEFAULT_SEED;
 
     @Option(
             names = "--runs",
             paramLabel = "N",
-            description = "How many runs to make; each runs all stress tests with new random choices"
-                    + " (default: ${DEFAULT-VALUE}).")
+            description = "Number of runs. Each one executes all stress tests with new random choices (default:"
+                    + " ${DEFAULT-VALUE}).")
     private int runs = StressSearch.DEFAULT_RUNS;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "assay-out",
-            description = "Where traces/ and stress.html go (default: ${DEFAULT-VALUE}).")
+            description = "Folder for traces/ and stress.html (default: ${DEFAULT-VALUE}).")
     private Path out;
 
     @Override
@@ -93,7 +97,7 @@ public final class StressCommand extends LabCommand {
         LabAndPath named = LabAndPath.named(first, second, program.labFolders(), spec);
         Lab lab = named.lab().withStressTests();
         if (lab.manifest().tests().isEmpty()) {
-            throw usage("%s comes without stress tests here; `%s check` runs its public tests"
+            throw usage("this copy of %s has no stress tests; `%s check` runs its public tests"
                     .formatted(lab.manifest().id(), Terminal.program()));
         }
         FailurePage page = new FailurePage(terminal, OutputFolder.asked(spec, out), out, "stress.html");
@@ -143,7 +147,8 @@ public final class StressCommand extends LabCommand {
     private int reportNothing(Lab lab, FailurePage page) {
         page.clear(lab.manifest().tests().stream().map(LabManifest.Test::id).toList());
         terminal.out()
-                .println("No bug found in %d runs with seed %d. That is no proof: --seed %d searches elsewhere."
+                .println(("No bug found in %d runs with seed %d. There may still be bugs: --seed %d tries different"
+                        + " runs.")
                         .formatted(runs, seed, seed + 1));
         return ExitCode.HOLDS;
     }
@@ -151,7 +156,7 @@ public final class StressCommand extends LabCommand {
     private int report(
             StressSearch.Stop stop, Installation program, String path, SubmittedSources sources, FailurePage page) {
         if (!(stop.result() instanceof ExaminationResult.Outcomes outcomes)) {
-            terminal.say("Assay has failed in run %d, which says nothing about your code: %s"
+            terminal.say("internal error in run %d (not a problem with your code): %s"
                     .formatted(stop.run(), ((ExaminationResult.Trouble) stop.result()).message()));
             return ExitCode.TROUBLE;
         }
@@ -162,7 +167,8 @@ public final class StressCommand extends LabCommand {
         var card = scorer.graded(sources, List.of(), outcomes);
         terminal.out().print(TerminalCard.render(card, terminal.style().of(path, out.toString())));
         terminal.out()
-                .println("Run %d found this. `%s stress --seed %d --runs %d` repeats the search up to that run."
+                .println(("Run %d found this failure. `%s stress --seed %d --runs %d` repeats the search up to that"
+                        + " run.")
                         .formatted(stop.run(), Terminal.program(), seed, stop.run()));
         terminal.out().flush();
         page.write(card, sources.files(), scorer.traces(outcomes));
@@ -176,7 +182,7 @@ public final class StressCommand extends LabCommand {
                 terminal.out().print(TerminalCard.render(verdict.card(), terminal.style()));
                 return ExitCode.UNGRADABLE;
             }
-            terminal.say("Assay has failed: " + ((Graded.Trouble) graded).message());
+            terminal.say("internal error: " + ((Graded.Trouble) graded).message());
             return ExitCode.TROUBLE;
         } catch (Rejected rejected) {
             throw usage(rejected.getMessage());

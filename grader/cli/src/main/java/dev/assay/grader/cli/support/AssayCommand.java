@@ -16,8 +16,6 @@ import picocli.CommandLine.Spec;
  */
 @Command(
         sortOptions = false,
-        abbreviateSynopsis = true,
-        synopsisSubcommandLabel = "COMMAND",
         descriptionHeading = "%n",
         parameterListHeading = "%nArguments:%n",
         optionListHeading = "%nOptions:%n",

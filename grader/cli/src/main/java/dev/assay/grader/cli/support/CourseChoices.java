@@ -22,21 +22,21 @@ public final class CourseChoices {
 
     @Option(
             names = "--course-key",
+            order = 80,
             paramLabel = "FILE",
-            description =
-                    "Derive the schedules of hidden tests from this secret: at least 32 bytes that only instructors "
-                            + "can read (`openssl rand -hex 32`). The environment variable " + VARIABLE
-                            + " names it too. A new "
-                            + "file is a new key.")
+            description = "File with the course key, a secret from which the schedules of hidden tests are derived."
+                    + " It needs at least 32 bytes (`openssl rand -hex 32`) and must be readable only by instructors."
+                    + " Changing the file changes the key. You can also set the environment variable ASSAY_COURSE_KEY"
+                    + " to its path.")
     private Path courseKey;
 
     @Option(
             names = "--overrides",
+            order = 80,
             paramLabel = "FILE",
-            description = "Change the weights of parts and leave tests out, as this file says: "
-                    + "{ \"schema\": \"assay/overrides/v1\", \"lab\": \"chat\", \"parts\": { \"A\": 40 }, "
-                    + "\"off\": [\"D2\"] }. "
-                    + "The sum is scaled to 100 points.")
+            description = "JSON file that changes the weights of parts or turns tests off; the total is scaled to 100"
+                    + " points. Example: { \"schema\": \"assay/overrides/v1\", \"lab\": \"chat\", \"parts\": { \"A\":"
+                    + " 40 }, \"off\": [\"D2\"] }")
     private Path overrides;
 
     /** Whether a key is given, in either way. */

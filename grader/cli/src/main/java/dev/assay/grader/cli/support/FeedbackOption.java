@@ -9,8 +9,9 @@ public final class FeedbackOption {
     @Option(
             names = "--feedback",
             paramLabel = "LEVEL",
-            description = "What students see of failed hidden tests: standard (rule, statement and hint; the default)"
-                    + " or full (also values, line and drawing, which student code can use to reveal hidden input).")
+            description = "How much students see of failed hidden tests. The default, standard, shows the rule, what"
+                    + " it requires, and a hint. full adds the values, the source line and the diagram, which student"
+                    + " code can use to reveal hidden test input.")
     private FeedbackLevel level = FeedbackLevel.STANDARD;
 
     public FeedbackLevel level() {

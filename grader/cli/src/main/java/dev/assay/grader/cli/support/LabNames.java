@@ -42,8 +42,9 @@ public final class LabNames {
         List<String> meant = meant(program.labFolders(), named);
         List<String> written = meant.stream().filter(id -> isProject(program, id)).toList();
         if (written.isEmpty() || !named.isEmpty() && written.size() < meant.size()) {
-            throw new ParameterException(spec.commandLine(), ("%s came without solutions, as a part of this program; "
-                            + "--labs names a project of your own, and the program's labs are proven in its repository")
+            throw new ParameterException(spec.commandLine(), ("the solutions of %s are not part of this"
+                    + " installation. Use --labs to work on your own lab pack, or run this command in a clone of the"
+                    + " Assay repository")
                     .formatted(meant.stream().filter(id -> !written.contains(id)).findFirst().orElse("every lab")));
         }
         return written;

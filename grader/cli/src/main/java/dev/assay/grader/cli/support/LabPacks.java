@@ -25,9 +25,9 @@ final class LabPacks {
             names = "--labs",
             order = 90,
             paramLabel = "PACK",
-            description = "A project with labs of its own, as `assay new-lab --dir` makes it, or the labs that were "
-                    + "built from one. Such a lab takes the place of one here that has the same id. May be given "
-                    + "several times; the environment variable " + VARIABLE + " names packs too.")
+            description = "Load additional labs from a lab pack: a project created by `assay new-lab --dir`, or the"
+                    + " labs built from one. A lab in a pack replaces a built-in lab with the same id. Can be"
+                    + " repeated. You can also list packs in the environment variable ASSAY_LABS.")
     private List<Path> packs = List.of();
 
     /**
@@ -49,7 +49,7 @@ final class LabPacks {
                 continue;
             }
             LabPack pack = LabPack.in(place).orElseThrow(() -> new ParameterException(spec.commandLine(),
-                    "there are no labs in %s; `assay new-lab ID --dir %s` begins some".formatted(place, place)));
+                    "no labs found in %s; create one with `assay new-lab ID --dir %s`".formatted(place, place)));
             pack.sources().ifPresent(project -> new PackBuild(program, project, terminal).ifStale());
             found.add(pack);
         }

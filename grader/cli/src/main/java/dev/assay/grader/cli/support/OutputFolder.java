@@ -35,7 +35,7 @@ public final class OutputFolder {
             throw new IOException(nearest + " is not a folder");
         }
         if (!Files.isWritable(nearest)) {
-            throw new IOException(nearest + " cannot be written to");
+            throw new IOException(nearest + " is not writable");
         }
     }
 
@@ -50,7 +50,7 @@ public final class OutputFolder {
         } catch (IOException e) {
             throw new ParameterException(
                     command.commandLine(),
-                    "--out %s: nothing can be written there, %s".formatted(out, e.getMessage()),
+                    "cannot write to --out %s: %s".formatted(out, e.getMessage()),
                     e);
         }
     }

@@ -120,7 +120,7 @@ final class PackBuild {
             throw new InvalidLab(List.of(
                     // Maven writes as the machine does; what is no UTF-8 may look odd, and is not lost.
                     new String(Files.readAllBytes(log), StandardCharsets.UTF_8).strip(),
-                    "%s: does not build; Maven says why above, and in %s".formatted(project, log)));
+                    "%s: the build failed; see Maven's output above or in %s".formatted(project, log)));
         }
         Files.writeString(built, "");
         Files.setLastModifiedTime(built, begin);
@@ -143,7 +143,8 @@ final class PackBuild {
                 .or(() -> program.root().map(root -> root.resolve(WINDOWS ? "mvnw.cmd" : "mvnw")).filter(Files::exists))
                 .map(Path::toString)
                 .orElseThrow(() -> new InvalidLab(List.of(
-                        "%s: cannot be built without Maven; install it, or name the folder with the built labs"
+                        ("%s: cannot be built without Maven; install Maven, or pass the folder with the built labs to"
+                                + " --labs")
                                 .formatted(project))));
     }
 }

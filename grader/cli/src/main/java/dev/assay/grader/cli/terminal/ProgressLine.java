@@ -127,7 +127,7 @@ public final class ProgressLine {
 
             @Override
             public void again(String why) {
-                show("the child %s; once more".formatted(why));
+                show("the test process %s; retrying".formatted(why));
             }
         };
     }

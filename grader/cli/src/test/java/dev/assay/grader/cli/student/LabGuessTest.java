@@ -96,8 +96,8 @@ class LabGuessTest {
     @Test
     void whatCouldBeNoneNamesAllLabs() throws Exception {
         assertTrue(whyUnknown(project.toString()).endsWith("The labs are: chat, raft-election, raft-log"));
-        assertTrue(whyUnknown("git:somewhere@main").startsWith("only a project folder says"));
-        assertTrue(whyUnknown(folder.resolve("nowhere").toString()).startsWith("only a project folder says"));
+        assertTrue(whyUnknown("git:somewhere@main").startsWith("the lab can only be detected"));
+        assertTrue(whyUnknown(folder.resolve("nowhere").toString()).startsWith("the lab can only be detected"));
     }
 
     @Test

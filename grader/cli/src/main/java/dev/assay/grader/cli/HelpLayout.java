@@ -1,0 +1,58 @@
+package dev.assay.grader.cli;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.IHelpSectionRenderer;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+
+/** The sections of {@code --help} that differ from picocli's defaults. */
+final class HelpLayout {
+    private HelpLayout() {}
+
+    /** Sets the layout of {@code root} and of all its subcommands. */
+    static void apply(CommandLine root, CommandGroups groups) {
+        Map<String, IHelpSectionRenderer> sections = root.getHelpSectionMap();
+        sections.put(UsageMessageSpec.SECTION_KEY_SYNOPSIS, help -> synopsis(help.commandSpec()) + "%n".formatted());
+        sections.put(UsageMessageSpec.SECTION_KEY_DESCRIPTION, HelpLayout::paragraphs);
+        sections.put(
+                UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
+                help -> help.commandSpec().parent() == null ? commandList(help, groups) : help.commandList());
+        root.setHelpSectionMap(sections);
+        root.getCommandSpec().usageMessage().commandListHeading("");
+    }
+
+    /** The command's name, its required options and its arguments, on one line. */
+    static String synopsis(CommandSpec command) {
+        List<String> words = new ArrayList<>(List.of(command.qualifiedName()));
+        command.options().stream()
+                .filter(option -> option.required() && option.group() == null)
+                .forEach(option -> words.add(option.longestName() + " " + option.paramLabel()));
+        words.add(command.subcommands().isEmpty() ? "[OPTIONS]" : "COMMAND");
+        command.positionalParameters().forEach(argument -> {
+            String label = argument.paramLabel() + (argument.isMultiValue() ? "..." : "");
+            words.add(argument.arity().min() == 0 ? "[" + label + "]" : label);
+        });
+        return String.join(" ", words);
+    }
+
+    private static String paragraphs(Help help) {
+        UsageMessageSpec usage = help.commandSpec().usageMessage();
+        String[] text = {String.join("%n%n", usage.description())};
+        return Help.join(help.ansi(), usage.width(), true, text, new StringBuilder())
+                .toString();
+    }
+
+    private static String commandList(Help help, CommandGroups groups) {
+        StringBuilder text = new StringBuilder();
+        groups.visible().forEach((heading, commands) -> {
+            text.append(help.createHeading("%n%s:%n", heading));
+            commands.forEach(command -> text.append("  %-10s %s%n"
+                    .formatted(command.name(), command.usageMessage().description()[0])));
+        });
+        return text.toString();
+    }
+}
