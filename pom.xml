@@ -87,14 +87,15 @@
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <slf4j.version>2.0.20</slf4j.version>
     <surefire-report-parser.version>3.6.0</surefire-report-parser.version>
+    <japicmp.version>0.27.0</japicmp.version>
     <error-prone.version>2.50.0</error-prone.version>
 
     <spotless.version>3.11.0</spotless.version>
-        <palantir-java-format.version>2.103.0</palantir-java-format.version>
-        <!-- What the profile "error-prone" reads, as regular expressions: the files that .ci/style passes, and these
-             older folders. -->
-        <error-prone.added>none</error-prone.added>
-        <error-prone.new>labs/sharded-key-value|labs/raft-log|labs/raft-key-value|labs/map-reduce|labs/key-value-server|dev/assay/simulator/history|grader/questions|dev/assay/grader/mutate|dev/assay/grader/coverage|grader/explore|dev/assay/simulator/play|dev/assay/exam/play</error-prone.new>
+    <palantir-java-format.version>2.103.0</palantir-java-format.version>
+    <!-- What the profile "error-prone" reads, as regular expressions: the files that .ci/style passes, and these
+         older folders. -->
+    <error-prone.added>none</error-prone.added>
+    <error-prone.new>labs/sharded-key-value|labs/raft-log|labs/raft-key-value|labs/map-reduce|labs/key-value-server|dev/assay/simulator/history|grader/questions|dev/assay/grader/mutate|dev/assay/grader/coverage|grader/explore|dev/assay/simulator/play|dev/assay/exam/play</error-prone.new>
   </properties>
 
   <dependencyManagement>
@@ -465,8 +466,7 @@
         </pluginManagement>
       </build>
     </profile>
-    <!-- `mvn clean test-compile -Perror-prone` looks for mistakes that javac does not see, and fails where it finds
-         one. -->
+    <!-- Error Prone, run by .ci/style, which gives it access to javac's internal packages. -->
     <profile>
       <id>error-prone</id>
       <build>
@@ -475,26 +475,14 @@
             <plugin>
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
-                <!-- In a javac of its own, which is where the options below open it. -->
-                <fork>true</fork>
-                                <!-- .ci/style fails on the warnings in new files. -->
-                                <failOnWarning>false</failOnWarning>
+                <!-- .ci/style fails on the warnings in new files. -->
+                <failOnWarning>false</failOnWarning>
                 <compilerArgs combine.children="append">
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-Xplugin:ErrorProne -XepExcludedPaths:(?!.*/((${error-prone.new})/|${error-prone.added})).*</arg>
-                                    <arg>-Xmaxwarns</arg>
-                                    <arg>10000</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                  <arg>-Xmaxwarns</arg>
+                  <arg>10000</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>
