@@ -65,6 +65,13 @@ public final class ServiceRecording {
         return expired(timeNanos, instance, why, before, true);
     }
 
+    /** @deprecated use {@link #slept} or {@link #unanswered} */
+    @Deprecated
+    public int expired(long timeNanos, String instance, String why) {
+        recording.expired(timeNanos, lane(instance, false), why);
+        return recording.current();
+    }
+
     private int expired(long timeNanos, String instance, String why, int before, boolean isUnanswered) {
         recording.expired(timeNanos, lane(instance, false), why);
         recording.continues(before, isUnanswered);
@@ -83,6 +90,12 @@ public final class ServiceRecording {
         List<Recording.Field> body = body(words.brief());
         return recording.sent(
                 timeNanos, lane(from, !isCall), lane(to, isCall), type, body, body(words.full()), sentBy);
+    }
+
+    /** @deprecated pass {@link Words} */
+    @Deprecated
+    public int sent(long timeNanos, String from, String to, boolean isCall, String type, String words, int sentBy) {
+        return sent(timeNanos, from, to, isCall, type, Words.of(words), sentBy);
     }
 
     private static List<Recording.Field> body(String words) {
@@ -115,6 +128,12 @@ public final class ServiceRecording {
     /** What the event that goes on does. */
     public void noted(Words line) {
         recording.noted(line.brief(), line.full());
+    }
+
+    /** @deprecated pass {@link Words} */
+    @Deprecated
+    public void noted(String line) {
+        noted(Words.of(line));
     }
 
     /**

@@ -4,5 +4,7 @@
  * <p>What leaves this step as admitted cannot reach
  * anything but the JDK members that allow-list.txt names, the kit, and the lab's contract. Nothing of a submission is
  * loaded here.
+ *
+ * <p>Internal: not part of the supported API.
  */
 package dev.assay.grader.admit;

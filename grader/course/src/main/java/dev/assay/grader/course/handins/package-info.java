@@ -3,5 +3,7 @@
  * platform has a {@link dev.assay.grader.course.handins.Platform} that knows how it names files; {@link
  * dev.assay.grader.course.handins.SubmissionChoice} decides which of a student's files are the submission, by what is in
  * them.
+ *
+ * <p>Internal: not part of the supported API.
  */
 package dev.assay.grader.course.handins;

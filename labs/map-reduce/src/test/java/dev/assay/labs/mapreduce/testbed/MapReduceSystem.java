@@ -183,6 +183,11 @@ public final class MapReduceSystem {
         }
     }
 
+    /** How many keys each output has, once the job has ended. */
+    public List<Integer> outputSizes() {
+        return outputNames.stream().map(output -> files.existing(output).size()).toList();
+    }
+
     /** The calls so far of {@code map} or of {@code reduce}, in the order in which they began. */
     public List<JobCall> callsOf(String function) {
         return jobCalls.stream().filter(call -> call.function().equals(function)).toList();
