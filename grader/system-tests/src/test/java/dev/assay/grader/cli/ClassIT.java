@@ -84,7 +84,7 @@ class ClassIT {
             assertTrue(summary.contains("Both grades are the same to the byte.") && !summary.contains("bob"), summary);
         }
         Program.Result regrade = run("class", "regrade", "--lab", "raft-election");
-        assertEquals("raft-election: 0 grades have changed", regrade.out().strip(), regrade.err());
+        assertEquals("raft-election: 0 scores changed", regrade.out().strip(), regrade.err());
     }
 
     @Test
@@ -149,7 +149,8 @@ class ClassIT {
         first.waitFor();
         assertTrue(wasUnpacked && !hasDownload(temporary));
         String status = run("class", "status").out();
-        assertTrue(status.matches("(?s).* 0 students without one, [12] students whose .* s3 +not graded yet\n"), status);
+        assertTrue(
+                status.matches("(?s).* 0 students without one, [12] students? whose .* s3 +not graded yet\n"), status);
         String marks = run("class", "export", "--lab", "raft-election").out();
         assertTrue(marks.contains("s3,s3,,raft-election,,0,0,0,Not graded yet."), marks);
         Program.Result second = run(grade);
@@ -173,10 +174,10 @@ class ClassIT {
         String[] regrade = {"class", "regrade", "--lab", "raft-election", "--overrides", "overrides.json"};
         Program.Result first = run(regrade);
         assertEquals(
-                "bob: 94 -> 100, because of the lab: D2 failed -> removed\nraft-election: 1 grades have changed\n",
+                "bob: 94 -> 100, because of the lab: D2 failed -> removed\nraft-election: 1 score changed\n",
                 first.out(), first.err());
         assertEquals(1, first.exitCode());
-        assertEquals("raft-election: 0 grades have changed", run(regrade).out().strip());
+        assertEquals("raft-election: 0 scores changed", run(regrade).out().strip());
     }
 
     @Test

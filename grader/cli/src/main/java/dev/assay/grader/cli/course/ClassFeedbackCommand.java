@@ -100,8 +100,7 @@ final class ClassFeedbackCommand extends LabCommand {
     }
 
     private void tell(ClassFeedback feedback, List<Mark> all) {
-        terminal.out().println("%s: feedback for %d %s".formatted(
-                labId, feedback.students(), feedback.students() == 1 ? "student" : "students"));
+        terminal.out().println("%s: feedback for %s".formatted(labId, Wording.count(feedback.students(), "student")));
         Set<Student> silent = Set.copyOf(feedback.silent());
         SkippedStudents skipped = new SkippedStudents();
         for (Mark mark : all) {
@@ -115,10 +114,12 @@ final class ClassFeedbackCommand extends LabCommand {
         skipped.notes().forEach(note -> terminal.out().println("  " + PrintableText.line(note, Integer.MAX_VALUE)));
         terminal.say("wrote " + out.resolve("students"));
         if (feedback.canvas() > 0) {
-            terminal.say("wrote %s, %d students".formatted(out.resolve(ClassFeedback.CANVAS), feedback.canvas()));
+            terminal.say("wrote %s, %s".formatted(
+                    out.resolve(ClassFeedback.CANVAS), Wording.count(feedback.canvas(), "student")));
         }
         if (feedback.moodle() > 0) {
-            terminal.say("wrote %s, %d students".formatted(out.resolve(ClassFeedback.MOODLE), feedback.moodle()));
+            terminal.say("wrote %s, %s".formatted(
+                    out.resolve(ClassFeedback.MOODLE), Wording.count(feedback.moodle(), "student")));
         }
         if (!feedback.unreturned().isEmpty()) {
             store.say("%s has no submission from these students, so their feedback is not in the upload zip: %s"

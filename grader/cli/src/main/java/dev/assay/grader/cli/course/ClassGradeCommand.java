@@ -259,7 +259,7 @@ final class ClassGradeCommand extends LabCommand {
     private int summary(List<Result> results, long run) {
         Map<Status, Integer> counts = new EnumMap<>(Status.class);
         results.forEach(one -> counts.merge(one.status(), 1, Integer::sum));
-        terminal.out().println("%s: %d submissions".formatted(labId, results.size()));
+        terminal.out().println(labId + ": " + Wording.count(results.size(), "submission"));
         counts.forEach((status, count) -> terminal.out().println("  %5d %s".formatted(count, words(status))));
         terminal.out().println("`assay class status --lab %s` lists the grades".formatted(labId));
         if (counts.keySet().equals(Set.of(Status.UNGRADABLE))) {

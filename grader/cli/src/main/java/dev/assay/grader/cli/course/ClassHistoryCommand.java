@@ -95,8 +95,9 @@ final class ClassHistoryCommand extends AssayCommand {
     }
 
     static String describe(History.RunSummary run) {
-        String what =
-                run.labId().isEmpty() ? "class list" : "%s, %d submissions".formatted(run.labId(), run.submissions());
+        String what = run.labId().isEmpty()
+                ? "class list"
+                : run.labId() + ", " + Wording.count(run.submissions(), "submission");
         return "run %d (%s%s)".formatted(run.number(), what, run.source().isEmpty() ? "" : ", from " + run.source());
     }
 

@@ -40,7 +40,7 @@ final class ClassImportCommand extends AssayCommand {
             Set<String> accounts = new HashSet<>();
             for (Path file : files) {
                 Set<String> own = new ClassImport(grades).read(file, "");
-                terminal.out().println("%s: %d students".formatted(file, own.size()));
+                terminal.out().println(file + ": " + Wording.count(own.size(), "student"));
                 accounts.addAll(own);
             }
             SkippedStudents absent = new SkippedStudents();

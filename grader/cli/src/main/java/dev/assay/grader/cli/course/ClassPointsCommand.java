@@ -49,7 +49,7 @@ final class ClassPointsCommand extends AssayCommand {
             store.course().ifPresent(course -> labs.addAll(course.labs().keySet()));
             List<Action> changes = PointsFile.read(file, labId, labs, grades.ledger());
             changes.forEach(grades.history()::add);
-            terminal.out().println("%s: %d entries are new or changed".formatted(file, changes.size()));
+            terminal.out().println("%s: %s new or changed".formatted(file, Wording.count(changes.size(), "row")));
         } catch (UnusableDataException unfit) {
             throw usage(unfit.getMessage());
         }

@@ -111,10 +111,9 @@ final class ClassQuestionsCommand extends LabCommand {
     }
 
     private void tell(ClassQuestions questions) {
-        terminal.out().println("%s: questions for %d %s".formatted(
-                labId, questions.students(), questions.students() == 1 ? "student" : "students"));
+        terminal.out().println("%s: questions for %s".formatted(labId, Wording.count(questions.students(), "student")));
         questions.silent().forEach((student, why) -> terminal.out().println("  %s: %s".formatted(
-                PrintableText.line(student.name(), MOST_CHARS), why.lines().findFirst().orElse(""))));
+                PrintableText.line(student.name(), MOST_CHARS), Wording.firstLine(why))));
         terminal.say("wrote " + out);
     }
 }

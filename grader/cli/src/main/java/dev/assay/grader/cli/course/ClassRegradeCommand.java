@@ -75,7 +75,7 @@ final class ClassRegradeCommand extends LabCommand {
             line.clear();
             settings.record(grades, labId);
             changes.forEach(change -> terminal.out().println(words(change)));
-            terminal.out().println("%s: %d grades have changed".formatted(labId, changes.size()));
+            terminal.out().println("%s: %s changed".formatted(labId, Wording.count(changes.size(), "score")));
             if (troubles.get() > 0) {
                 terminal.out().println("  %5d not regraded because of an internal error; run the command again"
                         .formatted(

@@ -129,9 +129,14 @@ final class ClassStatusCommand extends AssayCommand {
         List<Student> missing = students.stream()
                 .filter(student -> !attempts.containsKey(student.id()) && !waiting.contains(student.id()))
                 .toList();
-        line("%s: %d submissions, %d students without one%s".formatted(
-                lab, ledger.attempts(lab).size(), missing.size(),
-                waiting.isEmpty() ? "" : ", %d students whose submission is not graded yet".formatted(waiting.size())));
+        line("%s: %s, %s without one%s".formatted(
+                lab,
+                Wording.count(ledger.attempts(lab).size(), "submission"),
+                Wording.count(missing.size(), "student"),
+                waiting.isEmpty()
+                        ? ""
+                        : ", %s whose submission is not graded yet"
+                                .formatted(Wording.count(waiting.size(), "student"))));
         for (Student student : students) {
             List<Attempt> own = attempts.getOrDefault(student.id(), List.of());
             own.forEach(attempt -> list(attempt, finals.get(student.id()), zone));
@@ -153,7 +158,9 @@ final class ClassStatusCommand extends AssayCommand {
         line("  %-24s %8s  %s%s%s%s".formatted(
                 person(attempt.student()),
                 attempt.hasPoints() ? StoredScore.points(attempt.points()) : "-",
-                attempt.score().isGraded() ? "" : shown(attempt.score().problem().orElse("cannot be graded")) + "  ",
+                attempt.score().isGraded()
+                        ? ""
+                        : shown(Wording.firstLine(attempt.score().problem().orElse("cannot be graded"))) + "  ",
                 attempt.submittedAt().map(time -> time(time, zone) + "  ").orElse(""),
                 Submission.abbreviate(attempt.submission()),
                 counts ? "  final grade " + StoredScore.points(mark.points().orElseThrow()) : ""));

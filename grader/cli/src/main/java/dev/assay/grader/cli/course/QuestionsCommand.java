@@ -107,8 +107,8 @@ public final class QuestionsCommand extends LabCommand {
             format.addTo(files, sheet);
         }
         int asked = sheet.questions().size();
-        terminal.out().println("%s: %d %s%s".formatted(
-                labId, asked, asked == 1 ? "question" : "questions",
+        terminal.out().println("%s: %s%s".formatted(
+                labId, Wording.count(asked, "question"),
                 asked < count ? "; no more could be generated for this program" : ""));
         for (var file : files.items().entrySet()) {
             terminal.say("wrote " + folder.write(file.getKey(), file.getValue().bytes()));

@@ -62,7 +62,7 @@ final class RunWarnings {
 
     private void about(Person person, Result result) {
         String student = person.student().label();
-        String message = PrintableText.line(result.message(), MAX_REASON_CHARS);
+        String message = PrintableText.line(Wording.firstLine(result.message()), MAX_REASON_CHARS);
         if (result.status() == Status.UNGRADABLE) {
             found.add("cannot be graded (%s)".formatted(message), student);
         } else if (!message.isEmpty() && (result.status() == Status.GRADED || result.status() == Status.KNOWN)) {

@@ -163,7 +163,7 @@ final class StoreOption {
     private void importIfChanged(ClassStore store, Path file, String labId) throws IOException, UnusableDataException {
         ClassImport lists = new ClassImport(store);
         if (!lists.isCurrent(file, labId)) {
-            say("imported %d students from %s".formatted(lists.read(file, labId).size(), file));
+            say("imported %s from %s".formatted(Wording.count(lists.read(file, labId).size(), "student"), file));
         }
     }
 
