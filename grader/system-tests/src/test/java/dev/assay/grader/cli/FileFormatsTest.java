@@ -1,0 +1,173 @@
+package dev.assay.grader.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.google.gson.JsonParser;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
+import dev.assay.exam.protocol.PlayOrder;
+import dev.assay.grader.course.Student;
+import dev.assay.grader.course.gradebook.CourseFile;
+import dev.assay.grader.course.gradebook.Mark;
+import dev.assay.grader.course.gradebook.MarkTable;
+import dev.assay.grader.course.gradebook.Policy;
+import dev.assay.grader.explore.Branch;
+import dev.assay.grader.explore.PlayFile;
+import dev.assay.grader.explore.PlayOutcome;
+import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.Overrides;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks the JSON Schemas that the page on file formats links to against real files and against Assay's readers. */
+final class FileFormatsTest {
+    private static final Path ROOT = Checkout.root();
+    private static final Path PAGE = ROOT.resolve("docs/reference/formats.md");
+    private static final Pattern EXAMPLE =
+            Pattern.compile("```json\\s+(\\{[^`]*\"schema\": \"assay/(\\w+)/v1\"[^`]*)```");
+
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"score", "run", "trace", "play", "course", "policy", "overrides", "lab"})
+    void thePageDescribesEveryField(String format) throws IOException {
+        String page = Files.readString(PAGE);
+        Set<String> fields = JsonParser.parseString(schema(format + "-v1"))
+                .getAsJsonObject()
+                .getAsJsonObject("properties")
+                .keySet();
+
+        assertEquals(
+                List.of(),
+                fields.stream()
+                        .filter(field -> !page.contains("`" + field + "`") && !page.contains("`" + field + "."))
+                        .toList());
+    }
+
+    @Test
+    void labManifestsMatchTheirSchema() throws IOException {
+        for (String lab : PapersTest.labs()) {
+            assertEquals(List.of(), problems("lab-v1", Files.readString(manifestFile(lab))), lab);
+        }
+        LabManifest raft = LabManifest.read(manifestFile("raft-election"));
+        LabManifest opened = raft.opening(
+                raft.tests().stream().filter(LabManifest.Test::isHidden).toList());
+        assertEquals(List.of(), problems("lab-v1", raft.forStudents().json()));
+        assertEquals(List.of(), problems("lab-v1", opened.json()));
+        assertFalse(problems("lab-v1", raft.json().replace("\"needs\"", "\"need\""))
+                .isEmpty());
+    }
+
+    @Test
+    void theManualsExamplesAreValid() throws Exception {
+        Set<String> formats = new HashSet<>();
+        for (Path page : ProjectFiles.in(ROOT.resolve("docs"))) {
+            String text = page.toString().endsWith(".md") ? Files.readString(page) : "";
+            for (MatchResult example : EXAMPLE.matcher(text).results().toList()) {
+                assertEquals(List.of(), problems(example.group(2) + "-v1", example.group(1)), page.toString());
+                read(example.group(2), example.group(1));
+                formats.add(example.group(2));
+            }
+        }
+        assertEquals(Set.of("course", "overrides", "policy"), formats);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            policy    | "attempts": "first"
+            policy    | "late": { "percentPerDay": 101 }
+            policy    | "students": { "a": { "extraDay": {} } }
+            course    | "labs": { "chat": { "testPoints": 1001 } }
+            overrides | "lab": "raft-election", "parts": { "A": 101 }
+            overrides | "lab": "raft-election", "off": "D2"
+            """)
+    void schemaAndReaderBothRejectAnInvalidFile(String format, String fields) throws IOException {
+        String json = "{ \"schema\": \"assay/%s/v1\", %s }".formatted(format, fields);
+
+        assertFalse(problems(format + "-v1", json).isEmpty());
+        Class<? extends Exception> refusal = format.equals("overrides") ? InvalidLab.class : Policy.Unfit.class;
+        assertThrows(refusal, () -> read(format, json));
+    }
+
+    @Test
+    void savedSessionsMatchTheirSchema() throws IOException {
+        PlayOrder.Start failure = new PlayOrder.Start("P6", 0, Long.MIN_VALUE, List.of(7L, -1L));
+        for (PlayOrder.Start start : List.of(PlayOrder.Start.PLAYGROUND, failure)) {
+            Branch branch = new Branch("two votes", start, List.of(new Branch.Turn("deliver S0 * #2", "A note.")));
+            PlayFile file = new PlayFile("raft-election", "1", branch, new PlayOutcome(List.of("a", "b"), "", ""));
+
+            assertEquals(List.of(), problems("play-v1", new String(file.bytes(), UTF_8)));
+        }
+    }
+
+    @Test
+    void exportedGradesMatchTheirSchema() throws IOException {
+        Student student = Student.of("student-1");
+        Optional<Instant> time = Optional.of(Instant.EPOCH);
+        List<Mark> grades = List.of(
+                new Mark(student, "chat", Optional.of(8_550), 9_500, time, 2, 1, false, Optional.empty(), false),
+                new Mark(student, "chat", Optional.empty(), 0, Optional.empty(), 0, 0, true, Optional.empty(), false));
+        MarkTable.Terms terms = new MarkTable.Terms(Instant.EPOCH, BigDecimal.TEN, Set.of());
+
+        assertEquals(List.of(), problems("grades", MarkTable.JSON.of(grades, terms)));
+    }
+
+    private void read(String format, String json) throws IOException, Policy.Unfit {
+        Path file = Files.writeString(folder.resolve(format + ".json"), json);
+        switch (format) {
+            case "course" -> CourseFile.read(file);
+            case "policy" -> Policy.read(file);
+            case "overrides" -> {
+                String lab = JsonParser.parseString(json)
+                        .getAsJsonObject()
+                        .get("lab")
+                        .getAsString();
+                Overrides.read(file, LabManifest.read(manifestFile(lab)));
+            }
+            default -> throw new AssertionError("this test has no reader for the format " + format);
+        }
+    }
+
+    private static Path manifestFile(String lab) {
+        return ROOT.resolve("labs").resolve(lab).resolve("lab.json");
+    }
+
+    private static String schema(String name) throws IOException {
+        List<String> links = Pattern.compile("\\(([^()]*/" + name + "\\.schema\\.json)\\)")
+                .matcher(Files.readString(PAGE))
+                .results()
+                .map(link -> link.group(1))
+                .toList();
+        assertEquals(1, links.size(), "formats.md must have one link to the schema " + name);
+        return Files.readString(PAGE.resolveSibling(links.getFirst()));
+    }
+
+    private static List<String> problems(String schema, String json) throws IOException {
+        return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+                .getSchema(schema(schema))
+                .validate(json, InputFormat.JSON)
+                .stream()
+                .map(Object::toString)
+                .toList();
+    }
+}
