@@ -27,10 +27,6 @@
   <dependencies>
     <dependency>
       <groupId>dev.assay</groupId>
-      <artifactId>assay-grader-course</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.assay</groupId>
       <artifactId>assay-grader-publish</artifactId>
     </dependency>
     <dependency>

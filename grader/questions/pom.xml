@@ -16,10 +16,6 @@
   <name>Assay grader questions</name>
 
   <dependencies>
-    <dependency>
-      <groupId>dev.assay</groupId>
-      <artifactId>assay-grader-authoring</artifactId>
-    </dependency>
     <!-- What a class has handed in. -->
     <dependency>
       <groupId>dev.assay</groupId>

@@ -1,0 +1,50 @@
+package dev.assay.grader.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** Keeps the module diagram of ARCHITECTURE.md true. */
+class ModulesTest {
+
+    private static final Pattern MODULE = Pattern.compile("<module>((?:labs|grader)/[a-z-]+)</module>");
+    private static final Pattern DEPENDENCY =
+            Pattern.compile("(?s)<dependency>\\s*<groupId>dev.assay</groupId>\\s*<artifactId>assay-(?:grader-)?"
+                    + "([a-z-]+)</artifactId>(.*?)</dependency>");
+    private static final Pattern ARROW = Pattern.compile("(?m)^  ([a-z-]+ --> [a-z-]+)$");
+
+    @Test
+    @DisplayName("the page lists every module, and its arrows are the dependencies in the poms")
+    void diagram() throws IOException {
+        Path root = Checkout.root();
+        String page = Files.readString(root.resolve("ARCHITECTURE.md"));
+        List<String> modules = MODULE.matcher(Files.readString(root.resolve("pom.xml")))
+                .results()
+                .map(match -> match.group(1))
+                .filter(module -> !Files.exists(root.resolve(module).resolve("lab.json")))
+                .toList();
+        Set<String> arrows = new TreeSet<>();
+        for (String module : modules) {
+            assertTrue(page.contains("| `" + module + "` |"), "ARCHITECTURE.md has no row for " + module);
+            DEPENDENCY
+                    .matcher(Files.readString(root.resolve(module).resolve("pom.xml")))
+                    .results()
+                    .filter(dependency -> !dependency.group(2).contains("<scope>"))
+                    .forEach(dependency -> arrows.add(Path.of(module).getFileName() + " --> " + dependency.group(1)));
+        }
+
+        assertEquals(
+                arrows,
+                ARROW.matcher(page).results().map(arrow -> arrow.group(1)).collect(Collectors.toCollection(TreeSet::new)));
+    }
+}
