@@ -25,7 +25,8 @@ final class BatchReconciler implements Reconciler {
             throw new IllegalArgumentException("a reconciliation from " + fromMs + " to " + toMs);
         }
         // BEGIN SOLUTION
-        // STUB: // TODO What is the truth? Then compare, with what was served and with what was not.
+        // STUB: // TODO Compute the true counts. Then compare them with the served counts, including keys that only one
+        // STUB: // side has.
         // STUB: throw new UnsupportedOperationException("BatchReconciler.reconcile");
         Map<RowKey, Long> truth = truth(config, rawLog);
         Set<RowKey> keys = new HashSet<>(truth.keySet());

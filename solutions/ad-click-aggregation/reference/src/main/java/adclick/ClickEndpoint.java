@@ -11,7 +11,7 @@ import dev.assay.labs.adclick.Token;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 
-/** Sends the browser on, and the click into the log. */
+/** Redirects the browser and appends the click to the log. */
 final class ClickEndpoint implements ClickProcessor {
     private static final long OLDEST_MS = 24 * 3_600_000L;
     private static final long MOST_AHEAD_MS = 5 * 60_000L;
@@ -31,8 +31,7 @@ final class ClickEndpoint implements ClickProcessor {
             throw new IllegalArgumentException("there is no request");
         }
         // BEGIN SOLUTION
-        // STUB: // TODO Where does the browser go? Is the token what it seems? What may fail between here and the
-        // STUB: // answer?
+        // STUB: // TODO Where does the browser go? Is the token valid? What can fail before you respond?
         // STUB: throw new UnsupportedOperationException("ClickEndpoint.handle");
         Optional<String> location = request.adId() == null ? Optional.empty() : ports.ads().redirectUrl(request.adId());
         if (location.isEmpty()) {

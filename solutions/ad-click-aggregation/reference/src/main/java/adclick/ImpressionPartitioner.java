@@ -32,7 +32,7 @@ final class ImpressionPartitioner implements ClickPartitioner {
             throw new IllegalArgumentException("there is no click");
         }
         // BEGIN SOLUTION
-        // STUB: // TODO Which split held when the impression was served? Then spread its ad, by impression.
+        // STUB: // TODO Which split applied when the impression was served? Then spread the ad by impression.
         // STUB: throw new UnsupportedOperationException("ImpressionPartitioner.partitionOf");
         TreeMap<Long, Integer> plan = ways.get(click.adId());
         Map.Entry<Long, Integer> split = plan == null ? null : plan.floorEntry(click.servedAtMs());

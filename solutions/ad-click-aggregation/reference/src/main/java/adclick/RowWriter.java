@@ -36,7 +36,7 @@ final class RowWriter implements DbWriter {
             throw new IllegalArgumentException("there is no partition " + partition);
         }
         // BEGIN SOLUTION
-        // STUB: // TODO From where? Then copy for ever; the key of a row is RowKey.rowId(partition).
+        // STUB: // TODO Where do you resume? Then copy in an endless loop; the key of a row is RowKey.rowId(partition).
         String writer = "writer/" + partition;
         while (true) {
             var position = retry.idempotent(() -> ports.database().get(Tables.WRITERS, writer));

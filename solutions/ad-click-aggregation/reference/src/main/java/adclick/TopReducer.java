@@ -22,7 +22,7 @@ final class TopReducer implements Reducer {
     private final int n;
     private final long[] watermarks;
     // BEGIN SOLUTION
-    // STUB: // TODO What is known of windows that are not complete?
+    // STUB: // TODO What must you remember about incomplete windows?
     /** By window, filter and ad. */
     private final TreeMap<Long, TreeMap<Integer, Map<String, Long>>> windows = new TreeMap<>();
     // END SOLUTION
@@ -43,7 +43,7 @@ final class TopReducer implements Reducer {
             throw new IllegalArgumentException("with " + watermarks.length + " partitions comes " + result);
         }
         // BEGIN SOLUTION
-        // STUB: // TODO Add up what is final; tell what is complete.
+        // STUB: // TODO Add up the FINAL rows, and return the windows that are complete.
         // STUB: throw new UnsupportedOperationException("TopReducer.accept");
         switch (result) {
             case Row row -> add(row);

@@ -25,7 +25,7 @@ final class WindowAggregator implements ClickAggregator {
     private final AdConfig config;
     private final int partition;
     // BEGIN SOLUTION
-    // STUB: // TODO What has to be remembered? All of it belongs into a snapshot.
+    // STUB: // TODO Which state do you need? All of it must go into a snapshot.
     private long lastOffset = -1;
     /** The largest time of records that were not rejected. */
     private long newest = Long.MIN_VALUE;

@@ -38,7 +38,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** One server of the messenger. It keeps nothing in memory: what one of them knows all of them know. */
+/** One server of the messenger. It keeps no state in memory, so all servers see the same state. */
 final class ChatServer implements ChatService {
     private static final int MOST_DEVICES = 100;
     // BEGIN SOLUTION
@@ -94,7 +94,7 @@ final class ChatServer implements ChatService {
     @Override
     public Reply add(String actor, String conversation, String user) {
         // BEGIN SOLUTION
-        // STUB: // TODO The member and the message that says so come in one transaction.
+        // STUB: // TODO Store the membership and its JOINED message in one transaction.
         // STUB: throw new UnsupportedOperationException("ChatServer.add");
         if (!areNames(actor, conversation, user)) {
             return new Reply.Rejected(Code.INVALID);
@@ -206,7 +206,7 @@ final class ChatServer implements ChatService {
     @Override
     public Reply send(String user, String device, String conversation, String clientMessageId, String body) {
         // BEGIN SOLUTION
-        // STUB: // TODO Who counts to seq, while others do the same? What if this very message has come before?
+        // STUB: // TODO How do you assign seq while other requests do the same? What if this message is a retry?
         // STUB: throw new UnsupportedOperationException("ChatServer.send");
         boolean isText = body != null && !body.isEmpty() && body.length() <= ports.config().maxBody();
         if (!areNames(user, device, conversation, clientMessageId) || !isText) {
@@ -303,7 +303,8 @@ final class ChatServer implements ChatService {
             throw new IllegalArgumentException("there is no partition " + partition);
         }
         // BEGIN SOLUTION
-        // STUB: // TODO For ever: read what was appended, push it to all who may see it, and remember how far you are.
+        // STUB: // TODO In an endless loop: read new entries, push them to all who may see them, and save your
+        // STUB: // position.
         // STUB: throw new UnsupportedOperationException("ChatServer.fanout");
         long next = -1;
         while (true) {
@@ -457,7 +458,7 @@ final class ChatServer implements ChatService {
             return new Reply.Rejected(Code.INVALID);
         }
         // BEGIN SOLUTION
-        // STUB: // TODO The device was seen now; and where does its user stand in each conversation?
+        // STUB: // TODO Record that the device was seen now, and return its user's position in each conversation.
         // STUB: throw new UnsupportedOperationException("ChatServer.beat");
         seen(user, device, connection, true);
         List<Reply.Head> heads = new ArrayList<>();
@@ -495,7 +496,7 @@ final class ChatServer implements ChatService {
         seen(user, device, connection, false);
     }
 
-    /** A connection was heard of: of an older one nobody wants to know, and what was closed stays closed. */
+    /** Records activity of a connection. Older connections are ignored, and a closed one stays closed. */
     private void seen(String user, String device, String connection, boolean isOpen) {
         String id = Tables.pair(user, device);
         try (Tx tx = ports.store().begin()) {

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The messenger on one device. Frames are hints; what counts is the cursor of each conversation, and what was pulled up
- * to it.
+ * The messenger on one device. Frames are only notifications. The cursor of each conversation records how far its
+ * messages have been fetched.
  */
 final class Handset implements ChatDevice {
     // BEGIN SOLUTION
@@ -129,7 +129,7 @@ final class Handset implements ChatDevice {
             return;
         }
         // BEGIN SOLUTION
-        // STUB: // TODO It may have happened, or not.
+        // STUB: // TODO The request may or may not have taken effect.
         if (failed instanceof Request.Beat) {
             beat();
         } else {

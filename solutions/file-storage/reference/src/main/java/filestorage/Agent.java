@@ -7,7 +7,7 @@ import dev.assay.kit.port.Wake;
 import dev.assay.labs.filestorage.SyncAgent;
 import dev.assay.labs.filestorage.SyncEngine;
 
-/** Synchronises when it is told to, and now and then for what it was not told. */
+/** Synchronises when it is notified, and polls in case a notification was lost. */
 final class Agent implements SyncAgent {
     private static final long SAFETY_MS = 600_000;
     private static final long POLL_MS = 60_000;
@@ -26,7 +26,7 @@ final class Agent implements SyncAgent {
     @Override
     public void run() {
         // BEGIN SOLUTION
-        // STUB: // TODO How long do you wait? What do you do when the wait ends, and why it ended?
+        // STUB: // TODO How long do you wait? What do you do for each reason why the wait can end?
         // STUB: throw new UnsupportedOperationException("Agent.run");
         boolean isConnected = true;
         boolean isDone = sync();

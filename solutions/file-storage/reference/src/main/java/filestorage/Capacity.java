@@ -58,7 +58,7 @@ final class Capacity implements Estimates {
     @Override
     public double log10CollisionProbability(double totalBytes, double averageChunk, int hashBits) {
         // BEGIN SOLUTION
-        // STUB: // TODO The birthday problem; its probability fits into no double, its logarithm does.
+        // STUB: // TODO The birthday problem. The probability can be too small for a double, but its logarithm is not.
         // STUB: throw new UnsupportedOperationException("Capacity.log10CollisionProbability");
         return 2 * Math.log10(totalBytes / averageChunk) - (hashBits + 1) * Math.log10(2);
         // END SOLUTION

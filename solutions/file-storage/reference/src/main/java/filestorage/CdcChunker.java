@@ -5,15 +5,13 @@ import dev.assay.labs.filestorage.Chunker;
 import dev.assay.labs.filestorage.Gear;
 import java.util.Arrays;
 
-/**
- * Cuts where a rolling hash of the last bytes says so: the same bytes are cut in the same places, wherever they stand.
- */
+/** Cuts based on a rolling hash of the last bytes, so the same bytes are cut the same way at any offset. */
 final class CdcChunker implements Chunker {
     private final CdcParams params;
 
     CdcChunker(CdcParams params) {
         // BEGIN SOLUTION
-        // STUB: // TODO What if there are none?
+        // STUB: // TODO What if the parameters are null?
         // STUB: this.params = params;
         if (params == null) {
             throw new IllegalArgumentException("no parameters");
@@ -25,7 +23,7 @@ final class CdcChunker implements Chunker {
     @Override
     public int[] cuts(byte[] data) {
         // BEGIN SOLUTION
-        // STUB: // TODO Where does a chunk end, if nothing but the bytes around may decide?
+        // STUB: // TODO Where does a chunk end, if only the nearby bytes may decide?
         // STUB: throw new UnsupportedOperationException("CdcChunker.cuts");
         int[] cuts = new int[data.length / params.min() + 1];
         int count = 0;

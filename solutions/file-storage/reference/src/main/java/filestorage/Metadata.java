@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Metadata of files. What a commit reads it checks again, all at once, in the transaction that writes. */
+/** Metadata of files. A commit checks everything that it has read again, in the transaction that writes. */
 final class Metadata implements FileService {
     private static final int TRIES = 8;
     private static final int LARGEST_PAGE = 500;
@@ -48,7 +48,7 @@ final class Metadata implements FileService {
     @Override
     public boolean openUpload(Caller who, String ns, String uploadId) {
         // BEGIN SOLUTION
-        // STUB: // TODO Who may? What if it was opened before?
+        // STUB: // TODO Who may open an upload? What if it was opened before?
         // STUB: throw new UnsupportedOperationException("Metadata.openUpload");
         require(who, ns, uploadId);
         return patiently(() -> {
@@ -68,7 +68,7 @@ final class Metadata implements FileService {
     @Override
     public Set<String> missing(Caller who, String uploadId, List<String> hashes) {
         // BEGIN SOLUTION
-        // STUB: // TODO A chunk that is there: will it still be there when the upload is committed?
+        // STUB: // TODO If a chunk is stored now, will it still be there when the upload is committed?
         // STUB: throw new UnsupportedOperationException("Metadata.missing");
         require(who, uploadId, hashes);
         return patiently(() -> untouched(hashes));

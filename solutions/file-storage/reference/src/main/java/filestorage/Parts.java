@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Plans uploads in parts: the longest copy that there is, again and again, and what lies between is sent. */
+/** Plans multipart uploads: it repeatedly takes the longest possible copy, and uploads what is in between. */
 final class Parts implements PartPlanner {
     @Override
     public List<PartOp> plan(List<FileChunk> oldFile, List<FileChunk> newFile, PartLimits limits) {

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Compares base, here and there, path by path. */
+/** Compares the base, the local file and the remote version of each path. */
 final class ThreeWaySync implements SyncEngine {
     private static final int PAGE = 100;
     private static final int MOST_FETCHES = 5;
@@ -32,7 +32,7 @@ final class ThreeWaySync implements SyncEngine {
     @Override
     public void syncOnce() {
         // BEGIN SOLUTION
-        // STUB: // TODO What was under way when this device died? What is new there? What has changed here?
+        // STUB: // TODO Was a commit in flight when this device crashed? What has changed remotely, and what locally?
         // STUB: throw new UnsupportedOperationException("ThreeWaySync.syncOnce");
         state = ports.disk().load(SyncState.class).orElse(SyncState.NEW);
         finish();

@@ -7,7 +7,7 @@ final class Answers implements Estimates {
     @Override
     public double bookingsPerDay() {
         // BEGIN SOLUTION
-        // STUB: // TODO As many guests come a day as go.
+        // STUB: // TODO Arrivals per day equal departures per day.
         // STUB: throw new UnsupportedOperationException("Answers.bookingsPerDay");
         return 1_000_000 * 0.7 / 3;
         // END SOLUTION
@@ -25,7 +25,7 @@ final class Answers implements Estimates {
     @Override
     public double inventoryRows() {
         // BEGIN SOLUTION
-        // STUB: // TODO One row a hotel, room type and night.
+        // STUB: // TODO There is one row per hotel, room type and night.
         // STUB: throw new UnsupportedOperationException("Answers.inventoryRows");
         return 5_000.0 * 20 * 730;
         // END SOLUTION
@@ -34,7 +34,7 @@ final class Answers implements Estimates {
     @Override
     public double nightRowsChangedPerDay() {
         // BEGIN SOLUTION
-        // STUB: // TODO How many nights has a booking?
+        // STUB: // TODO How many nights does a booking have?
         // STUB: throw new UnsupportedOperationException("Answers.nightRowsChangedPerDay");
         return bookingsPerDay() * 3;
         // END SOLUTION
@@ -74,7 +74,7 @@ final class Answers implements Estimates {
     @Override
     public double probabilityOfAWalk() {
         // BEGIN SOLUTION
-        // STUB: // TODO Somebody finds no room if fewer than ten stay away.
+        // STUB: // TODO A guest finds no room if fewer than ten fail to show up.
         // STUB: throw new UnsupportedOperationException("Answers.probabilityOfAWalk");
         double fewer = 0;
         double exactly = Math.pow(0.88, 110);
@@ -89,7 +89,7 @@ final class Answers implements Estimates {
     @Override
     public double roomsBlockedByAbandonedHolds() {
         // BEGIN SOLUTION
-        // STUB: // TODO Little: how many arrive in an hour, times how long each stays.
+        // STUB: // TODO Little's law: the arrivals per hour times how long each one stays.
         // STUB: throw new UnsupportedOperationException("Answers.roomsBlockedByAbandonedHolds");
         return bookingsPerDay() / 0.4 * 0.6 / 24 * 0.25;
         // END SOLUTION

@@ -24,8 +24,8 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * One instance of the booking service. It keeps nothing in memory. A reservation's row is the lock of all that belongs
- * to it: who wants to change its status, its payment or its rooms locks that row first and its nights last.
+ * One instance of the booking service. It keeps nothing in memory. A reservation's row is the lock for everything that
+ * belongs to the reservation. To change its status, payment or rooms, lock that row first and its nights last.
  */
 final class Bookings implements BookingService {
     private static final int MOST_TOTAL = 1_000_000_000;
@@ -56,7 +56,7 @@ final class Bookings implements BookingService {
             return new HoldReply.Rejected(HoldReply.Code.INVALID);
         }
         // BEGIN SOLUTION
-        // STUB: // TODO All nights or none, never one too many, and nobody is turned away while rooms are free.
+        // STUB: // TODO Hold all nights or none. Never exceed the capacity, and never refuse while rooms are free.
         // STUB: throw new UnsupportedOperationException("Bookings.hold");
         return transactions.run(tx -> hold(tx, request));
         // END SOLUTION
@@ -87,7 +87,7 @@ final class Bookings implements BookingService {
             return new CancelReply.NotFound();
         }
         // BEGIN SOLUTION
-        // STUB: // TODO Free the rooms, and see to the money. What if the capture is under way?
+        // STUB: // TODO Release the rooms, and void or refund the payment. What if the capture is in flight?
         // STUB: throw new UnsupportedOperationException("Bookings.cancel");
         CancelReply reply = transactions.run(tx -> Optional.of(cancel(tx, reservationId)));
         if (reply instanceof CancelReply.Canceled canceled && canceled.refundCents() > 0) {
@@ -103,7 +103,7 @@ final class Bookings implements BookingService {
             return Optional.empty();
         }
         // BEGIN SOLUTION
-        // STUB: // TODO Only what stands in the store counts.
+        // STUB: // TODO Only what is in the store counts.
         // STUB: throw new UnsupportedOperationException("Bookings.status");
         return Optional.ofNullable(ports.store().get(Schema.RESERVATIONS, reservationId))
                 .map(row -> row.value().status());
@@ -117,7 +117,7 @@ final class Bookings implements BookingService {
                     + " cannot have " + newTotal + " rooms");
         }
         // BEGIN SOLUTION
-        // STUB: // TODO Guests book this night at the same moment.
+        // STUB: // TODO Guests may be booking this night at the same time.
         // STUB: throw new UnsupportedOperationException("Bookings.adjust");
         String id = Schema.nightId(hotelId, roomTypeId, night);
         return transactions.run(tx -> {
@@ -138,7 +138,7 @@ final class Bookings implements BookingService {
             throw new IllegalArgumentException("today is null");
         }
         // BEGIN SOLUTION
-        // STUB: // TODO What is there stays as it is. Another instance may be doing the same.
+        // STUB: // TODO Do not change existing nights. Another instance may be running the same job.
         // STUB: throw new UnsupportedOperationException("Bookings.roll");
         int made = 0;
         String from = "";
@@ -158,7 +158,7 @@ final class Bookings implements BookingService {
     @Override
     public void tick() {
         // BEGIN SOLUTION
-        // STUB: // TODO Which holds have ended, which payments has nobody finished? Look only at what is due.
+        // STUB: // TODO Which holds have expired, and which payments are unfinished? Read only what is due.
         // STUB: throw new UnsupportedOperationException("Bookings.tick");
         long began = ports.time().now();
         String from = "";

@@ -17,7 +17,7 @@ final class NightCounter implements Stays {
     @Override
     public int capacity(int total, int overbookBp) {
         // BEGIN SOLUTION
-        // STUB: // TODO 115 % of 100 rooms are 115. What does 100 * 1.15 say?
+        // STUB: // TODO 115 % of 100 rooms is 115. What does 100 * 1.15 give?
         // STUB: throw new UnsupportedOperationException("NightCounter.capacity");
         if (total < 0 || total > MOST_ROOMS) {
             throw new IllegalArgumentException("a hotel cannot have " + total + " rooms");
@@ -30,7 +30,7 @@ final class NightCounter implements Stays {
     @Override
     public List<LocalDate> nights(LocalDate checkIn, LocalDate checkOut) {
         // BEGIN SOLUTION
-        // STUB: // TODO Is the night of the check-out date slept in the hotel?
+        // STUB: // TODO Is the night of the check-out date part of the stay?
         // STUB: throw new UnsupportedOperationException("NightCounter.nights");
         if (checkIn == null || checkOut == null || !checkIn.isBefore(checkOut)) {
             throw new IllegalArgumentException("no stay is from " + checkIn + " to " + checkOut);
@@ -78,7 +78,7 @@ final class NightCounter implements Stays {
     @Override
     public int overCapacityWalks(List<NightRow> nights) {
         // BEGIN SOLUTION
-        // STUB: // TODO Who finds no room if everybody comes?
+        // STUB: // TODO How many guests find no room if all of them show up?
         // STUB: throw new UnsupportedOperationException("NightCounter.overCapacityWalks");
         requireNights(nights);
         int most = 0;

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The inventory as the stream of changes tells it: what is known of a night is what its largest version said. */
+/** The inventory according to the stream of changes. For each night, the highest version counts. */
 final class NightView implements SearchView {
     private final int overbookBp;
     private final Stays stays;
@@ -68,7 +68,7 @@ final class NightView implements SearchView {
     @Override
     public List<Long> hotelsWith(LocalDate checkIn, LocalDate checkOut, int rooms) {
         // BEGIN SOLUTION
-        // STUB: // TODO One room type has to have them on every night.
+        // STUB: // TODO A single room type must have enough rooms on every night.
         // STUB: throw new UnsupportedOperationException("NightView.hotelsWith");
         if (rooms < 1) {
             throw new IllegalArgumentException("a search for " + rooms + " rooms");

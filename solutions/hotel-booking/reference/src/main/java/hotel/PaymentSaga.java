@@ -14,9 +14,9 @@ import dev.assay.labs.hotel.Status;
 import java.util.Optional;
 
 /**
- * Drives payments, one step after the other: ask the provider, then write down what it said. A step that was
- * interrupted is asked for again, with the same key. Until the card is authorized things can go back; from then on they
- * go forward, unless the bank says no.
+ * Runs payments step by step: call the provider, then record its response. An interrupted step is retried with the same
+ * key. Until the card is authorized, a payment can be rolled back. After that it only moves forward, unless the bank
+ * refuses.
  */
 final class PaymentSaga {
     // BEGIN SOLUTION
@@ -36,10 +36,10 @@ final class PaymentSaga {
         this.rooms = rooms;
     }
 
-    /** Writes down that a payment begins, before anybody is asked. */
+    /** Records that a payment has started, before the provider is called. */
     void begin(Tx tx, String id, ReservationRow reservation, String cardToken) {
         // BEGIN SOLUTION
-        // STUB: // TODO What has to stand in the store, should this process die right after?
+        // STUB: // TODO What must be in the store if this process crashes right afterwards?
         // STUB: throw new UnsupportedOperationException("PaymentSaga.begin");
         long now = ports.time().now();
         long dueAt = now + LEASE_MILLIS;
@@ -49,10 +49,10 @@ final class PaymentSaga {
         // END SOLUTION
     }
 
-    /** Writes down that the money is to be given back, or not to be taken. */
+    /** Records that the money must be refunded, or must not be captured. */
     void giveBack(Tx tx, String id, Payment payment) {
         // BEGIN SOLUTION
-        // STUB: // TODO The capture may be under way at this moment.
+        // STUB: // TODO The capture may be in flight at this moment.
         // STUB: throw new UnsupportedOperationException("PaymentSaga.giveBack");
         long dueAt = ports.time().now() + LEASE_MILLIS;
         tx.delete(Due.TABLE, Due.id(payment.dueAt(), id));
@@ -61,7 +61,7 @@ final class PaymentSaga {
         // END SOLUTION
     }
 
-    /** Takes over a payment that is due, unless somebody else has; false if there is nothing to drive. */
+    /** Takes over a payment that is due, unless another instance has; false if there is nothing to do. */
     boolean takeOver(String dueId, String id) {
         // BEGIN SOLUTION
         // STUB: // TODO Two instances find the same payment due.
@@ -81,7 +81,7 @@ final class PaymentSaga {
         // END SOLUTION
     }
 
-    /** Goes on until it ends or nobody answers; whatever is left then comes due later. */
+    /** Continues until the payment ends or the provider does not respond. The rest becomes due later. */
     void drive(String id) {
         // BEGIN SOLUTION
         // STUB: // TODO Which calls may be repeated? With which key?

@@ -10,10 +10,7 @@ import dev.assay.labs.hotel.Stays;
 import java.time.LocalDate;
 import java.util.List;
 
-/**
- * Takes and gives back rooms: all nights of a stay in the order of dates, so that no two stays wait for each other in a
- * circle.
- */
+/** Reserves and releases rooms. It visits the nights of a stay in date order, so that two stays cannot deadlock. */
 final class Rooms {
     private final Stays stays;
 
@@ -31,7 +28,7 @@ final class Rooms {
         // END SOLUTION
     }
 
-    /** Reserves rooms in each of these nights; false if somebody has changed one meanwhile. */
+    /** Reserves rooms in each of these nights; false if another transaction has changed one. */
     boolean take(Tx tx, List<Row<NightRow>> nights, int rooms) {
         // BEGIN SOLUTION
         // STUB: // TODO How do you notice that a night has changed since it was read?
@@ -48,7 +45,7 @@ final class Rooms {
     /** Gives the rooms of a reservation back. */
     void release(Tx tx, HoldRequest request) {
         // BEGIN SOLUTION
-        // STUB: // TODO Others take rooms of the same nights at the same moment.
+        // STUB: // TODO Other requests may be reserving the same nights at the same time.
         // STUB: throw new UnsupportedOperationException("Rooms.release");
         for (LocalDate date : stays.nights(request.checkIn(), request.checkOut())) {
             Row<NightRow> night = tx.lock(Schema.INVENTORY, id(request, date));

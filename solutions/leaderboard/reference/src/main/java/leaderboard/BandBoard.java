@@ -48,7 +48,7 @@ final class BandBoard implements ShardedBoard {
         Ranges.totalBefore(oldTotal);
         Ranges.total(newTotal);
         // BEGIN SOLUTION
-        // STUB: // TODO What does a reader see between the two calls? What if you die there?
+        // STUB: // TODO What does a reader see between the two calls? What if the process crashes there?
         // STUB: throw new UnsupportedOperationException("BandBoard.move");
         int to = band(newTotal);
         shards.get(to).zadd(KEY, newTotal, userId);

@@ -233,7 +233,7 @@ final class SkipList implements RankedSet {
         Ranges.count(above);
         Ranges.count(below);
         // BEGIN SOLUTION
-        // STUB: // TODO At the ends the window is cut, not moved.
+        // STUB: // TODO At the ends, truncate the window instead of shifting it.
         // STUB: throw new UnsupportedOperationException("SkipList.around");
         Node known = byName.get(member);
         if (known == null) {

@@ -65,7 +65,7 @@ final class Standings {
     /** Counts an event that has not been counted. */
     void count(String eventId, UserScoreRow event) {
         // BEGIN SOLUTION
-        // STUB: // TODO Whose month? Reached when?
+        // STUB: // TODO Which month does the event belong to? When was the score reached?
         // STUB: throw new UnsupportedOperationException("Standings.count");
         if (counted.add(eventId)) {
             boards.computeIfAbsent(Months.of(event.createdAt()), month -> new Board(

@@ -22,8 +22,8 @@ import payment.Tables.Order;
 import payment.Tables.Outgoing;
 
 /**
- * One order's way: claimed, charged, recorded. Each step can be the last of this process; the next one goes on from
- * what is stored.
+ * Claims an order, charges it and records the result. The process can crash after any step, and the next one resumes
+ * from what is stored.
  */
 final class Charges {
     // BEGIN SOLUTION
@@ -44,8 +44,8 @@ final class Charges {
     /** Charges what is due. */
     void driveDue() {
         // BEGIN SOLUTION
-        // STUB: // TODO Charges what is due, in the order in which it is. Written last: tick calls it from the
-        // STUB: // beginning.
+        // STUB: // TODO Charge the orders that are due, earliest first. You can write this last, but tick already calls
+        // STUB: // it.
         List<Row<Due>> due = ports.payments().scan(Tables.DUE, "0", Keys.number(ports.time().now() + 1), AT_ONCE);
         Steps.each(due, row -> drive(row.value().name(), false));
         // END SOLUTION
@@ -66,14 +66,14 @@ final class Charges {
     // END SOLUTION
 
     /**
-     * Charges an order, if nobody else is at it.
+     * Charges an order, unless another request is working on it.
      *
      * @param isMine whether this request has stored it
      */
     void drive(String orderId, boolean isMine) {
         // BEGIN SOLUTION
-        // STUB: // TODO Claim it, so that others keep away for a while and know when to come; ask the provider; record
-        // STUB: // what it says.
+        // STUB: // TODO Claim the order, so that other instances keep away and know when to take over. Then call the
+        // STUB: // provider, and record its response.
         // STUB: throw new UnsupportedOperationException("Charges.drive");
         Order claimed = claim(orderId, isMine);
         if (claimed == null) {
@@ -180,10 +180,10 @@ final class Charges {
     }
     // END SOLUTION
 
-    /** Records where a payment stands, as the provider's answer or event says; an unknown order is left alone. */
+    /** Records a payment's status from a response or event of the provider. An unknown order is ignored. */
     void finish(String orderId, PspPayment payment) {
         // BEGIN SOLUTION
-        // STUB: // TODO Others do the same at the same time. What is final stays; what is SUCCESS has to reach the
+        // STUB: // TODO Other requests do this concurrently. A final status never changes, and a SUCCESS must reach the
         // STUB: // ledger.
         // STUB: throw new UnsupportedOperationException("Charges.finish");
         try (Tx tx = ports.payments().begin()) {

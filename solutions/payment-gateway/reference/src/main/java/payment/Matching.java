@@ -15,12 +15,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Two books side by side. */
+/** Compares our books with the provider's. */
 final class Matching implements Reconciler {
     @Override
     public Reconciliation reconcile(List<OurCharge> ours, List<SettlementLine> theirs, long cutoff) {
         // BEGIN SOLUTION
-        // STUB: // TODO Which lines are good? Which payments are charged? Then reference by reference.
+        // STUB: // TODO Which lines are good? Which payments are charged? Then compare each reference.
         // STUB: throw new UnsupportedOperationException("Matching.reconcile");
         Map<String, OurCharge> orders = byName(ours);
         List<Item> items = new ArrayList<>();

@@ -30,7 +30,7 @@ import payment.Tables.Checkout;
 import payment.Tables.Due;
 import payment.Tables.Order;
 
-/** The gateway's front: requests and events come in here, and the clock ticks. */
+/** The gateway's entry point for requests, events and ticks. */
 final class Payments implements PaymentService {
     private final PaymentPorts ports;
     private final MoneyCodec money;
@@ -60,8 +60,8 @@ final class Payments implements PaymentService {
     @Override
     public PayReply pay(PaymentRequest request) {
         // BEGIN SOLUTION
-        // STUB: // TODO Store first, together; then charge; then answer what is stored. Who comes second with the same
-        // STUB: // name?
+        // STUB: // TODO Store the checkout and its orders together, then charge them, then return what is stored. What
+        // STUB: // if a second request uses the same name?
         // STUB: throw new UnsupportedOperationException("Payments.pay");
         List<Money> amounts = amounts(request);
         if (amounts.isEmpty()) {
@@ -162,7 +162,7 @@ final class Payments implements PaymentService {
     @Override
     public WebhookReply webhook(long timestampMillis, String signatureHex, String body) {
         // BEGIN SOLUTION
-        // STUB: // TODO Who says so, and when? Then: what may an event change, whatever came before it?
+        // STUB: // TODO Check the signature and the time. Then: what may an event change, whatever came before it?
         // STUB: throw new UnsupportedOperationException("Payments.webhook");
         if (signatureHex == null || body == null) {
             return WebhookReply.BAD_SIGNATURE;

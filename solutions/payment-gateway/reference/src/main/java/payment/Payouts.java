@@ -19,7 +19,7 @@ import java.util.List;
 import payment.Tables.Due;
 import payment.Tables.Payout;
 
-/** Money that leaves: reserved first, then transferred, then settled. All of it lives beside the ledger. */
+/** Payouts are reserved, then transferred, then settled. All their state is in the ledger's database. */
 final class Payouts {
     // BEGIN SOLUTION
     private static final long HOUR_MILLIS = 3_600_000;
@@ -38,7 +38,7 @@ final class Payouts {
     /** See {@link dev.assay.labs.payment.PaymentService#payout}. */
     PayoutStatus payout(String payoutId, String seller, String bankAccount, Money amount) {
         // BEGIN SOLUTION
-        // STUB: // TODO Take it out of the wallet first. Until the bank has said no, for certain, it stays out.
+        // STUB: // TODO Debit the wallet first. Return the money only if the bank has definitely rejected the transfer.
         // STUB: throw new UnsupportedOperationException("Payouts.payout");
         if (!PaymentRequest.isName(payoutId)
                 || !PaymentRequest.isName(seller)
@@ -72,10 +72,10 @@ final class Payouts {
         // END SOLUTION
     }
 
-    /** Asks again for what is due. */
+    /** Retries the transfers that are due. */
     void driveDue() {
         // BEGIN SOLUTION
-        // STUB: // TODO Asks again for payouts that are due.
+        // STUB: // TODO Retry the payouts that are due.
         List<Row<Due>> due = ports.ledger().scan(Tables.PAYOUTS_DUE, "0", Keys.number(ports.time().now() + 1), AT_ONCE);
         Steps.each(due, row -> drive(row.value().name()));
         // END SOLUTION
