@@ -165,7 +165,8 @@ final class ClusterControls<M> implements Controls {
     private void happen(Event<M> event) {
         ImpossibleMove.unlessRoomIn(recording);
         if (waiting.size() > MOST_UNDER_WAY) {
-            throw new ImpossibleMove("More than 2,000 messages and timers wait. Does every message cause several?");
+            throw new ImpossibleMove(
+                    "More than 2,000 messages and timers are pending. Does each message cause several more?");
         }
         countOverdueTimers(event.timeNanos);
         timeline.advanceTo(take(event).timeNanos);
@@ -197,7 +198,7 @@ final class ClusterControls<M> implements Controls {
     private void next() {
         Event<M> event = dueBy(timeline.nowNanos() + DAY_NANOS);
         if (event == null) {
-            throw new ImpossibleMove("Nothing is left to happen, apart from what is held.");
+            throw new ImpossibleMove("No events are pending, apart from those that are held.");
         }
         happen(event);
     }
@@ -218,7 +219,7 @@ final class ClusterControls<M> implements Controls {
 
     private void until(Move move) {
         if (!run(PATIENCE_MILLIS, () -> decidable().stream().anyMatch(one -> !isHeld(one) && move.names(name(one))))) {
-            throw new ImpossibleMove("No \"%s\" comes within a minute.".formatted(move.object()));
+            throw new ImpossibleMove("No \"%s\" occurs within a minute.".formatted(move.object()));
         }
     }
 
@@ -267,7 +268,7 @@ final class ClusterControls<M> implements Controls {
         int to = node(move, 1);
         List<String> rest = move.words().subList(2, move.words().size());
         if (from == to || !(rest.isEmpty() || rest.equals(List.of("both")))) {
-            throw new ImpossibleMove("A link is named by two different nodes, and \"both\" may follow.");
+            throw new ImpossibleMove("Name a link by two different nodes, optionally followed by \"both\".");
         }
         cluster.network().setCarries(from, to, move.verb().equals("mend"));
         if (!rest.isEmpty()) {
@@ -278,20 +279,21 @@ final class ClusterControls<M> implements Controls {
     private void crash(Move move) {
         int id = node(move, 0);
         if (!cluster.isAlive(id)) {
-            throw new ImpossibleMove("S" + id + " does not run.");
+            throw new ImpossibleMove("S" + id + " is not running.");
         }
         if (move.words().size() == 1) {
             cluster.crash(id);
         } else if (move.words().get(1).equals("after")) {
             cluster.crashInNextHandler(id, move.number(2, "", MOST_EFFECTS));
         } else {
-            throw new ImpossibleMove("A crash is \"crash S0\", or \"crash S0 after 2\" effects of its next handler.");
+            throw new ImpossibleMove(
+                    "Write \"crash S0\", or \"crash S0 after 2\" to crash it after two effects of its next handler.");
         }
     }
 
     private void boot(int id) {
         if (cluster.isAlive(id) || cluster.isPuppet(id)) {
-            throw new ImpossibleMove("S" + id + " runs already.");
+            throw new ImpossibleMove("S" + id + " is already running.");
         }
         nodes.boot(id); // also one that was left out to make a failure small
     }

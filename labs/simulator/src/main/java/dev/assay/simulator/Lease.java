@@ -11,7 +11,7 @@ public final class Lease {
         private static final long serialVersionUID = 1;
 
         Ended(String what) {
-            super(what + " has ended, and with it the use of everything that it was given");
+            super(what + " has ended, so the objects that were passed to it can no longer be used");
         }
     }
 

@@ -46,14 +46,14 @@ final class LivelockDetector {
     /** What is said of a node that causes one more event. */
     Violation because(int id, String act) {
         String place = Fuel.here();
-        return Violation.of(RULE, STATEMENT, "%s. At last S%d %s%s.".formatted(
+        return Violation.of(RULE, STATEMENT, "%s. Most recently, S%d %s%s.".formatted(
                 what(), id, act, place.isEmpty() ? "" : " at " + place));
     }
 
     private String what() {
         return atOnce > MOST_AT_ONCE
-                ? "The cluster does not come to rest: more than %,d events at one instant, %d ms, so time does not pass"
+                ? "The cluster never becomes idle: more than %,d events at one instant, %d ms, so time cannot advance"
                         .formatted(MOST_AT_ONCE, instantNanos / Timeline.NANOS_PER_MILLI)
-                : "The cluster does not come to rest: more than %,d events in one run".formatted(Cluster.MAX_EVENTS);
+                : "The cluster never becomes idle: more than %,d events in one run".formatted(Cluster.MAX_EVENTS);
     }
 }

@@ -45,7 +45,7 @@ public abstract class NodeContext<M> implements Context<M> {
     public final void send(int to, M message) {
         requireHandler("send");
         if (message == null) {
-            throw misuse("sent null; a message is never null.");
+            throw misuse("sent null; a message must not be null.");
         }
         if (to == machine.id) {
             throw misuse("sent a message to itself; it can only send to other servers.");
@@ -57,7 +57,7 @@ public abstract class NodeContext<M> implements Context<M> {
         }
         if (!machine.messages.isInstance(message)) {
             throw misuse("sent a message of a type that the contract does not have.", "sent a "
-                    + message.getClass().getName() + "; what servers send each other is a "
+                    + message.getClass().getName() + "; a message between servers must be a "
                     + machine.messages.getSimpleName() + ".");
         }
         M copy = copy(message);
@@ -70,7 +70,7 @@ public abstract class NodeContext<M> implements Context<M> {
         try {
             return PlainValues.copy(message, "the network");
         } catch (Violation refused) {
-            throw misuse("sent a message that is not plain data.", "sent what is no message: " + refused.sentence());
+            throw misuse("sent a message that is not plain data.", "sent an invalid message: " + refused.sentence());
         }
     }
 
@@ -83,7 +83,7 @@ public abstract class NodeContext<M> implements Context<M> {
         if (delayMs < 0) {
             throw misuse(
                     "armed a timer with a negative delay.",
-                    "armed a timer with a delay of " + delayMs + " ms; a delay is never negative.");
+                    "armed a timer with a delay of " + delayMs + " ms; a delay must not be negative.");
         }
         machine.cluster.arm(machine.findOrAdd(name), delayMs);
     }

@@ -137,7 +137,7 @@ public final class PlainValues {
                         value.getClass().getName(),
                         value instanceof Collection
                                 ? "use a list or a set"
-                                : "only plain data can, such as records, texts and numbers");
+                                : "only plain data can, such as records, strings and numbers");
         };
     }
 

@@ -292,16 +292,16 @@ class ClusterTest {
     void misuseFailsTheRunInWordsForTheStudent() {
         assertApi("S0 sent a message to server 5; the servers are 0 to 1.", actor -> actor.ctx.send(5, "x"));
         assertApi("S0 sent a message to itself; it can only send to other servers.", actor -> actor.ctx.send(0, "x"));
-        assertApi("S0 sent null; a message is never null.", actor -> actor.ctx.send(1, null));
+        assertApi("S0 sent null; a message must not be null.", actor -> actor.ctx.send(1, null));
         assertApi(
-                "S0 armed a timer with a delay of -1 ms; a delay is never negative.",
+                "S0 armed a timer with a delay of -1 ms; a delay must not be negative.",
                 actor -> actor.ctx.setTimer("t", -1));
         assertApi("S0 armed a timer whose name is null.", actor -> actor.ctx.setTimer(null, 1));
     }
 
     @Test
     void misuseCannotBeSwallowed() {
-        assertApi("S0 sent null; a message is never null.", actor -> {
+        assertApi("S0 sent null; a message must not be null.", actor -> {
             try {
                 actor.ctx.send(1, null);
             } catch (Throwable ignored) {

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.assay.kit.Node;
 import org.junit.jupiter.api.Test;
 
-/** A run that does not come to rest ends, and says of whom. */
+/** A run that never becomes idle ends, and says of whom. */
 class LivelockDetectorTest {
     private static final class Plain extends NodeContext<String> {
         Plain(Machine<String> machine) {
@@ -50,8 +50,8 @@ class LivelockDetectorTest {
         Violation violation = assertThrows(Violation.class, () -> cluster.runFor(10));
         assertEquals("REST", violation.rule());
         assertEquals(
-                "The cluster does not come to rest: more than 100,000 events at one instant, 0 ms, so time does not"
-                        + " pass. At last S1 armed the timer tick for 0 ms later.",
+                "The cluster never becomes idle: more than 100,000 events at one instant, 0 ms, so time cannot"
+                        + " advance. Most recently, S1 armed the timer tick for 0 ms later.",
                 violation.sentence());
     }
 
@@ -60,7 +60,7 @@ class LivelockDetectorTest {
         Cluster<String, Ticker, Plain> cluster = cluster(1);
         Violation violation = assertThrows(Violation.class, () -> cluster.runFor(10_000_000));
         assertTrue(violation.sentence().startsWith(
-                "The cluster does not come to rest: more than 2,000,000 events in one run. At last S1 armed"),
+                "The cluster never becomes idle: more than 2,000,000 events in one run. Most recently, S1 armed"),
                 violation.sentence());
     }
 

@@ -118,9 +118,9 @@ final class PlainValuesTest {
 
     @Test
     void aNodeSendsMessagesOfTheLabAndNothingElse() {
-        assertEquals("S0 sent a java.lang.String; what servers send each other is a Message.", sent("text"));
+        assertEquals("S0 sent a java.lang.String; a message between servers must be a Message.", sent("text"));
         assertEquals(
-                "S0 sent what is no message: java.lang.Object cannot cross the network: its place is declared as Long.",
+                "S0 sent an invalid message: java.lang.Object cannot cross the network: its place is declared as Long.",
                 sent(new Counts(1, Map.of("k", cast(List.of(new Object()))))));
     }
 }

@@ -139,7 +139,7 @@ public final class KeyValueHistory {
             }
         }
         if (contradiction.size() == 1 && contradiction.getFirst().output().orElseThrow() instanceof Found(var value)) {
-            return "%s read version %d of %s with the value \"%s\", which nobody has written as that version."
+            return "%s read version %d of %s with the value \"%s\", which no client wrote as that version."
                     .formatted(contradiction.getFirst().client(), value.version(), key, value.value());
         }
         return "No order of these operations on %s explains their answers: %s.".formatted(
@@ -154,16 +154,16 @@ public final class KeyValueHistory {
                     one.client(), other.client(), version, key));
         }
         if (isRead(one) && version == versionSeen(other)) {
-            return Optional.of("%s read version %d of %s with another value than the one that %s knows of it."
+            return Optional.of("%s read version %d of %s with a different value than %s has for that version."
                     .formatted(one.client(), version, key, other.client()));
         }
         boolean isEarlier = other.answeredAt() < one.calledAt() && versionSeen(other) > version;
         if (isEarlier && isRead(one) && isRead(other)) {
-            return Optional.of("%s read version %d of %s, though %s had read version %d before %s asked.".formatted(
+            return Optional.of("%s read version %d of %s, though %s had read version %d before %s started.".formatted(
                     one.client(), version, key, other.client(), versionSeen(other), one.client()));
         }
         if (isEarlier && isRead(one) && isWrite(other)) {
-            return Optional.of("%s read version %d of %s, though %s had written version %d before %s asked.".formatted(
+            return Optional.of("%s read version %d of %s, though %s wrote version %d before %s started.".formatted(
                     one.client(), version, key, other.client(), versionSeen(other), one.client()));
         }
         return Optional.empty();
@@ -192,7 +192,7 @@ public final class KeyValueHistory {
                 "%s read version %d".formatted(operation.client(), value.version());
             case Written written -> "%s wrote version %d".formatted(operation.client(), versionSeen(operation));
             case Refused refused when operation.input() instanceof Put put ->
-                "%s was refused to replace version %d".formatted(operation.client(), put.version());
+                "%s failed to replace version %d".formatted(operation.client(), put.version());
             case Refused refused -> throw new IllegalStateException("a read is not refused");
         };
     }

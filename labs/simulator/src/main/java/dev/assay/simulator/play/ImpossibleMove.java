@@ -14,7 +14,8 @@ public final class ImpossibleMove extends RuntimeException {
     /** Throws one if a recording has no room for more. */
     public static void unlessRoomIn(Recording recording) {
         if (!recording.isComplete()) {
-            throw new ImpossibleMove("The play has more events than can be recorded. Go back, or let less time pass.");
+            throw new ImpossibleMove(
+                    "The session has more events than can be recorded. Go back, or advance the time by less.");
         }
     }
 }

@@ -102,7 +102,7 @@ public record Move(String verb, List<String> words, int which) {
     /** Says that there is no such verb, and which there are. */
     public ImpossibleMove unknown(String verbs) {
         return new ImpossibleMove(
-                "\"%s\" is no move here. The moves are: next, run, until, ask, check, hold, release, %s."
+                "\"%s\" is not a valid move here. The moves are: next, run, until, ask, check, hold, release, %s."
                 .formatted(verb, verbs));
     }
 }

@@ -46,8 +46,8 @@ public final class Client {
                 if (request.result() == null) {
                     throw Violation.of(
                     "API",
-                    "A request returned null; its contract promises an answer.",
-                    "A request (" + request.what() + ") gives null; its contract promises an answer.");
+                    "A request returned null; the contract requires a result.",
+                    "A request (" + request.what() + ") returned null; the contract requires a result.");
                 }
                 return request.result();
             });

@@ -23,8 +23,8 @@ public final class Enumeration implements Chooser {
             throw Violation.of(
                     "deterministic",
                     "Your code behaved differently when the same requests were repeated in the same order.",
-                    "The same requests in the same order went differently the second time: choice " + position + " had "
-                            + options.get(position) + " options, and has " + count + " now.");
+                    "The same requests in the same order behaved differently the second time: choice " + position
+                            + " had " + options.get(position) + " options, and has " + count + " now.");
         }
         return taken.get(position++);
     }

@@ -142,7 +142,7 @@ public final class Explorer {
     /** One run for each of a test's schedules, with faults by chance. */
     public static void seeds(Schedule schedule, World.Setup setup, int permille, List<Fault> kinds, Scenario scenario) {
         new Explorer(setup)
-                .run(setup.withFaults(Faults.sometimes(schedule, permille, kinds)), "faults by chance", scenario);
+                .run(setup.withFaults(Faults.sometimes(schedule, permille, kinds)), "random faults", scenario);
     }
 
     /** The calls of a run in which nothing goes wrong. */
@@ -157,7 +157,7 @@ public final class Explorer {
 
     /** After a first fault calls are others than without: only their number is known. */
     private static String inWords(Fault fault, int number) {
-        return fault.getClass().getSimpleName() + " at the call number " + number + " of all";
+        return fault.getClass().getSimpleName() + " at call " + number + ", counted over all processes";
     }
 
     /**

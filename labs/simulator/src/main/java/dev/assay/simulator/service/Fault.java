@@ -90,16 +90,16 @@ public sealed interface Fault {
                 + (end < 0 ? call.operation() : call.operation().substring(0, end));
         return switch (this) {
             case None none -> "nothing goes wrong";
-            case CrashBefore crash -> "the process dies before call " + what;
-            case CrashAfter crash -> "the process dies right after call " + what;
-            case LostRequest lost -> "call " + what + ", is lost on its way";
-            case LostReply lost -> "the answer to call " + what + ", is lost";
-            case LateEffect late -> "call " + what + ", has its effect " + late.millis() + " ms late";
-            case Dropped dropped -> "what call " + what + ", sends is lost";
-            case Damaged damaged -> "what is read in call " + what + ", is damaged on its way back";
+            case CrashBefore crash -> "the process crashes before call " + what;
+            case CrashAfter crash -> "the process crashes right after call " + what;
+            case LostRequest lost -> "call " + what + ", is lost before it arrives";
+            case LostReply lost -> "the reply to call " + what + ", is lost";
+            case LateEffect late -> "call " + what + ", takes effect " + late.millis() + " ms late";
+            case Dropped dropped -> "the message of call " + what + ", is lost";
+            case Damaged damaged -> "the data read by call " + what + ", is corrupted";
             case Refused refused -> "call " + what + ", is refused";
-            case Pause pause -> "the process stands still for " + pause.millis() + " ms before call " + what;
-            case PauseFor pause -> "the process stands still before call " + what + ", while another request runs";
+            case Pause pause -> "the process pauses for " + pause.millis() + " ms before call " + what;
+            case PauseFor pause -> "the process pauses before call " + what + ", while another request runs";
         };
     }
 

@@ -34,7 +34,7 @@ public final class Instance {
     }
 
     private Lease newLease() {
-        return new Lease("life " + (life + 1) + " of the process " + name);
+        return new Lease("incarnation " + (life + 1) + " of the process " + name);
     }
 
     /** Its name. */
@@ -64,7 +64,8 @@ public final class Instance {
             public void sleep(long millis) {
                 user.require();
                 if (millis < 0) {
-                    throw new IllegalArgumentException("a sleep of " + millis + " ms");
+                    throw new IllegalArgumentException(
+                            "cannot sleep for " + millis + " ms; the time must not be negative");
                 }
                 world.sleep(millis * NANOS_PER_MILLI);
             }

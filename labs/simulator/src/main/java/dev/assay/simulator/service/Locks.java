@@ -98,7 +98,8 @@ final class Locks implements Monitors.Locks {
         World.Task task = world.current();
         Lock lock = task == null ? null : locksOf(task).get(object);
         if (lock == null || lock.owner != task) {
-            throw new IllegalMonitorStateException("wait and notify belong inside synchronized on the same object");
+            throw new IllegalMonitorStateException(
+                    "wait and notify must be called inside synchronized on the same object");
         }
         return lock;
     }
@@ -138,7 +139,7 @@ final class Locks implements Monitors.Locks {
                             "deadlock",
                             "Deadlock: your code waits for a lock that is never released, or is never notified.",
                             task.inWords()
-                                + " waits for a lock that is never given back, or to be notified.");
+                                + " waits for a lock that is never released, or is never notified.");
             }
         }
     }

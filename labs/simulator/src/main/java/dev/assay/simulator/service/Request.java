@@ -73,17 +73,23 @@ public final class Request<R> {
         if (state != State.ANSWERED) {
             String statement = switch (state) {
                 case RUNNING -> "A request did not finish in time.";
-                case LOST -> "A request got no answer, because its process died.";
+                case LOST -> "A request got no answer, because its process crashed.";
                 default -> FixedText.of("A request that had to succeed failed with ", Blame.kind(failure), ".");
             };
             throw Violation.of("answer", statement, "A request (" + what + ") should have an answer by now; "
                     + switch (state) {
-                case RUNNING -> "it still runs.";
-                case LOST -> "its process has died.";
-                default -> "it has failed with " + failure.getClass().getSimpleName() + ".";
+                case RUNNING -> "it is still running.";
+                case LOST -> "its process has crashed.";
+                default -> "it has failed with " + failure.getClass().getSimpleName() + reason() + ".";
             });
         }
         return result;
+    }
+
+    private String reason() {
+        return ValueText.isLegible(failure.getClass()) && failure.getMessage() != null
+                ? ": " + failure.getMessage()
+                : "";
     }
 
     /**

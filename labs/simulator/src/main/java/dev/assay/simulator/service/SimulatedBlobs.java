@@ -236,7 +236,8 @@ public final class SimulatedBlobs implements Blobs {
             Upload to = upload(upload);
             Blob blob = blobs.get(source);
             if (blob == null || from > blob.data().length - length) {
-                throw new IllegalArgumentException("under " + source + " are not " + length + " bytes from " + from);
+                throw new IllegalArgumentException(
+                        "the object " + source + " does not have " + length + " bytes from offset " + from);
             }
             return to.parts.put(number, Arrays.copyOfRange(blob.data(), (int) from, (int) (from + length)));
         });
@@ -286,7 +287,7 @@ public final class SimulatedBlobs implements Blobs {
 
     private static String requireKey(String key) {
         if (key == null || key.isEmpty() || key.length() > LONGEST_KEY) {
-            throw new IllegalArgumentException("a key has 1 to " + LONGEST_KEY + " characters, not: " + key);
+            throw new IllegalArgumentException("a key must have 1 to " + LONGEST_KEY + " characters, not: " + key);
         }
         return key;
     }
@@ -307,7 +308,7 @@ public final class SimulatedBlobs implements Blobs {
     private static void requirePart(String upload, int number) {
         requireName(upload);
         if (number < 1 || number > MOST_PARTS) {
-            throw new IllegalArgumentException("parts have the numbers 1 to " + MOST_PARTS + ", not " + number);
+            throw new IllegalArgumentException("a part number must be 1 to " + MOST_PARTS + ", not " + number);
         }
     }
 }

@@ -45,7 +45,7 @@ public final class SimulatedCache implements Cache {
     public void add(String id, long ttlMs) {
         require(id);
         if (ttlMs < 1) {
-            throw new IllegalArgumentException("a time to live of " + ttlMs + " ms");
+            throw new IllegalArgumentException("the time to live must be at least 1 ms, not " + ttlMs);
         }
         world.call(service, "add " + id, TIMEOUT_MILLIS, () -> expiries.put(id, world.nowMillis() + ttlMs));
     }

@@ -47,7 +47,7 @@ public final class SimulatedCheckpoints implements Checkpoints {
     public <S extends Record> Optional<Versioned<S>> load(String key, Class<S> type) {
         requireKey(key);
         if (type == null) {
-            throw new IllegalArgumentException("the type of what is to be loaded is null");
+            throw new IllegalArgumentException("the type to load is null");
         }
         return world.call(service, "load " + key, TIMEOUT_MILLIS, () -> {
             Versioned<Record> there = stored.get(key);
@@ -55,8 +55,8 @@ public final class SimulatedCheckpoints implements Checkpoints {
                 return Optional.<Versioned<S>>empty();
             }
             if (!type.isInstance(there.value())) {
-                throw new IllegalArgumentException("under " + key + " is a "
-                        + there.value().getClass().getSimpleName() + ", no " + type.getSimpleName());
+                throw new IllegalArgumentException("the checkpoint " + key + " is a "
+                        + there.value().getClass().getSimpleName() + ", not a " + type.getSimpleName());
             }
             return Optional.of(new Versioned<>(there.version(), type.cast(PlainData.copy(there.value()))));
         });
@@ -66,7 +66,8 @@ public final class SimulatedCheckpoints implements Checkpoints {
     public long save(String key, long expectedVersion, Record state) {
         requireKey(key);
         if (expectedVersion < 0 || state == null) {
-            throw new IllegalArgumentException("a checkpoint after the version " + expectedVersion + ": " + state);
+            throw new IllegalArgumentException(
+                    "save needs a version of at least 0 and a state; it got " + expectedVersion + " and " + state);
         }
         Record copy = PlainData.copy(state);
         String what = "save " + key + " after version " + expectedVersion;

@@ -224,7 +224,7 @@ public final class SimulatedCounters implements Counters {
 
     private static void requireTtl(long ttlMs) {
         if (ttlMs < 1) {
-            throw new IllegalArgumentException("a time to live of " + ttlMs + " ms; it must be at least 1 ms");
+            throw new IllegalArgumentException("the time to live must be at least 1 ms, not " + ttlMs);
         }
     }
 

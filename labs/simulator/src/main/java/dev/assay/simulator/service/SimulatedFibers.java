@@ -32,8 +32,8 @@ public final class SimulatedFibers implements Fibers {
                             "deadlock",
                             "Deadlock: your code waits for a promise that is never completed, or for a lock that is"
                                     + " never released.",
-                            task.inWords() + " waits for a promise that nobody keeps, or for a lock that is never "
-                                        + "given back.");
+                            task.inWords() + " waits for a promise that is never completed, or for a lock that is never"
+                                    + " released.");
                     }
                 }
             }
@@ -53,7 +53,7 @@ public final class SimulatedFibers implements Fibers {
     @Override
     public void spawn(String name, Runnable body) {
         if (name == null || body == null) {
-            throw new IllegalArgumentException("a fiber needs a name and something to do");
+            throw new IllegalArgumentException("a fiber's name and body must not be null");
         }
         Statics spawner = Statics.current();
         instance.begin(name, () -> {
@@ -121,7 +121,7 @@ public final class SimulatedFibers implements Fibers {
         public void fail(RuntimeException broken) {
             process.require();
             if (broken == null) {
-                throw new IllegalArgumentException("a promise is broken with null");
+                throw new IllegalArgumentException("a promise cannot be failed with null");
             }
             if (!isDone) {
                 failure = broken;
@@ -162,7 +162,7 @@ public final class SimulatedFibers implements Fibers {
         public void unlock() {
             process.require();
             if (owner == null) {
-                throw new IllegalStateException("a lock is given back that nobody holds");
+                throw new IllegalStateException("cannot release a lock that is not held");
             }
             do {
                 owner = waiting.poll();

@@ -115,7 +115,7 @@ public final class SimulatedLog implements Log {
         Partition<V> read = partition(topic, partition);
         if (from < 0 || max < 1 || waitMillis < 0) {
             throw new IllegalArgumentException(
-                    "a read from " + from + " of at most " + max + " entries that waits " + waitMillis + " ms");
+                    "invalid read: offset " + from + ", at most " + max + " entries, wait " + waitMillis + " ms");
         }
         return world.call(
                 service, "read " + topic.name() + "/" + partition + " from " + from, timeoutMillis + waitMillis, () -> {
@@ -219,7 +219,8 @@ public final class SimulatedLog implements Log {
         }
         if (number < 0 || number >= topic.partitions()) {
             throw new IllegalArgumentException(
-                    "the topic " + topic.name() + " has " + topic.partitions() + " partitions, and no " + number);
+                    "the topic " + topic.name() + " has " + topic.partitions() + " partitions, so there is no"
+                            + " partition " + number);
         }
         return (Partition<V>) stored.partitions().get(number);
     }

@@ -63,7 +63,7 @@ public final class SimulatedNotifier implements Notifier {
         @Override
         public Wake await(long timeoutMs) {
             if (timeoutMs < 0) {
-                throw new IllegalArgumentException("a wait of " + timeoutMs + " ms");
+                throw new IllegalArgumentException("the timeout must not be negative, but is " + timeoutMs + " ms");
             }
             World.Task task = world.current();
             if (task == null) {

@@ -138,7 +138,7 @@ public final class SimulatedPsp implements Psp {
     public PspPayment create(String key, PspCreate request) {
         requireText("key", key);
         if (request == null || request.cardToken() == null) {
-            throw new IllegalArgumentException("a payment without request or card token");
+            throw new IllegalArgumentException("the payment request or its card token is null");
         }
         requireText("reference", request.reference());
         requireAmount(request.amount());
@@ -317,7 +317,7 @@ public final class SimulatedPsp implements Psp {
         PspPayment was = payment.now;
         long left = was.status() == PspStatus.CAPTURED ? was.amount().minor() - was.refundedMinor() : 0;
         if (!amount.currency().equals(was.amount().currency()) || amount.minor() > left) {
-            throw new IllegalArgumentException("a refund of " + amount + " where " + left + " " + was.amount()
+            throw new IllegalArgumentException("cannot refund " + amount + " when only " + left + " " + was.amount()
                     .currency() + " are left");
         }
         payment.now = new PspPayment(was.id(), was.reference(), was.status(), was.amount(), was.refundedMinor()
@@ -351,13 +351,13 @@ public final class SimulatedPsp implements Psp {
 
     private static void requireText(String what, String text) {
         if (text == null || text.isEmpty()) {
-            throw new IllegalArgumentException("a " + what + " that is null or empty");
+            throw new IllegalArgumentException("the " + what + " is null or empty");
         }
     }
 
     private static void requireAmount(Money amount) {
         if (amount == null || amount.minor() <= 0) {
-            throw new IllegalArgumentException("an amount that is not more than zero: " + amount);
+            throw new IllegalArgumentException("the amount must be greater than zero: " + amount);
         }
     }
 }

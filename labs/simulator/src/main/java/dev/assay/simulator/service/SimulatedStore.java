@@ -74,9 +74,9 @@ public final class SimulatedStore implements Store {
                     throw Violation.of(
                             "API",
                             "A request ended with a transaction still open and holding its locks. Close every"
-                                    + " transaction, best with try-with-resources.",
-                            task.inWords() + " has ended, and a transaction that it began is still open and holds its "
-                                    + "locks. Close it, best with try-with-resources.");
+                                    + " transaction, preferably with try-with-resources.",
+                            task.inWords() + " has ended, and a transaction that it began is still open and holds its"
+                                    + " locks. Close it, preferably with try-with-resources.");
                 }
             }
 
@@ -88,7 +88,7 @@ public final class SimulatedStore implements Store {
                             "deadlock",
                             "Deadlock: a transaction waits for a row lock that is never released.",
                             transaction.task().inWords() + " waits for the row '" + transaction.waitsFor()
-                                        + "', which is never given back.");
+                                        + "', whose lock is never released.");
                     }
                 }
             }
@@ -283,7 +283,7 @@ public final class SimulatedStore implements Store {
     @Override
     public Tx begin(Isolation isolation) {
         if (isolation == null) {
-            throw new IllegalArgumentException("an isolation is null");
+            throw new IllegalArgumentException("the isolation level is null");
         }
         World.Task task = world.current();
         if (task == null) {
@@ -307,7 +307,7 @@ public final class SimulatedStore implements Store {
     private static String requireId(String id) {
         if (id == null || id.isEmpty() || id.length() > LONGEST_ID || id.indexOf('\0') >= 0) {
             throw new IllegalArgumentException(
-                    "an id has 1 to " + LONGEST_ID + " characters and no U+0000, not: " + id);
+                    "an id must have 1 to " + LONGEST_ID + " characters and no U+0000, not: " + id);
         }
         return id;
     }

@@ -89,7 +89,7 @@ public final class SimulatedTransactionalLog implements TransactionalLog {
     public long open(Topic<?> topic, int partition, long epoch) {
         Owned here = owned(topic, partition);
         if (epoch < 1) {
-            throw new IllegalArgumentException("an epoch of " + epoch);
+            throw new IllegalArgumentException("invalid epoch: " + epoch);
         }
         String what = "open " + topic.name() + "/" + partition + " epoch " + epoch;
         return world.call(log.service(), what, SimulatedLog.TIMEOUT_MILLIS, () -> {
@@ -116,7 +116,8 @@ public final class SimulatedTransactionalLog implements TransactionalLog {
     public <V> void commit(Topic<V> topic, int partition, long epoch, long nextInput, List<V> values) {
         Owned here = owned(topic, partition);
         if (values == null || epoch < 1 || nextInput < 0) {
-            throw new IllegalArgumentException("a commit of epoch " + epoch + " up to " + nextInput + " of " + values);
+            throw new IllegalArgumentException(
+                    "invalid commit: epoch " + epoch + ", next input " + nextInput + ", values " + values);
         }
         List<V> copies = PlainData.copy(values);
         copies.forEach(value -> SimulatedLog.require(topic, value));
@@ -133,7 +134,7 @@ public final class SimulatedTransactionalLog implements TransactionalLog {
             }
             if (nextInput < here.committed) {
                 throw new IllegalArgumentException(
-                        "a commit up to " + nextInput + " after one up to " + here.committed);
+                        "cannot commit up to " + nextInput + " after a commit up to " + here.committed);
             }
             here.settled++;
             long from = here.committed;

@@ -230,6 +230,17 @@ public final class World {
     }
 
     /**
+     * Lets time pass until a request has ended, and returns its result.
+     *
+     * @param maxMillis how long to wait at most, in virtual milliseconds
+     * @throws Violation of the rule {@code answer} if the request fails, is lost in a crash, or does not end in time
+     */
+    public <R> R await(Request<R> request, long maxMillis) {
+        runUntil(() -> request.state() != Request.State.RUNNING, maxMillis);
+        return request.result();
+    }
+
+    /**
      * Lets time pass until nothing is left to happen.
      *
      * @throws Violation if somebody waits for a lock that nobody will give back
@@ -255,7 +266,7 @@ public final class World {
                     throw Violation.of(
                             "livelock",
                             "The service keeps making calls and never becomes idle.",
-                            "After " + MOST_STEPS + " steps the service has not come to rest.");
+                            "After " + MOST_STEPS + " steps the service has still not become idle.");
                 }
             }
         } finally {
@@ -382,7 +393,7 @@ public final class World {
         }
         if (isInScript) {
             throw new IllegalStateException(
-                    what + " is called inside a script, which runs at the store: it sees the store only");
+                    what + " is called inside a script; a script runs at the store and cannot use other ports");
         }
         return current;
     }

@@ -219,14 +219,14 @@ final class WorldControls implements Controls {
         if (!notHeld().isEmpty()) {
             complete(notHeld().getFirst(), Outcome.PASS);
         } else if (!world.runUntil(() -> recording.eventCount() > before || !notHeld().isEmpty(), PATIENCE_MILLIS)) {
-            throw new ImpossibleMove("Nothing happens within a minute. Let a client ask, or release what is held.");
+            throw new ImpossibleMove("Nothing happens within a minute. Send a client request, or release a held call.");
         }
     }
 
     private void until(Move move) {
         stoppingOnly(call -> move.names(call.name()), () -> {
             if (!world.runUntil(() -> !notHeld().isEmpty(), PATIENCE_MILLIS)) {
-                throw new ImpossibleMove("No call \"%s\" comes within a minute.".formatted(move.object()));
+                throw new ImpossibleMove("No call \"%s\" occurs within a minute.".formatted(move.object()));
             }
         });
     }
@@ -251,7 +251,7 @@ final class WorldControls implements Controls {
     /** Time passes until the caller has an answer, has given up, or waits for somebody else. */
     private void complete(Undecided call, Outcome outcome) {
         if (!call.allows(outcome)) {
-            throw new ImpossibleMove("In this lab \"%s\" does not happen to that call.".formatted(outcome.verb()));
+            throw new ImpossibleMove("In this lab, \"%s\" cannot happen to that call.".formatted(outcome.verb()));
         }
         World.Task task = call.task;
         int calledIn = task.event;

@@ -47,7 +47,7 @@ class KeyValueHistoryTest {
     void staleRead() {
         history.put("a", "x", "one", 0, 0, 10, PutResult.DONE);
         history.get("b", "x", 11, 12, new Versioned<>(0, ""));
-        assertEquals("b read version 0 of x, though a had written version 1 before b asked.", violation());
+        assertEquals("b read version 0 of x, though a wrote version 1 before b started.", violation());
     }
 
     @Test
@@ -77,6 +77,6 @@ class KeyValueHistoryTest {
         history.put("a", "x", "one", 0, 0, 10, PutResult.DONE);
         history.get("b", "x", 11, 12, new Versioned<>(1, "two"));
         assertEquals(
-                "b read version 1 of x with the value \"two\", which nobody has written as that version.", violation());
+                "b read version 1 of x with the value \"two\", which no client wrote as that version.", violation());
     }
 }

@@ -102,7 +102,7 @@ final class LeaseTest {
         Time clock = instance.clock();
         assertEquals(0, clock.now());
         instance.crash();
-        String ended = "life 1 of the process i has ended";
+        String ended = "incarnation 1 of the process i has ended";
         assertRefuses(Promise.class, promise, ended);
         assertRefuses(Mutex.class, mutex, ended);
         assertRefuses(Time.class, clock, ended);

@@ -137,8 +137,8 @@ final class SimulatedStoreTest extends StoreContract {
         Violation violation =
                 assertThrows(Violation.class, () -> ask(() -> store.begin().put(NUMBERS, "k", new Number(1))));
         assertEquals(
-                "a (r) has ended, and a transaction that it began is still open and holds its locks. Close it, best"
-                        + " with try-with-resources.",
+                "a (r) has ended, and a transaction that it began is still open and holds its locks. Close it,"
+                        + " preferably with try-with-resources.",
                 violation.sentence());
     }
 

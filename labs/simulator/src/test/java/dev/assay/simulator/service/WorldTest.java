@@ -64,6 +64,26 @@ final class WorldTest {
     }
 
     @Test
+    void awaitReturnsTheResultAsSoonAsItComesAndFailsWithoutOne() {
+        SwitchedFaults faults = new SwitchedFaults(call -> new Fault.Refused());
+        World world = new World(QUIET.withLatency(Latency.millis(3, 3)).withFaults(faults));
+        Callable<Long> increment = increment(new SimulatedCounters(world));
+        Instance instance = world.instance("a");
+        Violation refused = assertThrows(Violation.class, () -> world.await(instance.begin("one", increment), 100));
+        assertTrue(refused.sentence().contains("it has failed with Unavailable: "), refused.sentence());
+
+        faults.switchOff();
+        long began = world.nowMillis();
+        assertEquals(1, world.await(instance.begin("two", increment), 100));
+        assertEquals(began + 12, world.nowMillis());
+        Violation slow = assertThrows(Violation.class, () -> world.await(instance.begin("three", increment), 5));
+        assertEquals("A request (three) should have an answer by now; it is still running.", slow.sentence());
+
+        faults.switchOn();
+        assertThrows(Violation.class, () -> world.await(instance.begin("four", increment), 100));
+    }
+
+    @Test
     void everyKindOfFaultHasItsEffectOrNone() {
         assertEquals(List.of("LOST 0", "LOST 1", "FAILED 0", "FAILED 1", "FAILED 0", "ANSWERED 1"), List.of(
                 outcome(new Fault.CrashBefore()), outcome(new Fault.CrashAfter()), outcome(new Fault.LostRequest()),
@@ -175,7 +195,7 @@ final class WorldTest {
                 throw new Violation("lost", "It was lost.");
             }
         }));
-        assertEquals("It was lost. (the process dies before call #1 of a, counters.set)", violation.sentence());
+        assertEquals("It was lost. (the process crashes before call #1 of a, counters.set)", violation.sentence());
     }
 
     @Test
@@ -379,7 +399,7 @@ final class WorldTest {
         assertEquals(7, copy.bytes()[0]);
         assertEquals(Map.of("k", List.of(1L)), PlainData.copy(Map.of("k", List.of(1L))));
         assertEquals(
-                "java.lang.Object cannot cross a port: only plain data can, such as records, texts and numbers.",
+                "java.lang.Object cannot cross a port: only plain data can, such as records, strings and numbers.",
                 refused(List.of(new Object())));
     }
 

@@ -35,7 +35,6 @@ import dev.assay.labs.adclick.testbed.MemoryTable;
 import dev.assay.labs.adclick.testbed.Site;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Schedule;
-import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.Request;
 import dev.assay.simulator.service.World;
@@ -292,14 +291,7 @@ final class AdClickTest {
     }
 
     private static ClickResponse answer(Entrance entrance, Request<ClickResponse> request) {
-        entrance.world().runUntil(() -> request.state() != Request.State.RUNNING, 60_000);
-        if (!request.isAnswered()) {
-            throw Violation.of(
-                    "answer",
-                    "handle() failed or did not return.",
-                    "The browser gets no answer: " + request.state() + ".");
-        }
-        return request.result();
+        return entrance.world().await(request, 60_000);
     }
 
     @Test

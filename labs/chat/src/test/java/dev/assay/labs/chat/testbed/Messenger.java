@@ -9,16 +9,15 @@ import dev.assay.labs.chat.Request;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
-import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.PlainData;
-import dev.assay.simulator.service.PortCall;
 import dev.assay.simulator.service.Server;
 import dev.assay.simulator.service.SimulatedIds;
 import dev.assay.simulator.service.SimulatedLog;
 import dev.assay.simulator.service.SimulatedPush;
 import dev.assay.simulator.service.SimulatedStore;
+import dev.assay.simulator.service.SwitchedFaults;
 import dev.assay.simulator.service.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,26 +51,11 @@ public final class Messenger {
     private final Map<String, Phone> phones = new TreeMap<>();
     private final Audit audit = new Audit(this);
     private final RandomStream network;
-    private final Weather weather;
+    private final SwitchedFaults weather;
     private int lossPermille;
     private int repeatPermille;
     private long ids;
     private BiFunction<Request, Reply, Reply> rewriting = (request, reply) -> reply;
-
-    /** Faults of ports, until it is calm. */
-    private static final class Weather implements Faults {
-        private final Faults faults;
-        private boolean isCalm;
-
-        Weather(Faults faults) {
-            this.faults = faults;
-        }
-
-        @Override
-        public Fault at(PortCall call) {
-            return isCalm ? NONE : faults.at(call);
-        }
-    }
 
     /**
      * What a messenger is made of.
@@ -119,7 +103,7 @@ public final class Messenger {
 
     /** Servers that have started, and no phones yet. */
     public Messenger(Setup setup, Schedule schedule) {
-        this.weather = new Weather(setup.faults());
+        this.weather = new SwitchedFaults(setup.faults());
         String students = setup.servers().getClass().getPackageName();
         this.world = new World(World.Setup.quiet(schedule, students).withLatency(PORTS).withFaults(weather));
         this.handsets = setup.handsets();
@@ -203,7 +187,7 @@ public final class Messenger {
     public void calm() {
         lossPermille = 0;
         repeatPermille = 0;
-        weather.isCalm = true;
+        weather.switchOff();
     }
 
     /** Opens a connection without a phone: its frames go to a test. Servers are not told of it. */

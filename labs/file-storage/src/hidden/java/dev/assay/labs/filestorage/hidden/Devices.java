@@ -24,6 +24,7 @@ import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.Request;
 import dev.assay.simulator.service.SimulatedStore;
+import dev.assay.simulator.service.SwitchedFaults;
 import dev.assay.simulator.service.World;
 import java.util.List;
 import java.util.function.Function;
@@ -53,7 +54,7 @@ final class Devices {
     void sequential(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("users");
-            Trouble trouble = new Trouble(schedule, 12, 0);
+            SwitchedFaults trouble = Trouble.of(schedule, 12, 0);
             Household household = household(solution, schedule, trouble, 2).syncEvery(1_500);
             for (int i = 0; i < 10; i++) {
                 int device = random.nextInt(2);
@@ -65,7 +66,7 @@ final class Devices {
                 }
                 household.world().runFor(30_000);
             }
-            trouble.end();
+            trouble.switchOff();
             household.world().runFor(60_000);
             household.requireConverged();
             household.requireNoCopies();
@@ -94,7 +95,7 @@ final class Devices {
         household.requireConverged();
     }
 
-    private static void together(FileStorageSolution solution, Schedule schedule, Trouble trouble) {
+    private static void together(FileStorageSolution solution, Schedule schedule, SwitchedFaults trouble) {
         RandomStream random = schedule.stream("users");
         int size = 2 + random.nextInt(2);
         Household household = household(solution, schedule, trouble, size).syncEvery(1_000);
@@ -115,7 +116,7 @@ final class Devices {
             }
         }
         household.world().runFor(50_000);
-        trouble.end();
+        trouble.switchOff();
         household.world().runFor(60_000);
         household.requireConverged();
         Require.that("J4", household.copies() <= 12L * size, "There are more copies than edits.");
@@ -131,7 +132,7 @@ final class Devices {
                     + " it to have.",
             keeps = "the whole of a device against the whole of a service: the parts have to fit together")
     void concurrent(FileStorageSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> together(solution, schedule, new Trouble(schedule, 0, 0)));
+        schedules.forEach(schedule -> together(solution, schedule, Trouble.of(schedule, 0, 0)));
         twice(solution);
         new SyncScripts(solution).pullsBeforeItPushes();
     }
@@ -178,7 +179,7 @@ final class Devices {
             schedules = 16,
             hint = "Save each step to disk before you carry it out, and save its result afterwards.")
     void hostile(FileStorageSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> together(solution, schedule, new Trouble(schedule, 10, 10)));
+        schedules.forEach(schedule -> together(solution, schedule, Trouble.of(schedule, 10, 10)));
         for (Fault death : List.of(new Fault.CrashBefore(), new Fault.CrashAfter())) {
             for (Scene scene : List.of(Scene.EDITED_ON_BOTH_SIDES, Scene.EDITED_HERE)) {
                 boolean wasDone = true;
@@ -200,14 +201,14 @@ final class Devices {
     void alone(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("users");
-            Trouble trouble = new Trouble(schedule, 20, 20);
+            SwitchedFaults trouble = Trouble.of(schedule, 20, 20);
             Household household = household(solution, schedule, trouble, 2).syncEvery(700);
             for (int i = 0; i < 20; i++) {
                 String path = "f" + random.nextInt(2);
                 household.world().after(random.nextInt(40_000), () -> household.save(0, path));
             }
             household.world().runFor(45_000);
-            trouble.end();
+            trouble.switchOff();
             household.world().runFor(60_000);
             household.requireConverged();
             household.requireNoCopies();

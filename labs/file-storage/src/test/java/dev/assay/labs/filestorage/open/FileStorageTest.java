@@ -25,10 +25,8 @@ import dev.assay.labs.filestorage.testbed.Cloud;
 import dev.assay.labs.filestorage.testbed.Device;
 import dev.assay.labs.filestorage.testbed.Lounge;
 import dev.assay.simulator.Schedule;
-import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Instance;
 import dev.assay.simulator.service.Latency;
-import dev.assay.simulator.service.Request;
 import dev.assay.simulator.service.World;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -49,14 +47,7 @@ final class FileStorageTest {
     }
 
     private static <R> R answer(Cloud cloud, Instance instance, Callable<R> body) {
-        Request<R> request = instance.begin("request", body);
-        cloud.world().runUntil(() -> request.state() != Request.State.RUNNING, 60_000);
-        if (!request.isAnswered()) {
-            throw Violation.of("answer",
-                    "A request ended without an answer, or did not end.",
-                    "A request ends without an answer (" + request.state() + ").");
-        }
-        return request.result();
+        return cloud.world().await(instance.begin("request", body), 60_000);
     }
 
     private static CommitResult commit(

@@ -9,7 +9,6 @@ import dev.assay.labs.filestorage.FileService;
 import dev.assay.labs.filestorage.FileStorageSolution;
 import dev.assay.labs.filestorage.Manifest;
 import dev.assay.labs.filestorage.Schema;
-import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Instance;
 import dev.assay.simulator.service.PortCall;
 import dev.assay.simulator.service.Request;
@@ -59,14 +58,7 @@ public final class Office {
     }
 
     public <R> R answer(Request<R> request) {
-        world.runUntil(() -> request.state() != Request.State.RUNNING, PATIENCE_MILLIS);
-        if (!request.isAnswered()) {
-            throw Violation.of(
-                    "answer",
-                    "A request to the service ended without an answer, or did not end.",
-                    "The request '" + request.what() + "' ends without an answer (" + request.state() + ").");
-        }
-        return request.result();
+        return world.await(request, PATIENCE_MILLIS);
     }
 
     public <R> R ask(String what, Callable<R> body) {

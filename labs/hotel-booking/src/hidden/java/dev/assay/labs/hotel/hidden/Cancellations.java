@@ -22,6 +22,7 @@ import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.PortCall;
 import dev.assay.simulator.service.Request;
+import dev.assay.simulator.service.SwitchedFaults;
 import dev.assay.simulator.service.World;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -188,17 +189,16 @@ final class Cancellations {
     void refundedOnce(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("guests");
-            Weather weather = Weather.atTheProvider(schedule, 500);
-            boolean[] isBad = new boolean[1];
-            Faults faults = call -> isBad[0] ? weather.at(call) : Faults.NONE;
-            Hotel hotel = Scenes.hotel(solution, schedule, faults, 0, 3).open();
+            SwitchedFaults weather = Weather.atTheProvider(schedule, 500);
+            weather.switchOff();
+            Hotel hotel = Scenes.hotel(solution, schedule, weather, 0, 3).open();
             Payments.held(hotel, "r1");
             Require.equal(
                     "pay",
                     "The answer to a guest who pays",
                     PayReply.CONFIRMED,
                     hotel.answer(hotel.pay(0, "r1", "visa")));
-            isBad[0] = true;
+            weather.switchOn();
             List<Conversation<CancelReply>> cancels = new ArrayList<>();
             for (int i = 0; i < 2; i++) {
                 int server = i;
@@ -206,7 +206,7 @@ final class Cancellations {
                 hotel.runFor(random.nextInt(i == 0 ? 6 : 12_000));
             }
             hotel.runFor(40_000);
-            weather.clear();
+            weather.switchOff();
             hotel.settle();
             for (Conversation<CancelReply> cancel : cancels) {
                 Require.equal(
@@ -373,7 +373,7 @@ final class Cancellations {
     void unreliableStore(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("guests");
-            Weather weather = Weather.atTheStore(schedule, 60);
+            SwitchedFaults weather = Weather.atTheStore(schedule, 60);
             Hotel hotel = Scenes.hotel(solution, schedule, weather, 0, 3).open();
             List<Conversation<?>> all = new ArrayList<>();
             for (int i = 0; i < 3; i++) {
@@ -399,7 +399,7 @@ final class Cancellations {
             }
             all.add(hotel.insist(0, any -> hotel.cancel(any, "r0")));
             hotel.runFor(20_000);
-            weather.clear();
+            weather.switchOff();
             hotel.settle();
             all.forEach(conversation -> conversation.tries().forEach(Hotel::requireNotAborted));
             CancelReply end = hotel.answer(hotel.cancel(0, "r0"));

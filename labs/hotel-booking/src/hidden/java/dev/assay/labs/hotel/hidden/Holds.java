@@ -16,6 +16,7 @@ import dev.assay.simulator.service.Client.Conversation;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.Request;
+import dev.assay.simulator.service.SwitchedFaults;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -158,7 +159,7 @@ final class Holds {
     void twice(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("guests");
-            Weather weather = Weather.atTheStore(schedule, 50);
+            SwitchedFaults weather = Weather.atTheStore(schedule, 50);
             Hotel hotel = Scenes.hotel(solution, schedule, weather, 0, 4).open();
             List<HoldRequest> stays = new ArrayList<>();
             List<Conversation<HoldReply>> holds = new ArrayList<>();
@@ -189,7 +190,7 @@ final class Holds {
                             reply);
                 }
             }
-            weather.clear();
+            weather.switchOff();
             int reserved = hotel.night(FIRST.plusDays(1)).reserved();
             Require.that(
                     "hold",

@@ -16,6 +16,7 @@ import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Client.Conversation;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
+import dev.assay.simulator.service.SwitchedFaults;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +69,7 @@ final class Payments {
                 late(solution, schedule);
             }
             RandomStream random = schedule.stream("guests");
-            Weather weather = Weather.atTheProvider(schedule, 400);
+            SwitchedFaults weather = Weather.atTheProvider(schedule, 400);
             Hotel hotel = Scenes.hotel(solution, schedule, weather, 0, 6).open();
             Map<String, String> cards = new TreeMap<>();
             Map<String, Conversation<PayReply>> pays = new TreeMap<>();
@@ -90,7 +91,7 @@ final class Payments {
                 cancels.add(hotel.insist(0, any -> hotel.cancel(any, canceled)));
             }
             hotel.runFor(30_000);
-            weather.clear();
+            weather.switchOff();
             hotel.settle();
             PayReply toOther = hotel.answer("pay", other);
             Require.that(

@@ -19,8 +19,6 @@ import dev.assay.labs.hotel.ReservationRow;
 import dev.assay.labs.hotel.Schema;
 import dev.assay.labs.hotel.Status;
 import dev.assay.labs.hotel.Stays;
-import dev.assay.simulator.Blame;
-import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Bank;
@@ -218,20 +216,6 @@ public final class Hotel {
     public <R> R answer(Request<R> request) {
         world.runUntil(() -> request.state() != Request.State.RUNNING, 600_000);
         witness.require();
-        if (request.failure() != null) {
-            throw Violation.of(
-                    "answer",
-                    FixedText.of("A request that had to be answered failed with ", Blame.kind(request.failure()), "."),
-                    "The request '" + request.what() + "' failed with " + request.failure().getClass().getSimpleName()
-                            + ": " + request.failure().getMessage() + ".");
-        }
-        if (!request.isAnswered()) {
-            throw Violation.of(
-                    "answer",
-                    "A request was not answered within ten minutes, or its process died.",
-                    "The request '" + request.what() + "' has no answer after ten minutes, or its process died: it is "
-                            + request.state() + ".");
-        }
         if (request.result() == null) {
             throw Violation.of(
                     "answer",

@@ -12,7 +12,6 @@ import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.Instance;
 import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.PortCall;
-import dev.assay.simulator.service.Request;
 import dev.assay.simulator.service.SimulatedSortedSets;
 import dev.assay.simulator.service.World;
 import java.util.ArrayList;
@@ -72,14 +71,7 @@ public final class ShardBench {
 
     /** Asks the board something when nothing else happens. */
     public <R> R ask(String what, Function<ShardedBoard, R> question) {
-        Request<R> request = mover.begin(what, () -> question.apply(board));
-        world.runUntil(() -> request.state() != Request.State.RUNNING, 60_000);
-        Require.that(
-                "answer",
-                request.isAnswered(),
-                "A call of the board failed or did not return, although no shard failed.",
-                what + " gives no answer although no server fails (" + request.state() + ").");
-        return request.result();
+        return world.await(mover.begin(what, () -> question.apply(board)), 60_000);
     }
 
     /** The same, and it may make so many calls. */

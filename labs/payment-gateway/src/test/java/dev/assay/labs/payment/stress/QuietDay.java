@@ -59,8 +59,7 @@ final class QuietDay {
     }
 
     private <R> R answer(Request<R> request) {
-        shop.world().runUntil(() -> request.state() != Request.State.RUNNING, 120_000);
-        return Shop.answer(request);
+        return shop.world().await(request, 120_000);
     }
 
     private <R> R ask(String what, Function<PaymentService, R> call) {

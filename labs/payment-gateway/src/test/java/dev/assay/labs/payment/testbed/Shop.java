@@ -233,12 +233,6 @@ public final class Shop {
 
     /** What a request was answered; a failure if it was not. */
     public static <R> R answer(Request<R> request) {
-        if (!request.isAnswered()) {
-            throw Violation.of(
-                    "answer",
-                    "A request that had to be answered failed, or did not return in time.",
-                    "The request '" + request.what() + "' has no answer: it is " + request.state() + ".");
-        }
         return request.result();
     }
 
