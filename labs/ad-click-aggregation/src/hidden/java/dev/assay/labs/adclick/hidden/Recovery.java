@@ -108,7 +108,7 @@ final class Recovery {
         committed(site, 1, Old.KEPT);
         site.own(0, "second");
         site.runFor(10_000);
-        finish(site, "the old owner had gone on while the new one stood still before it opened the partition");
+        finish(site, "the old owner had continued while the new one paused before it opened the partition");
     }
 
     /** The offset at which a worker begins to read if its predecessor died right after the save that is its call k. */

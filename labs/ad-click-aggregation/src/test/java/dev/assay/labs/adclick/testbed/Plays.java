@@ -45,20 +45,20 @@ public final class Plays implements Playground<AdClickSolution> {
     @Override
     public List<PreparedPlay> scenarios() {
         return List.of(
-                new PreparedPlay("dies-logging", "The endpoint dies before the click is in the log", """
-                        # Somebody clicks.
+                new PreparedPlay("dies-logging", "The endpoint crashes before the click is in the log", """
+                        # A user clicks.
                         ask click at n0
                         # n0 is about to append the click. Does the cache know it already?
                         until n0 clicks
-                        # n0 dies.
+                        # n0 crashes.
                         die-before n0
-                        # The browser asks again.
+                        # The browser retries.
                         ask click at n1
                         # If the cache had been written first, this click would be lost for good.
                         run 500
                         """),
-                new PreparedPlay("logged-twice", "The answer of the log is lost", """
-                        # Somebody clicks.
+                new PreparedPlay("logged-twice", "The log's reply is lost", """
+                        # A user clicks.
                         ask click at n0
                         # n0 is about to append the click.
                         until n0 clicks

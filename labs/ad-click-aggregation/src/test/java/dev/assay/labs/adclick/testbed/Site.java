@@ -273,9 +273,9 @@ public final class Site {
                 Throwable failure = writer.failure();
                 throw Violation.of(
                         "writer",
-                        failure == null ? "A writer's run returned. It must work for ever."
+                        failure == null ? "A writer's run returned. It must run forever."
                                 : FixedText.of("A writer's run ended with ", Blame.kind(failure),
-                                ". It must work for ever."),
+                                ". It must run forever."),
                         failure == null ? "A writer has ended, though nobody ended it."
                                 : "A writer has ended with " + failure.getClass().getSimpleName() + ".");
             }

@@ -331,7 +331,7 @@ final class Groups {
                 judge.accept(messenger, request.result());
             } else { // a port's exception may have escaped
                 Require.that("answer", request.state() == Request.State.FAILED,
-                        "A request has no answer 3 s after its server stood still.");
+                        "A request has no answer 3 s after its server paused.");
             }
         }
     }

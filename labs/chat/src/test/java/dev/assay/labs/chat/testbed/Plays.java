@@ -36,34 +36,34 @@ public final class Plays implements Playground<ChatSolution> {
     public List<PreparedPlay> scenarios() {
         return List.of(
                 new PreparedPlay("lost-push", "A push is lost", """
-                        # Ann writes.
+                        # Ann sends a message.
                         ask ann writes
                         # The message is stored, and is about to be pushed.
                         until s0 push
-                        # A push is sent at most once. Nobody learns that this one is lost.
+                        # A push is sent at most once. Neither side notices that this one is lost.
                         lose-call s0 push
-                        # Bob writes too.
+                        # Bob sends a message too.
                         ask bob writes
                         # A phone that finds a gap in the numbers asks for what it has missed.
                         run 1000
                         check both see every message once
                         """),
-                new PreparedPlay("dies-sending", "The server dies in the middle of a send", """
-                        # Ann writes.
+                new PreparedPlay("dies-sending", "The server crashes in the middle of a send", """
+                        # Ann sends a message.
                         ask ann writes
                         # The server is about to hand the message on for delivery.
                         until s0 log append
-                        # It dies, and Ann's phone gets no answer.
+                        # It crashes, and Ann's phone gets no answer.
                         die-before s0 log append
-                        # The phone sends again, with the same id.
+                        # The phone retries with the same id.
                         check both see every message once
                         """),
                 new PreparedPlay("offline", "A phone catches up", """
                         # Bob's phone loses its connection.
                         ask bob goes offline
-                        # Ann writes.
+                        # Ann sends a message.
                         ask ann writes
-                        # What Bob writes waits on his phone.
+                        # Bob's message waits on his phone.
                         ask bob writes
                         # The screens differ.
                         run 500

@@ -293,7 +293,7 @@ final class Chunking {
                     times < 1,
                     "Chunking took more than 120 instructions per byte.",
                     "Chunking takes " + (times + 1)
-                            + " times the work that is allowed: is the window hashed anew at every byte?");
+                            + " times the work that is allowed: is the window hashed again at every byte?");
         });
     }
 

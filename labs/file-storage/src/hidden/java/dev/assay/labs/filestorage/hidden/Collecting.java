@@ -148,7 +148,7 @@ final class Collecting {
                                 long began = world.nowMillis();
                                 Request<CommitResult> upload = upload(services, now[0], "device", 0, 0);
                                 world.runUntil(() -> upload.state() != Request.State.RUNNING, 3_600_000);
-                                Garbage.judge(upload, began, "an upload that stood still for " + seconds + " s");
+                                Garbage.judge(upload, began, "an upload that paused for " + seconds + " s");
                                 rest(collectors, now[0]);
                             });
         }
@@ -177,7 +177,7 @@ final class Collecting {
                                     world.runUntil(() -> collection.state() != Request.State.RUNNING, 3_600_000);
                                     for (Request<CommitResult> upload : uploads) {
                                         Garbage.judge(upload, Long.MAX_VALUE,
-                                                "an upload while a collection stood still");
+                                                "an upload while a collection paused");
                                     }
                                     rest(collectors, now[0]);
                                 });
@@ -211,7 +211,7 @@ final class Collecting {
             Request<CommitResult> upload = upload(services, cloud, "device", 0, 0);
             collect(collectors, cloud, "collector", collectionBegins * 1_000, 1, 0);
             world.runUntil(() -> upload.state() != Request.State.RUNNING, 3_600_000);
-            Garbage.judge(upload, began, "an upload that stood still for " + uploadPause + " s before it wrote");
+            Garbage.judge(upload, began, "an upload that paused for " + uploadPause + " s before it wrote");
             rest(collectors, cloud);
         }
     }

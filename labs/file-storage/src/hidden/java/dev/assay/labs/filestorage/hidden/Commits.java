@@ -104,11 +104,11 @@ final class Commits {
         is("A deletion", new Committed(3, 3), office.commit(ANN, Office.deletion("a", 2, "a6")));
         is("The entry after the deletion", new FileEntry(3, null), office.cloud().entry("a"));
         is(
-                "Making a deleted file anew on base 0",
+                "Recreating a deleted file on base 0",
                 new CommitResult.Conflict(3),
                 office.put(ANN, "a", 0, "again", "a7"));
         is(
-                "Making a deleted file anew on its tombstone's version",
+                "Recreating a deleted file on its tombstone's version",
                 new Committed(4, 4),
                 office.put(ANN, "a", 3, "again", "a8"));
         // requests repeated

@@ -29,24 +29,24 @@ public final class Plays implements Playground<FileStorageSolution> {
                 new PreparedPlay("conflict", "Two devices edit one file", """
                         # A file is saved on the laptop.
                         ask laptop edits
-                        # And with another text on the phone.
+                        # The same file is saved with different text on the phone.
                         ask phone edits
                         # The laptop begins to synchronise.
                         ask laptop syncs
                         # Its chunks are uploaded.
                         until laptop remote commit
-                        # It stands still before its commit.
+                        # It pauses before its commit.
                         hold laptop
                         # The phone is faster.
                         ask phone syncs
                         # Its text is version 1.
                         run 1000
-                        # The laptop commits on a version that is gone.
+                        # The laptop commits on a base version that is out of date.
                         pass laptop
-                        # Neither text may be lost: one becomes a copy.
+                        # Neither text may be lost: one becomes a conflict copy.
                         check both have the same files
                         """),
-                new PreparedPlay("dies-committing", "A device dies before it hears of its commit", """
+                new PreparedPlay("dies-committing", "A device crashes before it learns the result of its commit", """
                         # A file is saved on the laptop.
                         ask laptop edits
                         # The laptop begins to synchronise.
@@ -55,7 +55,7 @@ public final class Plays implements Playground<FileStorageSolution> {
                         until laptop remote commit
                         # The service has the new version, and the laptop's disk does not say so.
                         die-after laptop
-                        # The laptop must not take its own edit for a conflict.
+                        # The laptop must not mistake its own edit for a conflict.
                         check both have the same files
                         """));
     }

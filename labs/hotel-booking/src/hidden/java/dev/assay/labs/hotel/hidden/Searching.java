@@ -219,7 +219,7 @@ final class Searching {
             }
             compare("After a stream in disorder", view, model, random, 10);
             stream.subList(0, random.nextInt(stream.size())).forEach(view::apply);
-            compare("After the stream has begun anew", view, model, random, 10);
+            compare("After the stream has restarted", view, model, random, 10);
         });
     }
 

@@ -46,43 +46,43 @@ public final class Plays implements Playground<HotelSolution> {
     public List<PreparedPlay> scenarios() {
         return List.of(
                 new PreparedPlay("last-room", "Two guests want the last room", """
-                        # One room is left. Ann asks the instance a for it.
+                        # One room is left. Ann sends her request to instance a.
                         ask ann holds
                         # a has found the room free, and is about to commit.
                         until a store tx commit
-                        # There it stands still, as in a long garbage collection.
+                        # It pauses there, as in a long garbage collection.
                         hold a
-                        # Bob asks the instance b.
+                        # Bob sends his request to instance b.
                         ask bob holds
                         # Nothing is committed yet. What does b read, and what does it wait for?
                         run 100
                         # a commits: the room is Ann's.
                         pass a
-                        # b goes on. It has to notice that the night has changed.
+                        # b continues. It must notice that the night has changed.
                         run 500
                         """),
-                new PreparedPlay("dies-paying", "The process dies when the card has been authorized", """
+                new PreparedPlay("dies-paying", "The process crashes after the card is authorized", """
                         # Ann asks for the room.
                         ask ann holds
                         # It is held for a minute.
                         run 200
                         # She pays.
                         ask ann pays
-                        # a is about to call the provider. What has it written down?
+                        # a is about to call the provider. What has it recorded?
                         until a psp
-                        # The provider does its part, and a dies before it hears that.
+                        # The provider authorizes the card, and a crashes before it gets the response.
                         die-after a psp
-                        # Somebody has to finish the payment, without a second authorization.
+                        # An instance must finish the payment, without a second authorization.
                         check rooms and money are right
                         """),
-                new PreparedPlay("unknown-commit", "The answer to a commit is lost", """
+                new PreparedPlay("unknown-commit", "The reply to a commit is lost", """
                         # Ann asks for the room.
                         ask ann holds
                         # a is about to commit.
                         until a store tx commit
                         # The store has committed, and a does not know.
                         lose-answer a store tx commit
-                        # Ann asks again, with the same id.
+                        # Ann retries with the same id.
                         ask ann holds
                         # The room is taken, but by her: she must not be told that it is sold out.
                         run 500

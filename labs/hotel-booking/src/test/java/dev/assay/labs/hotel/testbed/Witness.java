@@ -147,7 +147,7 @@ public final class Witness {
         if (after == null) {
             throw Violation.of(
                     "I7",
-                    "A reservation was deleted. Reservations must be kept for ever.",
+                    "A reservation was deleted. Reservations must be kept forever.",
                     "The reservation " + id + " was deleted.");
         }
         if (before == null) {

@@ -50,18 +50,18 @@ public final class Plays implements Playground<LeaderboardSolution> {
                         ask ann wins
                         # The instance stores the win, and counts it.
                         run 200
-                        # The game server had no answer, and appends the same event again.
+                        # The game server got no reply, and appends the same event again.
                         ask the last win comes again
                         # How does the instance know that it has seen it?
                         run 200
                         check every win counts once
                         """),
-                new PreparedPlay("dies-counting", "The process dies between the store and its board", """
+                new PreparedPlay("dies-counting", "The process crashes between the store and its board", """
                         # Ann wins a point.
                         ask ann wins
-                        # The instance has read the event, and turns to the store.
+                        # The instance has read the event, and is about to call the store.
                         until a store
-                        # It dies, and the board in its memory is gone.
+                        # It crashes, and the board in its memory is gone.
                         die-after a store
                         # The next process builds the board again.
                         check every win counts once

@@ -128,8 +128,8 @@ public final class Pushes {
             Require.that(
                     "loops",
                     server.endedLoops().isEmpty(),
-                    "publish() or consume() ended. Both must run for ever, even when a port fails.",
-                    when + ", publish() or consume() has ended. They run for ever.");
+                    "publish() or consume() ended. Both must run forever, even when a port fails.",
+                    when + ", publish() or consume() has ended. They run forever.");
         }
     }
 

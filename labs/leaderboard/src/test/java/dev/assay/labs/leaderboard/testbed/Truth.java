@@ -160,7 +160,7 @@ public final class Truth {
                         "loops",
                         FixedText.of(ended.what().equals("publish") ? "publish()" : "consume()",
                                 ended.failure() == null ? " returned"
-                                : FixedText.of(" ended with ", Blame.kind(ended.failure())), ". It must run for ever."),
+                                : FixedText.of(" ended with ", Blame.kind(ended.failure())), ". It must run forever."),
                         when + ", " + ended.what() + "() of the instance " + server.instance().name() + " has ended"
                                 + (ended.failure() == null ? ""
                                 : ": " + ended.failure().getClass().getSimpleName() + " escaped") + ". It runs for"

@@ -39,7 +39,7 @@ public final class Plays implements Playground<PaymentSolution> {
                 new PreparedPlay("double-click", "One checkout arrives at two instances", """
                         # A buyer pays.
                         ask pay c1
-                        # And clicks again; the other instance gets that.
+                        # The buyer clicks again, and that request goes to the other instance.
                         ask pay c1
                         # The instances take turns.
                         next
@@ -49,22 +49,22 @@ public final class Plays implements Playground<PaymentSolution> {
                         # The card is charged once.
                         check charges and books are right
                         """),
-                new PreparedPlay("lost-answer", "The provider charges, and its answer is lost", """
+                new PreparedPlay("lost-answer", "The provider charges, and its response is lost", """
                         # A buyer pays.
                         ask pay c1
                         # The gateway is about to call the provider.
                         until * psp create
                         # The card is charged. To the gateway it looks like a call that never arrived.
                         lose-answer * psp create
-                        # It has to find out, and must not charge again.
+                        # The gateway must find out what happened, and must not charge again.
                         check charges and books are right
                         """),
-                new PreparedPlay("dies-before-booking", "The process dies between the charge and the books", """
+                new PreparedPlay("dies-before-booking", "The process crashes between the charge and the ledger entry", """
                         # A buyer pays.
                         ask pay c1
-                        # The card is charged, and the ledger is another database.
+                        # The card is charged, but the ledger is in another database.
                         until * ledger
-                        # The process dies.
+                        # The process crashes.
                         die-before * ledger
                         # The seller still gets the money, once.
                         check charges and books are right
