@@ -15,6 +15,7 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -63,7 +64,7 @@ public final class Assay {
         Runtime.getRuntime()
                 .addShutdownHook(Thread.ofPlatform().unstarted(
                         () -> BackgroundPreparation.otherDescendants().forEach(ProcessHandle::destroyForcibly)));
-        CommandLine all = ofThisProcess(terminal);
+        CommandLine all = ofThisProcess(terminal, arguments.length == 0 ? "" : arguments[0]);
         int exitCode = all.execute(arguments);
         // A PrintStream hides failed writes until it is asked.
         if (terminal.out().checkError() && exitCode == ExitCode.HOLDS) {
@@ -93,9 +94,9 @@ public final class Assay {
     }
 
     /** The commands that make sense where this process was started. */
-    static CommandLine ofThisProcess(Terminal terminal) {
+    static CommandLine ofThisProcess(Terminal terminal, String firstArgument) {
         boolean hasCheckout = System.getProperty("assay.root") != null || System.getProperty("assay.home") == null;
-        return commandLine(terminal, Installation::fromSystemProperties, hasCheckout);
+        return commandLine(terminal, Installation::fromSystemProperties, hasCheckout, firstArgument);
     }
 
     /**
@@ -105,7 +106,7 @@ public final class Assay {
      * @param stage where the built program lies; asked only by commands that need it
      */
     static CommandLine commandLine(Terminal terminal, Supplier<Installation> stage) {
-        return commandLine(terminal, stage, true);
+        return commandLine(terminal, stage, true, "");
     }
 
     /**
@@ -113,10 +114,13 @@ public final class Assay {
      *
      * @param hasCheckout whether there is one; without it, as on a platform or at a student's, nothing is proven, made
      *     or published, and the jars for that are missing
+     * @param firstArgument of the command line; if it names a command, the others are left out
      */
-    static CommandLine commandLine(Terminal terminal, Supplier<Installation> stage, boolean hasCheckout) {
+    static CommandLine commandLine(
+            Terminal terminal, Supplier<Installation> stage, boolean hasCheckout, String firstArgument) {
         CommandLine all = new CommandLine(new Assay());
-        CommandGroups groups = new CommandGroups(all, hasCheckout);
+        CommandGroups groups = new CommandGroups(hasCheckout);
+        groups.addTo(all, firstArgument);
         CommandGroups.connect(all, terminal, stage);
         HelpLayout.apply(all, groups);
         if (!hasCheckout && !stage.get().hasHiddenTests()) {
@@ -135,7 +139,8 @@ public final class Assay {
 
     /** Who asks for a grade there is told why there is none; nobody is led to ask. */
     private static void forStudents(CommandLine all) {
-        all.getSubcommands().get("grade").getCommandSpec().usageMessage().hidden(true);
+        Optional.ofNullable(all.getSubcommands().get("grade"))
+                .ifPresent(grade -> grade.getCommandSpec().usageMessage().hidden(true));
         all.getCommandSpec().usageMessage().footer(
                 Stream.of("check", "check --watch", "stress", "replay assay-out/traces/P1.json --steps")
                         .map(example -> "  %s %s".formatted(Terminal.program(), example))

@@ -71,7 +71,7 @@ public final class BackgroundPreparation {
             if (lock != null) {
                 Path out = Files.createTempDirectory("assay-prepare");
                 try {
-                    Assay.ofThisProcess(Terminal.ofThisProcess())
+                    Assay.ofThisProcess(Terminal.ofThisProcess(), "check")
                             .execute("check", arguments[1], arguments[2], "--no-own-tests", "--out", out.toString());
                 } finally {
                     Folders.delete(out);

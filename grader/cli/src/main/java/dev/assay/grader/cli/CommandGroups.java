@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** The top-level commands, grouped by who uses them, in the order of {@code assay --help}. */
@@ -35,17 +36,16 @@ final class CommandGroups {
     private static final String INSTRUCTORS = "Commands for instructors";
     private static final String AUTHORS = "Commands for lab authors";
 
-    private final CommandLine root;
+    private final Map<String, List<AssayCommand>> commands = new LinkedHashMap<>();
     private final Map<String, List<CommandSpec>> groups = new LinkedHashMap<>();
 
     /**
-     * Adds the commands to {@code root}.
+     * Creates the commands.
      *
      * @param isComplete false in student and platform packages. They lack the modules for courses, publishing,
      *     questions and authoring, so the commands that need those must not even be instantiated
      */
-    CommandGroups(CommandLine root, boolean isComplete) {
-        this.root = root;
+    CommandGroups(boolean isComplete) {
         if (isComplete) {
             add(STUDENTS, new StartCommand());
         }
@@ -60,12 +60,30 @@ final class CommandGroups {
         }
     }
 
-    private void add(String heading, AssayCommand... commands) {
-        for (AssayCommand command : commands) {
-            CommandLine line = new CommandLine(command);
-            root.addSubcommand(line);
-            groups.computeIfAbsent(heading, _ -> new ArrayList<>()).add(line.getCommandSpec());
-        }
+    private void add(String heading, AssayCommand... more) {
+        commands.computeIfAbsent(heading, _ -> new ArrayList<>()).addAll(List.of(more));
+    }
+
+    /**
+     * Adds commands to {@code root}. Building picocli's model of all of them would slow down every start.
+     *
+     * @param firstArgument if it names a command that needs no others, only that one is added
+     */
+    void addTo(CommandLine root, String firstArgument) {
+        List<AssayCommand> all = commands.values().stream().flatMap(List::stream).toList();
+        List<AssayCommand> named = all.stream()
+                .filter(command -> !(command instanceof ReferenceCommand))
+                .filter(command ->
+                        command.getClass().getAnnotation(Command.class).name().equals(firstArgument))
+                .toList();
+        List<AssayCommand> needed = named.isEmpty() ? all : named;
+        commands.forEach((heading, group) -> group.stream()
+                .filter(needed::contains)
+                .map(CommandLine::new)
+                .forEach(line -> {
+                    root.addSubcommand(line);
+                    groups.computeIfAbsent(heading, _ -> new ArrayList<>()).add(line.getCommandSpec());
+                }));
     }
 
     /** Gives all commands below {@code parent} their surroundings. */
@@ -79,7 +97,7 @@ final class CommandGroups {
     /** The visible commands under their headings. A group without any is left out. */
     Map<String, List<CommandSpec>> visible() {
         Map<String, List<CommandSpec>> visible = new LinkedHashMap<>();
-        groups.forEach((heading, commands) -> commands.stream()
+        groups.forEach((heading, group) -> group.stream()
                 .filter(command -> !command.usageMessage().hidden())
                 .forEach(command ->
                         visible.computeIfAbsent(heading, _ -> new ArrayList<>()).add(command)));

@@ -105,7 +105,7 @@ public final class OwnStart {
                 arguments = in.lines().toList();
             }
             System.setProperty("assay.home", arguments.getFirst());
-            int exitCode = Assay.ofThisProcess(Terminal.ofThisProcess())
+            int exitCode = Assay.ofThisProcess(Terminal.ofThisProcess(), arguments.get(1))
                     .execute(arguments.stream().skip(1).toArray(String[]::new));
             // A verdict is one whatever it says.
             System.exit(exitCode == ExitCode.DOES_NOT_HOLD || exitCode == ExitCode.UNGRADABLE ? 0 : exitCode);

@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The command line by itself: what it understands, what it says when it does not, and how it ends. */
 class AssayTest {
@@ -32,6 +34,15 @@ class AssayTest {
         }) {
             assertTrue(out().contains(word), word + " is missing in\n" + out());
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"grade, false", "grad, true", "--help, true", "reference, true"})
+    void onlyTheNamedCommandIsBuilt(String firstArgument, boolean hasOthers) {
+        Terminal terminal = new Terminal(stream(out), stream(err), false, 100, false);
+        var commands = Assay.commandLine(terminal, AssayTest::noStage, true, firstArgument).getSubcommands();
+        assertTrue(commands.containsKey("grade"));
+        assertEquals(hasOthers, commands.containsKey("class"));
     }
 
     @Test

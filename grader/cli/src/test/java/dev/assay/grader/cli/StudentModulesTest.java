@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,10 +28,12 @@ final class StudentModulesTest {
     @Test
     void theirCommandsAreRegistered() throws ReflectiveOperationException {
         CommandLine root = new CommandLine(CommandSpec.create());
-        Constructor<?> groups = Class.forName(CLI + "CommandGroups", true, student)
-                .getDeclaredConstructor(CommandLine.class, boolean.class);
-        groups.setAccessible(true);
-        groups.newInstance(root, false);
+        Class<?> groups = Class.forName(CLI + "CommandGroups", true, student);
+        Constructor<?> create = groups.getDeclaredConstructor(boolean.class);
+        Method addTo = groups.getDeclaredMethod("addTo", CommandLine.class, String.class);
+        create.setAccessible(true);
+        addTo.setAccessible(true);
+        addTo.invoke(create.newInstance(false), root, "");
         assertEquals(
                 Set.of("check", "stress", "replay", "explore", "labs", "allowed", "doctor", "grade"),
                 root.getSubcommands().keySet());
