@@ -33,7 +33,7 @@ final class BoundedRing implements BoundedLoad {
     @Override
     public long capacity(long keys, int nodes) {
         // BEGIN SOLUTION
-        // STUB: // TODO Exactly, for any numbers: 1.1 is not a double.
+        // STUB: // TODO Compute this exactly, for any numbers. A double cannot represent 1.1.
         // STUB: throw new UnsupportedOperationException("BoundedRing.capacity");
         long hundredNodes = 100L * nodes;
         return ((100L + epsilonPercent) * keys + hundredNodes - 1) / hundredNodes;
@@ -43,7 +43,7 @@ final class BoundedRing implements BoundedLoad {
     @Override
     public String assign(String key) {
         // BEGIN SOLUTION
-        // STUB: // TODO The first node that is not full, seen from the key.
+        // STUB: // TODO Find the first node clockwise from the key that is not full.
         // STUB: throw new UnsupportedOperationException("BoundedRing.assign");
         String place = places.get(key);
         if (place == null) {

@@ -38,7 +38,8 @@ final class HashRing implements Ring {
     @Override
     public List<Arc> add(String node, int weight) {
         // BEGIN SOLUTION
-        // STUB: // TODO Refuse first, change then. Which arcs does the node take, and from whom?
+        // STUB: // TODO Check the arguments before you change anything. Which arcs does the node take, and from which
+        // STUB: // owners?
         // STUB: throw new UnsupportedOperationException("HashRing.add");
         Objects.requireNonNull(node);
         if (weight < 1) {
@@ -71,7 +72,7 @@ final class HashRing implements Ring {
     @Override
     public List<Arc> remove(String node) {
         // BEGIN SOLUTION
-        // STUB: // TODO Whatever leaves needs a new owner.
+        // STUB: // TODO Every arc of the leaving node needs a new owner.
         // STUB: throw new UnsupportedOperationException("HashRing.remove");
         Objects.requireNonNull(node);
         if (!weights.containsKey(node)) {
@@ -113,7 +114,7 @@ final class HashRing implements Ring {
     @Override
     public List<String> replicas(String key, int count) {
         // BEGIN SOLUTION
-        // STUB: // TODO The owners that one meets walking on, each once.
+        // STUB: // TODO Walk clockwise from the key, and collect each owner once.
         // STUB: throw new UnsupportedOperationException("HashRing.replicas");
         Objects.requireNonNull(key);
         if (count < 1) {

@@ -37,7 +37,7 @@ final class HashSlots implements Slots {
     @Override
     public List<SlotMove> add(String node) {
         // BEGIN SOLUTION
-        // STUB: // TODO How many slots is a fair share, and from whom do you take them?
+        // STUB: // TODO How many slots is a fair share, and which nodes do you take them from?
         // STUB: throw new UnsupportedOperationException("HashSlots.add");
         if (sizes.containsKey(Objects.requireNonNull(node))) {
             throw new IllegalArgumentException(node + " is there already");
@@ -75,7 +75,7 @@ final class HashSlots implements Slots {
     @Override
     public List<SlotMove> remove(String node) {
         // BEGIN SOLUTION
-        // STUB: // TODO Who needs a slot most?
+        // STUB: // TODO Which node has the fewest slots?
         // STUB: throw new UnsupportedOperationException("HashSlots.remove");
         if (!sizes.containsKey(Objects.requireNonNull(node))) {
             throw new NoSuchElementException("there is no node " + node);

@@ -5,14 +5,14 @@ import dev.assay.labs.hashing.Partitioner;
 import java.util.List;
 import java.util.Objects;
 
-/** What everybody tries first: hash modulo the number of nodes. */
+/** The naive approach: the hash modulo the number of nodes. */
 final class ModuloPartitioner implements Partitioner {
     private final Hasher hasher;
     private final List<String> nodes;
 
     ModuloPartitioner(Hasher hasher, List<String> nodes) {
         // BEGIN SOLUTION
-        // STUB: // TODO Refuse an empty list. Can you rely on a list that somebody else may still change?
+        // STUB: // TODO Refuse an empty list. Can you rely on a list that the caller may still change?
         // STUB: this.hasher = hasher;
         // STUB: this.nodes = nodes;
         if (nodes.isEmpty()) {
@@ -32,7 +32,7 @@ final class ModuloPartitioner implements Partitioner {
         // END SOLUTION
     }
 
-    /** How many of the keys have another owner after than before. */
+    /** How many of the keys have a different owner after the change. */
     static int moved(Partitioner before, Partitioner after, List<String> keys) {
         // BEGIN SOLUTION
         // STUB: // TODO

@@ -8,9 +8,9 @@ import dev.assay.kit.port.Unavailable;
 import dev.assay.kit.port.Versioned;
 import dev.assay.labs.keyvalue.KeyValueServer;
 
-/** A client of the store: asks again until it has an answer, and says what it knows. */
+/** A client of the store. It retries until it has an answer, and reports only what it knows for certain. */
 final class Clerk implements KeyValues {
-    /** Between two tries. */
+    /** The pause between two attempts. */
     private static final long PAUSE_MILLIS = 50;
 
     private final KeyValueServer server;
@@ -39,7 +39,7 @@ final class Clerk implements KeyValues {
     @Override
     public PutResult put(String key, String value, long version) {
         // BEGIN SOLUTION
-        // STUB: // TODO What does a refusal mean if an earlier try had no answer?
+        // STUB: // TODO What does a refusal mean if an earlier attempt timed out?
         // STUB: throw new UnsupportedOperationException("Clerk.put");
         boolean mayBeWritten = false;
         while (true) {

@@ -7,10 +7,10 @@ import dev.assay.kit.port.Time;
 import dev.assay.kit.port.Versioned;
 import dev.assay.labs.keyvalue.Lock;
 
-/** A lock in the store: its key's value says who has it, and is empty while nobody has. */
+/** A lock in the store. Its key's value names the holder, and is empty while the lock is free. */
 final class StoreLock implements Lock {
     private static final String FREE = "";
-    /** Between two questions. */
+    /** The pause between two polls. */
     private static final long PAUSE_MILLIS = 50;
 
     private final KeyValues store;
@@ -32,7 +32,7 @@ final class StoreLock implements Lock {
     @Override
     public void acquire() {
         // BEGIN SOLUTION
-        // STUB: // TODO Write a name into the free lock. What if nobody knows whether that was done?
+        // STUB: // TODO Write a unique name into the free lock. What if the write returns MAYBE?
         // STUB: throw new UnsupportedOperationException("StoreLock.acquire");
         String me = ids.next();
         while (true) {
@@ -54,7 +54,7 @@ final class StoreLock implements Lock {
     @Override
     public void release() {
         // BEGIN SOLUTION
-        // STUB: // TODO Give back what acquire has taken.
+        // STUB: // TODO Release the lock that acquire took.
         // STUB: throw new UnsupportedOperationException("StoreLock.release");
         // Only the holder writes this version over, so whatever the answer is, the lock is free now.
         store.put(key, FREE, heldVersion);

@@ -12,7 +12,7 @@ final class VersionedStore implements KeyValueServer {
     @Override
     public Versioned<String> get(String key) {
         // BEGIN SOLUTION
-        // STUB: // TODO What is in the store, also for a key that was never written?
+        // STUB: // TODO Return the value and version, even for a key that was never written.
         // STUB: throw new UnsupportedOperationException("VersionedStore.get");
         return values.getOrDefault(key, new Versioned<>(0, ""));
         // END SOLUTION

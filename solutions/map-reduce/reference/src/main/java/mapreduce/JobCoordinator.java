@@ -13,16 +13,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Hands out the maps, then the reduces, and a task again when nobody reports it. It knows tasks, not workers. */
+/** Hands out the maps, then the reduces, and reissues tasks that are not reported. It tracks tasks, not workers. */
 final class JobCoordinator implements Coordinator {
-    /** After so long without a report a task is handed out again. */
+    /** How long to wait for a report before a task is handed out again. */
     private static final long TIMEOUT_MILLIS = 10_000;
 
     private final List<String> inputs;
     private final List<String> outputs;
     private final Time time;
     // BEGIN SOLUTION
-    // STUB: // TODO What do you have to know of each task, and what of each attempt?
+    // STUB: // TODO What do you need to record about each task, and about each attempt?
     private final List<TaskState> maps;
     private final List<TaskState> reduces;
     private final Map<Long, TaskState> attempts = new HashMap<>();
@@ -70,7 +70,7 @@ final class JobCoordinator implements Coordinator {
     @Override
     public void finished(long id, List<String> files) {
         // BEGIN SOLUTION
-        // STUB: // TODO Which task is this an attempt of? What if that task is done already?
+        // STUB: // TODO Which task does this attempt belong to? What if that task is already done?
         // STUB: throw new UnsupportedOperationException("JobCoordinator.finished");
         TaskState task = attempts.get(id);
         // The first report stands: a reduce may have read its files already.

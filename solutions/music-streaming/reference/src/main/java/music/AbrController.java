@@ -24,7 +24,7 @@ final class AbrController implements Abr {
     @Override
     public void onDownload(long bytes, long elapsedMs) {
         // BEGIN SOLUTION
-        // STUB: // TODO Do you need to know how fast the network is?
+        // STUB: // TODO Do you need to track the network's throughput?
         require(bytes >= 0 && elapsedMs >= 0, bytes + " bytes in " + elapsedMs + " ms");
         // END SOLUTION
     }
@@ -32,7 +32,7 @@ final class AbrController implements Abr {
     @Override
     public int choose(long bufferedMs, int lastRendition) {
         // BEGIN SOLUTION
-        // STUB: // TODO From how fast the network was, or from what is buffered, or from both?
+        // STUB: // TODO Will you decide by past throughput, by the buffer level, or by both?
         // STUB: throw new UnsupportedOperationException("AbrController.choose");
         require(
                 bufferedMs >= 0
@@ -53,7 +53,7 @@ final class AbrController implements Abr {
     @Override
     public boolean abandon(int rendition, long bytesDone, long bytesTotal, long elapsedMs, long bufferedMs) {
         // BEGIN SOLUTION
-        // STUB: // TODO When will it be there? And when would the smallest one be there?
+        // STUB: // TODO When will this segment arrive? When would the lowest rendition arrive instead?
         // STUB: throw new UnsupportedOperationException("AbrController.abandon");
         require(
                 rendition >= 0

@@ -51,7 +51,7 @@ final class Edge implements EdgeServer {
     @Override
     public EdgeResponse get(EdgeRequest request) {
         // BEGIN SOLUTION
-        // STUB: // TODO The path, the cookie, and only then the cache.
+        // STUB: // TODO Check the path, then the cookie, and only then the cache.
         // STUB: throw new UnsupportedOperationException("Edge.get");
         if (request == null) {
             throw new IllegalArgumentException("a request is null");
@@ -70,7 +70,7 @@ final class Edge implements EdgeServer {
     @Override
     public OriginResponse fetch(String path, Optional<String> ifNoneMatch) {
         // BEGIN SOLUTION
-        // STUB: // TODO The same without a cookie. How long is it still fresh?
+        // STUB: // TODO Like get, but without a cookie. For how long does the entry stay fresh?
         // STUB: throw new UnsupportedOperationException("Edge.fetch");
         if (ifNoneMatch == null) {
             throw new IllegalArgumentException("an etag is null");

@@ -29,7 +29,7 @@ final class EdgeCache implements SegmentCache {
     @Override
     public Optional<CacheEntry> get(String path) {
         // BEGIN SOLUTION
-        // STUB: // TODO This is a use.
+        // STUB: // TODO This counts as a use of the entry.
         // STUB: throw new UnsupportedOperationException("EdgeCache.get");
         requireNotNull(path);
         return Optional.ofNullable(entries.get(path));
@@ -39,7 +39,7 @@ final class EdgeCache implements SegmentCache {
     @Override
     public void put(String path, CacheEntry entry) {
         // BEGIN SOLUTION
-        // STUB: // TODO Who goes, and who is not let in? A crawler asks for everything once.
+        // STUB: // TODO Which entry do you evict, and which do you refuse to admit? A crawler requests everything once.
         // STUB: throw new UnsupportedOperationException("EdgeCache.put");
         requireNotNull(path);
         requireNotNull(entry);

@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Brings tracks into an order by chance. */
+/** Puts tracks into a random order. */
 final class FairShuffle implements Shuffle {
     @Override
     public <T> List<T> of(List<T> tracks, RandomSource random) {
         // BEGIN SOLUTION
-        // STUB: // TODO n! orders, each as likely as any other. How many outcomes have your random numbers?
+        // STUB: // TODO All n! orders must be equally likely. How many outcomes do your random numbers have?
         // STUB: throw new UnsupportedOperationException("FairShuffle.of");
         if (tracks == null || random == null) {
             throw new IllegalArgumentException("tracks or random numbers are null");

@@ -33,7 +33,7 @@ final class Hls implements HlsWriter {
     @Override
     public List<Long> durationsMicros(List<Integer> frames, AudioFormat format) {
         // BEGIN SOLUTION
-        // STUB: // TODO Round boundaries, not durations: what rounding loses in one segment, the next one gets.
+        // STUB: // TODO Round the boundaries, not the durations, so that rounding errors do not add up.
         // STUB: throw new UnsupportedOperationException("Hls.durationsMicros");
         require(frames != null && !frames.isEmpty(), "no segments");
         List<Long> durations = new ArrayList<>();
@@ -53,7 +53,7 @@ final class Hls implements HlsWriter {
     @Override
     public String media(List<Segment> segments) {
         // BEGIN SOLUTION
-        // STUB: // TODO The lines are in the contract, in this order.
+        // STUB: // TODO Write the lines that the contract lists, in that order.
         // STUB: throw new UnsupportedOperationException("Hls.media");
         require(segments != null && !segments.isEmpty(), "no segments");
         long target = 1;

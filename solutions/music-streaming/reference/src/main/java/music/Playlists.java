@@ -16,7 +16,7 @@ import dev.assay.labs.music.Tables;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An instance of the service of playlists. */
+/** An instance of the playlist service. */
 final class Playlists implements PlaylistService {
     private final Playlist empty = new Playlist(0, List.of(), List.of());
     private final Store primary;
@@ -33,7 +33,8 @@ final class Playlists implements PlaylistService {
     @Override
     public long edit(Session session, String playlistId, String opId, List<Edit> edits) {
         // BEGIN SOLUTION
-        // STUB: // TODO To the newest revision, once, all or nothing. Which revision is in the row when you write?
+        // STUB: // TODO Apply the edits once, atomically, to the newest revision. Which revision is in the row when you
+        // STUB: // write?
         // STUB: throw new UnsupportedOperationException("Playlists.edit");
         require(
                 session != null

@@ -34,7 +34,7 @@ final class Plays implements PlayCounter {
     @Override
     public Optional<CountedPlay> accept(PlayEvent event) {
         // BEGIN SOLUTION
-        // STUB: // TODO How long was it heard? Not: how far did it get.
+        // STUB: // TODO Add up the listening time. The position in the track does not matter.
         // STUB: throw new UnsupportedOperationException("Plays.accept");
         if (event == null
                 || event.playId() == null

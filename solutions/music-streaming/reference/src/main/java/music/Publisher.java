@@ -43,8 +43,8 @@ final class Publisher implements PublishWorker {
     @Override
     public void handle(TranscodeJob job) {
         // BEGIN SOLUTION
-        // STUB: // TODO What must be there before the row says READY? What if another worker was faster, or a newer
-        // STUB: // revision?
+        // STUB: // TODO What must be stored before the row says READY? What if another worker, or a newer revision,
+        // STUB: // finished first?
         // STUB: throw new UnsupportedOperationException("Publisher.handle");
         if (job == null) {
             throw new IllegalArgumentException("a job is null");

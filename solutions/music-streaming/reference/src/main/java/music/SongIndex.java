@@ -35,7 +35,7 @@ final class SongIndex implements CatalogSearch {
     @Override
     public void upsert(Song song) {
         // BEGIN SOLUTION
-        // STUB: // TODO From words to songs. What if the song had another title before?
+        // STUB: // TODO Map words to songs. What if the song had a different title before?
         // STUB: throw new UnsupportedOperationException("SongIndex.upsert");
         require(song != null, "a song is null");
         remove(song.id());
@@ -49,7 +49,7 @@ final class SongIndex implements CatalogSearch {
     @Override
     public void remove(String id) {
         // BEGIN SOLUTION
-        // STUB: // TODO It must be found no more.
+        // STUB: // TODO Searches must no longer find it.
         // STUB: throw new UnsupportedOperationException("SongIndex.remove");
         require(id != null, "an id is null");
         Indexed old = songs.remove(id);
@@ -69,7 +69,7 @@ final class SongIndex implements CatalogSearch {
     @Override
     public List<Song> search(String query, int limit, int offset) {
         // BEGIN SOLUTION
-        // STUB: // TODO Begin with the word that the fewest songs have.
+        // STUB: // TODO Start with the word that occurs in the fewest songs.
         // STUB: throw new UnsupportedOperationException("SongIndex.search");
         require(query != null && limit >= 1 && offset >= 0, "a query of " + query + ", " + limit + ", " + offset);
         List<String> words = words(query);

@@ -54,7 +54,7 @@ final class TrackPlayer implements Player {
     @Override
     public void onFetched(long fetchId, SegmentData data) {
         // BEGIN SOLUTION
-        // STUB: // TODO Is it the answer that you wait for?
+        // STUB: // TODO Is this the response that you are waiting for?
         // STUB: throw new UnsupportedOperationException("TrackPlayer.onFetched");
         if (fetchId != fetch) {
             return;
@@ -72,7 +72,7 @@ final class TrackPlayer implements Player {
     @Override
     public void onFetchFailed(long fetchId, FetchError error) {
         // BEGIN SOLUTION
-        // STUB: // TODO Another rendition, or a wait?
+        // STUB: // TODO Should you try another rendition, or wait and retry?
         // STUB: throw new UnsupportedOperationException("TrackPlayer.onFetchFailed");
         if (fetchId != fetch) {
             return;
@@ -98,7 +98,7 @@ final class TrackPlayer implements Player {
     @Override
     public void onSeek(long positionMs) {
         // BEGIN SOLUTION
-        // STUB: // TODO What is under way, what is buffered, what was wrong: all that is past.
+        // STUB: // TODO The fetch in flight, the buffer and earlier failures no longer apply.
         // STUB: throw new UnsupportedOperationException("TrackPlayer.onSeek");
         if (positionMs < 0) {
             throw new IllegalArgumentException("a position of " + positionMs + " ms");
@@ -126,7 +126,7 @@ final class TrackPlayer implements Player {
     @Override
     public void onPause() {
         // BEGIN SOLUTION
-        // STUB: // TODO Buffering goes on. Does anything change for you?
+        // STUB: // TODO Buffering continues. Does anything change for the player?
         // END SOLUTION
     }
 
@@ -141,7 +141,7 @@ final class TrackPlayer implements Player {
     @Override
     public void onTimer(int tag) {
         // BEGIN SOLUTION
-        // STUB: // TODO Which timer is it, and is it still of interest?
+        // STUB: // TODO Which timer is it, and is it still relevant?
         // STUB: throw new UnsupportedOperationException("TrackPlayer.onTimer");
         if (tag == wakeTag) {
             isWaiting = false;

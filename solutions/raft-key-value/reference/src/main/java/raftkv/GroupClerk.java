@@ -13,7 +13,7 @@ import dev.assay.labs.raftkv.ReplyStatus;
 import dev.assay.labs.raftkv.ServerReply;
 import java.util.List;
 
-/** A client of the group: looks for the leader, asks until it has an answer, and says what it knows. */
+/** A client of the group. It finds the leader, retries until it has an answer, and reports only what it knows. */
 final class GroupClerk implements KeyValues {
     // BEGIN SOLUTION
     /** The answer to the last try, and whether an earlier one may have been executed too. */
@@ -34,7 +34,7 @@ final class GroupClerk implements KeyValues {
     @Override
     public Versioned<String> get(String key) {
         // BEGIN SOLUTION
-        // STUB: // TODO Whom do you ask first, whom next, and when do you pause?
+        // STUB: // TODO Which server do you ask first, which one next, and when do you pause?
         // STUB: throw new UnsupportedOperationException("GroupClerk.get");
         return execute(new KeyCommand.Get(key)).answer().current();
         // END SOLUTION
@@ -43,7 +43,7 @@ final class GroupClerk implements KeyValues {
     @Override
     public PutResult put(String key, String value, long version) {
         // BEGIN SOLUTION
-        // STUB: // TODO A try can fail in four ways. After which of them may the value be written?
+        // STUB: // TODO An attempt can fail in four ways. After which of them might the value have been written?
         // STUB: throw new UnsupportedOperationException("GroupClerk.put");
         Tries tries = execute(new KeyCommand.Put(key, value, version));
         if (tries.answer().written()) {

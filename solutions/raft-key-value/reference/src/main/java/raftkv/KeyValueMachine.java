@@ -7,7 +7,7 @@ import dev.assay.labs.raftkv.KeyCommand;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Texts by key, each with a version. It knows nothing of Raft. */
+/** Stores strings by key, each with a version. It knows nothing about Raft. */
 final class KeyValueMachine implements StateMachine<KeyCommand, KeyAnswer> {
     // BEGIN SOLUTION
     // STUB: // TODO The state, and a record for its snapshots.

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Puts clients' commands into Raft's log, executes what is committed, and tells clients what it knows. */
+/** Puts clients' commands into Raft's log, executes the committed ones, and replies to the clients. */
 final class MachineReplica<C, A> implements RaftReplica<C, A> {
     /** An entry of the log. You may add to it. */
     private record Proposal<C>(C command) {}
@@ -36,7 +36,7 @@ final class MachineReplica<C, A> implements RaftReplica<C, A> {
     @Override
     public void request(int client, long id, C command) {
         // BEGIN SOLUTION
-        // STUB: // TODO Submit a Proposal. How will you know it again when it is committed?
+        // STUB: // TODO Submit a Proposal. How will you recognize it when it is committed?
         Optional<LogPosition> position = context.submit(new Proposal<>(command));
         if (position.isPresent()) {
             waiting.put(position.get(), new Waiter(client, id));
@@ -51,7 +51,7 @@ final class MachineReplica<C, A> implements RaftReplica<C, A> {
         @SuppressWarnings("unchecked") // the log has only what replicas of this class have submitted
         Proposal<C> proposal = (Proposal<C>) entry;
         // BEGIN SOLUTION
-        // STUB: // TODO Execute it. Does somebody wait for it here? Is it time for a snapshot?
+        // STUB: // TODO Execute it. Is a request waiting for it on this server? Is it time for a snapshot?
         A answer = machine.apply(proposal.command());
         Waiter waiter = waiting.remove(position);
         if (waiter != null) {
@@ -67,7 +67,7 @@ final class MachineReplica<C, A> implements RaftReplica<C, A> {
     @Override
     public void restored(long index, Record snapshot) {
         // BEGIN SOLUTION
-        // STUB: // TODO The entries up to this index will not come.
+        // STUB: // TODO The entries up to this index will not be delivered.
         machine.restore(snapshot);
         snapshotIndex = index;
         // END SOLUTION
@@ -76,7 +76,7 @@ final class MachineReplica<C, A> implements RaftReplica<C, A> {
     @Override
     public void leadership(long term, boolean leads) {
         // BEGIN SOLUTION
-        // STUB: // TODO What can a server that leads no longer say to those who wait?
+        // STUB: // TODO What can a server that is no longer the leader reply to the waiting requests?
         if (!leads) {
             // The next leader may have their entries, and commit them.
             for (Waiter left : waiting.values()) {

@@ -51,7 +51,7 @@ public final class RaftServer implements RaftNode {
         term = kept.term();
         votedFor = kept.votedFor();
         // BEGIN SOLUTION
-        // STUB: // TODO What does the state machine know after a restart?
+        // STUB: // TODO The state machine is empty after a restart. What does it need first?
         nextIndex = new long[ctx.clusterSize()];
         matchIndex = new long[ctx.clusterSize()];
         if (disk.snapshot().index() > 0) {
@@ -199,7 +199,7 @@ public final class RaftServer implements RaftNode {
         ctx.setTimer(HEARTBEAT, HEARTBEAT_MS);
     }
 
-    /** Sends a follower what it lacks, as far as this leader knows; that may be nothing. */
+    /** Sends a follower the entries that it lacks, as far as this leader knows. There may be none. */
     private void sendLog(int to) {
         // BEGIN SOLUTION
         // STUB: ctx.send(to, new AppendEntries(term, 0, 0, List.of(), 0)); // TODO What does it lack?
@@ -327,7 +327,7 @@ public final class RaftServer implements RaftNode {
     @Override
     public void compact(long index, String state) {
         // BEGIN SOLUTION
-        // STUB: // TODO The log may forget what the state knows.
+        // STUB: // TODO The log may discard the entries that this state includes.
         if (index > disk.snapshot().index()) {
             disk.saveSnapshot(new Snapshot(index, disk.termAt(index), state));
         }

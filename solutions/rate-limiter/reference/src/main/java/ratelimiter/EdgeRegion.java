@@ -37,7 +37,7 @@ final class EdgeRegion implements EdgeLimiter {
     public void start(Context<EdgeMessage> context) {
         ctx = context;
         // BEGIN SOLUTION
-        // STUB: // TODO Tell the others regularly.
+        // STUB: // TODO Send your counts to the other regions periodically.
         ctx.setTimer(SYNC, syncEveryMs);
         // END SOLUTION
     }
@@ -66,7 +66,7 @@ final class EdgeRegion implements EdgeLimiter {
         switch (message) {
             case Counts told -> {
                 // BEGIN SOLUTION
-                // STUB: // TODO It may be old, it may come twice, it may come after a newer one.
+                // STUB: // TODO The message may be old, a duplicate, or arrive after a newer one.
                 roll(Math.max(told.window(), ctx.now() / windowMs));
                 if (told.window() == window) {
                     told.admitted().forEach((key, numbers) -> merge(key, numbers));

@@ -23,7 +23,7 @@ final class FixedWindow implements Limiter {
     @Override
     public Decision tryAcquire(long nowMs, long permits) {
         // BEGIN SOLUTION
-        // STUB: // TODO In which window is this, and what has it admitted?
+        // STUB: // TODO Which window is this request in, and how much has that window admitted?
         // STUB: throw new UnsupportedOperationException("FixedWindow.tryAcquire");
         Ranges.amount(permits);
         long now = Math.max(last, Ranges.time(nowMs));

@@ -9,12 +9,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Says a verdict in HTTP. */
+/** Translates a verdict into an HTTP response. */
 final class Gate implements HttpGate {
     @Override
     public Response respond(Optional<Rule> rule, Verdict verdict) {
         // BEGIN SOLUTION
-        // STUB: // TODO Four cases. A client that waits a second too little comes back in vain.
+        // STUB: // TODO There are four cases. A client that is told to wait too briefly is rejected again.
         // STUB: throw new UnsupportedOperationException("Gate.respond");
         Map<String, String> headers = new HashMap<>();
         if (rule.isEmpty()) {

@@ -28,7 +28,7 @@ final class SharedLimiter implements DistributedLimiter {
     @Override
     public Verdict check(List<Rule> rules, Rule rule, Request request) {
         // BEGIN SOLUTION
-        // STUB: // TODO What must happen at the store, at one moment? By whose clock? What if no answer comes?
+        // STUB: // TODO What must happen atomically at the store? Which clock do you use? What if no answer comes?
         // STUB: throw new UnsupportedOperationException("SharedLimiter.check");
         String key = matcher.counterKey(rules, rule, request);
         try {

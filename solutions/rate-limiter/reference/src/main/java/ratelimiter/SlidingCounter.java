@@ -24,7 +24,7 @@ final class SlidingCounter implements Limiter {
     @Override
     public Decision tryAcquire(long nowMs, long permits) {
         // BEGIN SOLUTION
-        // STUB: // TODO Roll the windows on, then weigh them, in whole numbers.
+        // STUB: // TODO Advance the windows, then weight them, using integers.
         // STUB: throw new UnsupportedOperationException("SlidingCounter.tryAcquire");
         Ranges.amount(permits);
         long now = Math.max(last, Ranges.time(nowMs));

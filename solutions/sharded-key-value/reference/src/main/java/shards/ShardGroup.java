@@ -58,7 +58,7 @@ final class ShardGroup implements StateMachine<GroupOperation, GroupAnswer> {
     @Override
     public Record snapshot() {
         // BEGIN SOLUTION
-        // STUB: // TODO A record of your own, with everything that later answers depend on.
+        // STUB: // TODO Return a record that you define, with everything that later answers depend on.
         // STUB: throw new UnsupportedOperationException("ShardGroup.snapshot");
         return new SavedShards(shards);
         // END SOLUTION

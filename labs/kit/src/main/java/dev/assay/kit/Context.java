@@ -4,12 +4,12 @@ package dev.assay.kit;
  * Everything that a {@link Node} can do to the world and learn from it. A node gets its context in {@link Node#start}
  * and keeps it until it crashes.
  *
- * <p>{@link #send} and whatever a lab adds (a disk, for example) are <em>outside effects</em>. They happen at once, in
- * the order in which the handler asks for them, and a crash can strike between any two of them: then the first ones
- * have happened, the others never will, and the node's memory and timers are gone.
+ * <p>{@link #send} and whatever a lab adds (a disk, for example) are <em>outside effects</em>. They happen immediately,
+ * in the order in which the handler calls them. A crash can happen between any two of them. In that case the earlier
+ * ones have happened, the later ones never will, and the node's memory and timers are lost.
  *
- * <p>A context belongs to its node: it may be used only while one of the node's handlers runs. That of an earlier boot,
- * and all that it gave, answers with an {@link IllegalStateException}.
+ * <p>A context belongs to its node, and may be used only while one of the node's handlers runs. The context of an
+ * earlier boot, and every object obtained from it, throws an {@link IllegalStateException}.
  *
  * @param <M> the messages of the lab, a sealed interface of records
  */
@@ -20,7 +20,7 @@ public interface Context<M> {
     /** How many nodes the cluster has, this one included. Their ids are {@code 0 .. clusterSize() - 1}. */
     int clusterSize();
 
-    /** Virtual milliseconds since the simulation began. Time stands still while a handler runs. */
+    /** Virtual milliseconds since the simulation began. Time does not advance while a handler runs. */
     long now();
 
     /**
@@ -28,8 +28,8 @@ public interface Context<M> {
      * never; it is never changed.
      *
      * @param to the receiver, another node of the cluster
-     * @param message the message, not null; what arrives is a copy, and has to be plain data, as declared
-     * @throws IllegalArgumentException if {@code to} is no other node of the cluster; this fails the run
+     * @param message the message, not null; it must be plain data of the declared types, and the receiver gets a copy
+     * @throws IllegalArgumentException if {@code to} is not another node of the cluster; this fails the run
      */
     void send(int to, M message);
 
@@ -50,8 +50,8 @@ public interface Context<M> {
     RandomSource random();
 
     /**
-     * Leaves a remark in the recording of the run. It shows up beside the event in a replay and in the report, and has
-     * no other effect.
+     * Adds a note to the trace of the run. It appears beside the event in a replay and in the report, and has no other
+     * effect.
      *
      * @param text what to show; a report may shorten it
      */

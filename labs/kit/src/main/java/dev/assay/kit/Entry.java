@@ -7,8 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Stands on a lab's solution interface and names the class through which the lab's tests reach a solution. That class
- * implements the interface and has a public constructor without parameters; the skeleton contains it, complete.
+ * Annotates a lab's solution interface with the name of the class through which the lab's tests reach a solution. That
+ * class implements the interface and has a public constructor without parameters. The skeleton contains it, already
+ * complete.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -1,8 +1,8 @@
 package dev.assay.kit;
 
 /**
- * One server of a distributed system, written as event handlers. The world calls one handler at a time and waits for
- * it to return, so a node needs no locks and must never block.
+ * One server of a distributed system, written as event handlers. The simulator calls one handler at a time and waits
+ * for it to return, so a node needs no locks and must never block.
  *
  * <p>A crash drops the object: the next boot constructs a new one and calls {@link #start} again. Only what the lab
  * declares durable survives.

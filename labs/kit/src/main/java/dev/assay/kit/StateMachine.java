@@ -16,15 +16,15 @@ public interface StateMachine<C, A> {
     A apply(C command);
 
     /**
-     * Everything that later answers depend on, as a record of your own. It may hold primitives, texts, enums, further
-     * records, and lists, sets and maps of these. Taking it changes nothing.
+     * Returns all state that later answers depend on, as a record that you define. It may hold primitives, strings,
+     * enums, other records, and lists, sets and maps of these. Taking a snapshot changes nothing.
      */
     Record snapshot();
 
     /**
      * Replaces the whole state: nothing of the present one is left.
      *
-     * @param snapshot a copy of what {@link #snapshot} gave, on this machine or on another one of the same class
+     * @param snapshot a copy of what {@link #snapshot} returned, on this machine or on another one of the same class
      */
     void restore(Record snapshot);
 }

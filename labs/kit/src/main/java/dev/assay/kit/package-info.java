@@ -1,6 +1,6 @@
 /**
- * What student code sees, whatever the lab: how a node is written, what it may ask of its context, and where a lab
- * finds a solution. One page of Javadoc a type is the whole contract. Nothing that only tests use may live here, and
- * nothing here depends on anything but the JDK.
+ * The API that student code sees in every lab: how a node is written, what its context offers, and how a lab finds a
+ * solution. Each type's Javadoc is its whole contract. This package must contain nothing that only tests use, and
+ * depends only on the JDK.
  */
 package dev.assay.kit;

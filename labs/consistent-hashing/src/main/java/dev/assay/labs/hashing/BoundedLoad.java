@@ -3,17 +3,17 @@ package dev.assay.labs.hashing;
 import java.util.Map;
 
 /**
- * Consistent hashing with bounded loads (Mirrokni, Thorup, Zadimoghaddam 2016): no node takes more than its fair share
- * and a bit, however popular its part of the ring is. It keeps which key lives where, on a ring of its own.
+ * Consistent hashing with bounded loads (Mirrokni, Thorup, Zadimoghaddam 2016): no node takes much more than its fair
+ * share, however popular its part of the ring is. It records which node each key is assigned to, and has its own ring.
  *
- * <p>The cap binds when a key is placed. Keys that are released, and nodes that join, move nothing: a node may hold
- * more than a cap that has shrunk since.
+ * <p>The cap is enforced only when a key is placed. Releasing a key or adding a node moves no keys, so a node may hold
+ * more keys than the current cap.
  */
 public interface BoundedLoad {
     /**
-     * How many keys a node may hold: (1 + epsilon) * keys / nodes, rounded up, exactly. (Not every decimal fraction is
-     * a double.) All nodes count. (One whose points all lie on those of smaller names would count and get no key; the
-     * tests' rings have none.)
+     * How many keys a node may hold: (1 + epsilon) * keys / nodes, computed exactly and rounded up. (A double cannot
+     * represent every decimal fraction.) All nodes count. (A node whose points all collide with those of smaller names
+     * would count but get no key; the tests' rings have no such node.)
      *
      * @param keys how many keys there are in all, 0 to 10^12
      * @param nodes how many nodes there are, at least 1
@@ -21,8 +21,9 @@ public interface BoundedLoad {
     long capacity(long keys, int nodes);
 
     /**
-     * Places a key: on the first node of its preference list (see {@link Ring#replicas}) that holds fewer keys than the
-     * capacity, where this key counts among all keys. A key that has a place keeps it, and nothing changes.
+     * Places a key on the first node of its preference list (see {@link Ring#replicas}) that holds fewer keys than the
+     * capacity. The capacity is computed with this key included in the total. A key that is already assigned stays
+     * where it is, and nothing changes.
      *
      * @return the key's node
      * @throws IllegalStateException if there is no node
@@ -32,7 +33,7 @@ public interface BoundedLoad {
     /**
      * Forgets a key.
      *
-     * @throws java.util.NoSuchElementException if it has no place
+     * @throws java.util.NoSuchElementException if the key is not assigned
      */
     void release(String key);
 
@@ -51,9 +52,9 @@ public interface BoundedLoad {
     void addNode(String node);
 
     /**
-     * Removes a node and places its keys anew, one after the other, in the order in which they were assigned (a key
-     * that moves keeps its rank in that order), as {@link #assign} would, with the number of all keys and one node
-     * less. No other key moves.
+     * Removes a node and reassigns its keys one at a time, in the order in which they were assigned. A key that moves
+     * keeps its rank in that order. Each key is placed as {@link #assign} would place it, with the capacity for the
+     * total number of keys and one node fewer. No other key moves.
      *
      * @return the new node of each key that moved
      * @throws java.util.NoSuchElementException if there is no such node

@@ -3,8 +3,8 @@ package dev.assay.labs.hashing;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A good hash to play with: FNV-1a of 64 bits over the text's UTF-8 bytes, and the finaliser of MurmurHash3 (fmix64),
- * without which the positions of similar labels lie close together.
+ * A good hash to experiment with: 64-bit FNV-1a over the string's UTF-8 bytes, followed by the finaliser of MurmurHash3
+ * (fmix64). Without the finaliser, similar labels would get positions that are close together.
  */
 public final class Hash64 implements Hasher {
     private static final long FNV_OFFSET = 0xcbf29ce484222325L;

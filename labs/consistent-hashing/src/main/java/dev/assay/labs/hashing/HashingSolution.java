@@ -5,32 +5,32 @@ import dev.assay.kit.SameProcess;
 import java.util.List;
 
 /**
- * How the tests reach a solution. Every method gives a new object.
+ * How the tests reach a solution. Every method returns a new object.
  *
- * <p>In all of this contract, an argument that is {@code null} is a {@link NullPointerException}, and a call that is
- * refused changes nothing. A list that is passed stays the caller's, who may change it afterwards: what was made from
- * it stays as it is. Any text can be a key or the name of a node.
+ * <p>Throughout this contract, a {@code null} argument causes a {@link NullPointerException}, and a call that is
+ * refused changes nothing. The caller may change a list after passing it, and this must not affect the object that was
+ * created from it. Any string can be a key or the name of a node.
  */
 @Entry("hashing.Solution")
 @SameProcess
 public interface HashingSolution {
     /**
-     * What everybody tries first: the owner of a key is {@code nodes.get(hash mod n)}, the hash read as unsigned.
+     * The naive approach: the owner of a key is {@code nodes.get(hash mod n)}, with the hash read as unsigned.
      *
-     * @param hasher where keys lie
+     * @param hasher gives the positions of keys
      * @param nodes the nodes; their order matters, and a name may occur more than once
      * @throws IllegalArgumentException if there is no node
      */
     Partitioner modulo(Hasher hasher, List<String> nodes);
 
-    /** How many of the keys have another owner after than before. */
+    /** How many of the keys have a different owner in {@code after} than in {@code before}. */
     int moved(Partitioner before, Partitioner after, List<String> keys);
 
     /**
      * An empty ring.
      *
      * @param vnodesPerWeight points of a node of weight 1, at least 1
-     * @throws IllegalArgumentException if there are fewer
+     * @throws IllegalArgumentException if {@code vnodesPerWeight} is less than 1
      */
     Ring ring(Hasher hasher, int vnodesPerWeight);
 
@@ -39,7 +39,7 @@ public interface HashingSolution {
      *
      * @param ring an empty ring for its own use
      * @param epsilonPercent how far above the mean a node may be filled, 1 to 10,000
-     * @throws IllegalArgumentException if the percentage is outside
+     * @throws IllegalArgumentException if the percentage is out of range
      */
     BoundedLoad boundedLoad(Ring ring, int epsilonPercent);
 
@@ -49,7 +49,7 @@ public interface HashingSolution {
     /**
      * Rendezvous hashing.
      *
-     * @param nodes the nodes, different, in any order
+     * @param nodes the nodes, all distinct, in any order
      * @throws IllegalArgumentException if there is no node
      */
     Rendezvous rendezvous(Hasher hasher, List<String> nodes);
@@ -57,7 +57,7 @@ public interface HashingSolution {
     /**
      * Maglev's table.
      *
-     * @param backends the backends, different, in any order
+     * @param backends the backends, all distinct, in any order
      * @param tableSize M, a prime that is at least the number of backends
      * @throws IllegalArgumentException if there is no backend, or M is no such prime
      */

@@ -3,14 +3,14 @@ package dev.assay.labs.hashing;
 import java.util.List;
 
 /**
- * A hash ring with virtual nodes. A node of weight w stands at {@code vnodesPerWeight * w} points: its point i, counted
- * from 0, lies at {@code hasher.hash(node + "#" + i)}. A key lies at {@code hasher.hash(key)}.
+ * A hash ring with virtual nodes. A node of weight w has {@code vnodesPerWeight * w} points. Its point i, counted from
+ * 0, is at {@code hasher.hash(node + "#" + i)}. A key is at {@code hasher.hash(key)}.
  *
  * <p><b>The clockwise rule.</b> A key is owned by the first point at or after it, walking clockwise: a key that lies
  * exactly on a point belongs to it, and after the last point of the circle comes the first. <b>Collisions.</b> Where
- * points of several nodes share a position, the node that is smallest by {@link String#compareTo} owns it; the others
- * own that position again when it leaves. So ownership depends on the set of nodes and weights alone, not on the order
- * in which they came.
+ * points of several nodes share a position, the node that is smallest by {@link String#compareTo} owns it. When that
+ * node leaves, the position passes to the remaining ones. So ownership depends on the set of nodes and weights alone,
+ * not on the order in which they were added.
  *
  * <p><b>Cost.</b> A lookup hashes once and searches in logarithmic time, and a preference list walks no further than it
  * must: on a ring with 16 times as many points, either costs at most 4 times as much. Adding or removing hashes each of
@@ -22,10 +22,11 @@ public interface Ring extends Partitioner {
      * Adds a node.
      *
      * @param node its name
-     * @param weight how many times as many points as a node of weight 1 it gets, at least 1
-     * @return the arcs whose owner changes, each with its old owner as source and the new node as target: pairwise
-     *     disjoint, covering exactly what changes, at most one for each point of the node, in any order. Neighbours of
-     *     the same source may be merged. Empty for the first node, as nobody lost anything.
+     * @param weight multiplies the number of points that the node gets, at least 1
+     * @return the arcs whose owner changes, in any order, each with its old owner as source and the new node as target.
+     *     They are pairwise disjoint and cover exactly the positions that change, with at most one arc for each point
+     *     of the node. Adjacent arcs with the same source may be merged. Empty for the first node, because no position
+     *     had an owner before.
      * @throws IllegalArgumentException if the weight is less than 1 or the node is on the ring already
      */
     List<Arc> add(String node, int weight);
@@ -45,8 +46,8 @@ public interface Ring extends Partitioner {
     List<Arc> remove(String node);
 
     /**
-     * The preference list of a key: the owners that one meets walking clockwise from the key, each once, the key's
-     * owner first.
+     * The preference list of a key: the distinct owners of the points clockwise from the key, in that order, starting
+     * with the key's owner.
      *
      * @param count how many are wanted, at least 1; if there are fewer different owners on the ring, all of them
      * @throws IllegalArgumentException if the count is less than 1

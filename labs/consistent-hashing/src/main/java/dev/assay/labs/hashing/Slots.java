@@ -4,20 +4,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Hash slots as in Redis Cluster: 16,384 of them, each given to a node by hand. Which slots move when nodes come and go
- * is free, as long as no more move than must (a node that joins gets its share, rounded down), and afterwards no node
- * has two slots more than another.
+ * Hash slots as in Redis Cluster: there are 16,384 of them, and each is explicitly assigned to a node. You choose which
+ * slots move when nodes join and leave. No more slots may move than necessary (a node that joins gets its share,
+ * rounded down), and afterwards no node has two slots more than another.
  */
 public interface Slots {
     /** How many slots there are. */
     int COUNT = 16_384;
 
     /**
-     * The slot of a key: CRC-16/XMODEM (polynomial 0x1021, initial value 0) of its UTF-8 bytes, modulo 16,384. If the
-     * key contains
-     * <code>{</code> and, somewhere after the first of them, <code>}</code>, and there is something between that first
-     * brace and the first closing brace after it, only what is between them is hashed: keys with the same tag share a
-     * slot.
+     * The slot of a key: CRC-16/XMODEM (polynomial 0x1021, initial value 0) of its UTF-8 bytes, modulo 16,384. A key's
+     * <em>tag</em> is the text between its first <code>{</code> and the first <code>}</code> after that. If the key has
+     * a tag that is not empty, only the tag is hashed, so keys with the same tag share a slot.
      */
     int slot(String key);
 
@@ -38,7 +36,7 @@ public interface Slots {
     List<SlotMove> remove(String node);
 
     /**
-     * Who has a slot.
+     * The node that has a slot.
      *
      * @param slot its number, 0 to 16,383
      * @throws IllegalArgumentException if there is no such slot

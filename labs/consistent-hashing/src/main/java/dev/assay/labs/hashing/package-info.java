@@ -1,5 +1,5 @@
 /**
- * The contract of the lab "consistent hashing": what a student implements, and the hash that everybody shares.
- * Published to students; no test and no solution may live here.
+ * The contract of the lab "consistent hashing": the interfaces that students implement, and a shared hash function. It
+ * is published to students, so it must contain no tests or solutions.
  */
 package dev.assay.labs.hashing;

@@ -1,7 +1,7 @@
 package dev.assay.labs.keyvalue;
 
-/** What a {@link CommandServer} runs. It is given to you. */
+/** The application that a {@link CommandServer} runs. The tests provide it. */
 public interface Application {
-    /** Does what a command says, and does it again if it is called again. */
+    /** Executes a command. Calling it again executes the command again. */
     String execute(String text);
 }

@@ -3,16 +3,16 @@ package dev.assay.labs.keyvalue;
 import dev.assay.kit.port.Versioned;
 
 /**
- * A store of texts by key, in memory. It works on one call at a time, and never crashes. Any text can be a key
- * or a value, including the empty one.
+ * An in-memory store of strings by key. It handles one call at a time, and never crashes. Any string can be a key or a
+ * value, including the empty string.
  *
- * <p>A client has the same interface as the way to the server. There a call can be lost, or its answer, or it arrives
- * up to a second late, when the client has given up and asked again. Then it throws {@link
- * dev.assay.kit.port.OutcomeUnknown}, after 200 ms, or {@link dev.assay.kit.port.Unavailable} if the server was not
- * there and the call had no effect.
+ * <p>A client calls the server through this same interface, over a network. A call or its answer can be lost, and a
+ * call can arrive up to a second late, after the client has given up and retried. In these cases the call throws
+ * {@link dev.assay.kit.port.OutcomeUnknown} after 200 ms. It throws {@link dev.assay.kit.port.Unavailable} if the
+ * server could not be reached and the call had no effect.
  */
 public interface KeyValueServer {
-    /** A key's value and version; of a key that was never written, version 0 and an empty text. */
+    /** A key's value and version. A key that was never written has version 0 and an empty string. */
     Versioned<String> get(String key);
 
     /**

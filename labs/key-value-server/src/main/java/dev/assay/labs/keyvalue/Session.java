@@ -1,11 +1,11 @@
 package dev.assay.labs.keyvalue;
 
-/** One client's commands, one at a time. */
+/** Sends one client's commands, one at a time. */
 public interface Session {
     /**
-     * Has a command executed once. It ends as soon as the server can be reached, and throws no {@link
-     * dev.assay.kit.port.PortException}. Between two tries it sleeps 10 to 1,000 ms, by the same rule as {@link
-     * KeyValueSolution#clerk a clerk}.
+     * Gets a command executed exactly once. It returns as soon as the server can be reached, and throws no
+     * {@link dev.assay.kit.port.PortException}. Between two attempts it sleeps 10 to 1,000 ms, by the same rule as
+     * {@link KeyValueSolution#clerk a clerk}.
      *
      * @return the application's answer
      */

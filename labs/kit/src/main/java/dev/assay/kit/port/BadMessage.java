@@ -1,6 +1,6 @@
 package dev.assay.kit.port;
 
-/** Bytes that came from outside and are not what they claim to be: forged, damaged, repeated, or no message at all. */
+/** Thrown for input from outside that is forged, damaged, replayed, or not a message at all. */
 public final class BadMessage extends Exception {
     private static final long serialVersionUID = 1;
 

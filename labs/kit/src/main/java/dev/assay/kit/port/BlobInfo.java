@@ -1,7 +1,7 @@
 package dev.assay.kit.port;
 
 /**
- * What a store of blobs knows of one.
+ * The metadata of a blob.
  *
  * @param key its key
  * @param size bytes

@@ -1,10 +1,10 @@
 package dev.assay.kit.port;
 
 /**
- * What must hold for {@link Store#transact} to write: a row has this version.
+ * A precondition of {@link Store#transact}: a row must have this version.
  *
  * @param table the row's table
  * @param id the row's id
- * @param version 0: the row must not be there
+ * @param version the required version; 0 means that the row must not exist
  */
 public record Check(Table<?> table, String id, long version) {}

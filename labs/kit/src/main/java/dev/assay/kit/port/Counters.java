@@ -4,9 +4,8 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
- * A store of counters that all machines share, as Redis is. Every method is one round trip, and each of them takes
- * effect at one moment; between two of them other machines' calls can. A key that has expired is as if it had never
- * been.
+ * A store of counters that all machines share, like Redis. Every method is one round trip and takes effect atomically,
+ * but other machines' calls can take effect between two of yours. An expired key behaves as if it had never existed.
  *
  * <p><b>Failures.</b> Any method may throw {@link OutcomeUnknown}, 50 ms after it was called. <b>Misuse.</b> A {@code
  * null}, a time to live of less than 1 ms, or a key that holds a sorted set where a number is expected, or the reverse,
@@ -16,7 +15,7 @@ public interface Counters {
     /** The number under a key; empty if there is none. */
     OptionalLong get(String key);
 
-    /** Puts a number under a key, for so many milliseconds from now, whatever was there. */
+    /** Puts a number under a key, replacing any existing value. The key expires {@code ttlMs} milliseconds from now. */
     void set(String key, long value, long ttlMs);
 
     /**
@@ -28,21 +27,21 @@ public interface Counters {
      */
     long increment(String key, long by);
 
-    /** From now on a key has so many milliseconds to live. Nothing happens if it is not there. */
+    /** Makes a key expire {@code ttlMs} milliseconds from now. Nothing happens if the key does not exist. */
     void expire(String key, long ttlMs);
 
     /**
      * Puts a number under a key if the key holds what is expected.
      *
-     * @param expected the number that has to be there; empty: none may be there
-     * @return whether it was so
+     * @param expected the number that must be stored now; empty means that the key must not exist
+     * @return whether the key held the expected value, so that the number was stored
      */
     boolean compareAndSet(String key, OptionalLong expected, long value, long ttlMs);
 
     /**
-     * Runs a script at the store, in one round trip: nothing of others happens while it runs. It sees the store through
-     * its argument only; calling a port inside it is an {@link IllegalStateException}. If it throws, what it has done
-     * until then stays done.
+     * Runs a script atomically at the store, in one round trip: no other call takes effect while it runs. The script
+     * sees the store only through its argument, and calling a port inside it causes an {@link IllegalStateException}.
+     * If it throws, the changes that it has already made remain.
      *
      * <p>A script may run more than once, and only the last run takes effect. So it must change nothing but its
      * argument, and pass results out through its return value. Redis cannot run Java: real systems send a Lua script,
@@ -53,17 +52,17 @@ public interface Counters {
     <R> R atomically(Function<Script, R> script);
 
     /**
-     * The store as a script sees it. Nothing here is a round trip; misuse is as above. It ends with the script: a later
-     * use is an {@link IllegalStateException}.
+     * The store as a script sees it. No method here is a round trip, and misuse is handled as in {@link Counters}. It
+     * is valid only while the script runs; a later use causes an {@link IllegalStateException}.
      */
     interface Script {
-        /** Milliseconds on the store's clock; stands still while the script runs. */
+        /** Milliseconds on the store's clock, which does not advance while the script runs. */
         long nowMs();
 
         /** The number under a key; empty if there is none. */
         OptionalLong get(String key);
 
-        /** Puts a number under a key, for ever. */
+        /** Puts a number under a key, without an expiry. */
         void set(String key, long value);
 
         /** As {@link Counters#increment}. */
@@ -80,7 +79,10 @@ public interface Counters {
          */
         void zadd(String key, long score, String member);
 
-        /** Takes all members out of the sorted set under a key whose score is at most this. An empty set is gone. */
+        /**
+         * Removes all members whose score is at most {@code maxScore} from the sorted set under a key. A set that
+         * becomes empty is deleted.
+         */
         void zremoveUpTo(String key, long maxScore);
 
         /** How many members the sorted set under a key has; 0 if there is none. */

@@ -1,8 +1,8 @@
 package dev.assay.kit.port;
 
 /**
- * Cryptographic primitives, as the platform has them. Pure functions of their arguments: no round trip, and the work of
- * each counts as work of its caller. Arguments are not changed and not kept; results are new arrays.
+ * The platform's cryptographic primitives. They are pure functions of their arguments, not round trips, and their cost
+ * counts towards the caller's instruction budget. Arguments are not changed and not kept; results are new arrays.
  *
  * <p><b>Misuse.</b> A {@code null} or an array of the wrong length is an {@link IllegalArgumentException}.
  */
@@ -22,13 +22,12 @@ public interface Crypto {
     byte[] publicKey(byte[] privateKey);
 
     /**
-     * The secret that a private key and somebody's public key make, X25519 (RFC 7748).
+     * The shared secret of a private key and another party's public key, by X25519 (RFC 7748).
      *
      * @param privateKey any 32 bytes
-     * @param publicKey 32 bytes, from anybody
+     * @param publicKey 32 bytes, possibly from an untrusted source
      * @return 32 bytes
-     * @throws BadMessage if the public key is one with which every private key makes the same secret (RFC 7748, section
-     * 6.1)
+     * @throws BadMessage if the public key gives the same secret with every private key (RFC 7748, section 6.1)
      */
     byte[] dh(byte[] privateKey, byte[] publicKey) throws BadMessage;
 
@@ -56,7 +55,7 @@ public interface Crypto {
      * @param key 32 bytes
      * @param nonce 12 bytes, never twice with one key
      * @param plaintext may be empty
-     * @param ad associated data: not encrypted, but {@link #open} fails if it is another; may be empty
+     * @param ad associated data, which is not encrypted, but {@link #open} fails if it differs; may be empty
      * @return the ciphertext, and a tag of 16 bytes
      */
     byte[] seal(byte[] key, byte[] nonce, byte[] plaintext, byte[] ad);

@@ -1,6 +1,6 @@
 package dev.assay.kit.port;
 
-/** A newer epoch owns what the call is about: nothing was done, and whoever called is no longer the owner. */
+/** A newer epoch owns the resource. The call had no effect, and the caller is no longer the owner. */
 public final class Fenced extends PortException {
     private static final long serialVersionUID = 1;
 

@@ -1,8 +1,11 @@
 package dev.assay.kit.port;
 
-/** Ways for requests of one process to meet. They live in its memory, and are gone when it dies. */
+/**
+ * Synchronization between the requests of one process. These objects live in the process's memory, and are lost when it
+ * crashes.
+ */
 public interface Fibers {
-    /** A new promise, not kept yet. */
+    /** A new promise that is not completed yet. */
     <T> Promise<T> promise();
 
     /** A new lock that is free. */

@@ -1,7 +1,7 @@
 package dev.assay.kit.port;
 
-/** Fresh names: unique over all machines and restarts, and not to be guessed. */
+/** Generates ids that are unique across all machines and restarts, and cannot be guessed. */
 public interface Ids {
-    /** One that was never given before: 20 characters, a-z and 0-9. No port call: takes no time. */
+    /** A new id of 20 characters, a-z and 0-9. This is not a port call, and takes no time. */
     String next();
 }

@@ -8,8 +8,8 @@ public enum Isolation {
      */
     READ_COMMITTED,
     /**
-     * As if the serializable transactions ran one after the other. Where that cannot be kept up, a statement or the
-     * commit throws {@link SerializationFailure}.
+     * Serializable transactions behave as if they ran one after the other. When that cannot be guaranteed, a statement
+     * or the commit throws {@link SerializationFailure}.
      *
      * <p>As in PostgreSQL, this holds only among serializable transactions. If a {@link #READ_COMMITTED} transaction,
      * {@link Store#transact} or a single statement changes a row that this transaction has only read, both may commit.

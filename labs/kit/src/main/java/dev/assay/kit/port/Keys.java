@@ -1,6 +1,6 @@
 package dev.assay.kit.port;
 
-/** Ids of rows that sort as what they stand for. */
+/** Builds row ids that sort in the same order as the values that they encode. */
 public final class Keys {
     private static final int DIGITS = 19;
     /** U+10FFFF, the last code point: it is no character and never will be one. */
@@ -9,7 +9,7 @@ public final class Keys {
     private Keys() {}
 
     /**
-     * A number as 19 digits, so that texts sort as numbers do.
+     * A number as 19 digits, so that the strings sort as numbers do.
      *
      * @throws IllegalArgumentException if it is negative
      */
@@ -27,8 +27,9 @@ public final class Keys {
     }
 
     /**
-     * The end of the range of all ids that begin with a prefix of letters, digits and signs of ASCII: {@code scan(t, p,
-     * prefixEnd(p), n)}. The empty prefix is that of all ids: {@code scan(t, "", prefixEnd(""), n)}.
+     * The exclusive end of the range of all ids that begin with a prefix, for use in {@code scan(t, p, prefixEnd(p),
+     * n)}. The prefix consists of ASCII letters, digits and punctuation. The empty prefix covers all ids:
+     * {@code scan(t, "", prefixEnd(""), n)}.
      */
     public static String prefixEnd(String prefix) {
         if (prefix.isEmpty()) {

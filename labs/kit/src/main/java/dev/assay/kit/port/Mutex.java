@@ -1,12 +1,12 @@
 package dev.assay.kit.port;
 
-/** A lock that can be held over a port call. Not reentrant: who holds it and asks for it again waits for ever. */
+/** A lock that can be held across a port call. It is not reentrant: a holder that locks it again waits forever. */
 public interface Mutex {
-    /** Waits until it is free, and takes it. Who asked first gets it first. */
+    /** Waits until the lock is free, and takes it. Waiters get it in the order in which they asked. */
     void lock();
 
     /**
-     * Gives it back.
+     * Releases the lock.
      *
      * @throws IllegalStateException if nobody holds it
      */

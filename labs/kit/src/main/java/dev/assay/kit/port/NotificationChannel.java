@@ -5,7 +5,7 @@ public interface NotificationChannel {
     /**
      * Waits for the next thing to happen. Not a round trip: it never fails.
      *
-     * @param timeoutMs after so long it gives up, at least 0
+     * @param timeoutMs the longest time to wait, at least 0
      */
     Wake await(long timeoutMs);
 }

@@ -1,13 +1,13 @@
 package dev.assay.kit.port;
 
 /**
- * Tells whoever listens to a topic that something has happened: at most once, perhaps twice, perhaps in another order,
- * never an error to count on. One round trip.
+ * Notifies the listeners of a topic that something has happened. Delivery is best effort: a notification may be lost,
+ * arrive twice or arrive out of order, and you cannot count on an error to tell you. Publishing is one round trip.
  *
- * <p><b>Failures.</b> {@link Unavailable}: nobody was told. <b>Misuse.</b> A {@code null} or an event that is no plain
- * data is an {@link IllegalArgumentException}.
+ * <p><b>Failures.</b> {@link Unavailable} means that no listener was notified. <b>Misuse.</b> A {@code null} or an
+ * event that is not plain data causes an {@link IllegalArgumentException}.
  */
 public interface Notifier {
-    /** Tells. */
+    /** Publishes an event to the listeners of a topic. */
     void publish(String topic, Record event);
 }

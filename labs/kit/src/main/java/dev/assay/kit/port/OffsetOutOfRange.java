@@ -1,6 +1,6 @@
 package dev.assay.kit.port;
 
-/** What was to be read is no longer kept. */
+/** The requested offset is no longer kept. */
 public final class OffsetOutOfRange extends PortException {
     private static final long serialVersionUID = 1;
 

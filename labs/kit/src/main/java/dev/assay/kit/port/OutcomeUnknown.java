@@ -1,6 +1,6 @@
 package dev.assay.kit.port;
 
-/** No answer came in time. The call has had its effect, or has had none, or may still have it. */
+/** No answer came in time. The call may have taken effect, may take effect later, or may never take effect. */
 public final class OutcomeUnknown extends PortException {
     private static final long serialVersionUID = 1;
 

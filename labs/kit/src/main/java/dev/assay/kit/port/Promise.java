@@ -1,26 +1,27 @@
 package dev.assay.kit.port;
 
 /**
- * A value that comes later.
+ * A value that becomes available later.
  *
- * @param <T> what comes
+ * @param <T> the type of the value
  */
 public interface Promise<T> {
     /**
-     * Waits for it.
+     * Waits for the value.
      *
      * @throws RuntimeException what it was {@link #fail failed} with
      */
     T await();
 
-    /** Keeps it. Nothing happens if it is kept or broken already. */
+    /** Completes the promise. Nothing happens if it has already completed or failed. */
     void complete(T value);
 
     /**
-     * Breaks it: whoever waits, and whoever will, gets this thrown. Nothing happens if it is kept or broken already.
+     * Fails the promise: all current and future waiters get this exception. Nothing happens if it has already completed
+     * or failed.
      */
     void fail(RuntimeException failure);
 
-    /** Whether it is kept or broken. */
+    /** Whether the promise has completed or failed. */
     boolean isDone();
 }

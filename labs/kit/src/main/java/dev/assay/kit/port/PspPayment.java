@@ -3,12 +3,12 @@ package dev.assay.kit.port;
 /**
  * A payment, as the provider sees it.
  *
- * @param id what the provider calls it
- * @param reference what the merchant calls it
- * @param status where it stands
- * @param amount how much it is about
- * @param refundedMinor how much of it was given back, minor units
- * @param redirectUrl where the buyer has to go, empty if nowhere
+ * @param id the provider's id for it
+ * @param reference the merchant's reference for it
+ * @param status its current status
+ * @param amount its amount
+ * @param refundedMinor how much of it was refunded, in minor units
+ * @param redirectUrl where the buyer has to go; empty if there is no redirect
  * @param declineCode why it was refused, empty if it was not
  */
 public record PspPayment(

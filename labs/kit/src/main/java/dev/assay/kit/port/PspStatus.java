@@ -1,6 +1,6 @@
 package dev.assay.kit.port;
 
-/** Where a payment stands at the payment service provider. */
+/** The status of a payment at the payment service provider. */
 public enum PspStatus {
     /** The buyer has to do something on the provider's page. */
     REQUIRES_ACTION,

@@ -1,12 +1,12 @@
 package dev.assay.kit.port;
 
 /**
- * Frames to connected clients, as through WebSockets: at most once, in order for each destination while it stays
- * connected, silently dropped when it is not. One round trip to the machine that holds the connection, not to the
- * client.
+ * Sends frames to connected clients, as WebSockets do. A frame is delivered at most once. Frames for a destination
+ * arrive in order while it stays connected, and are silently dropped while it is not. A send is one round trip to the
+ * machine that holds the connection, not to the client.
  *
- * <p><b>Failures.</b> {@link Unavailable}: nothing was sent. <b>Misuse.</b> A {@code null} or a frame that is no plain
- * data is an {@link IllegalArgumentException}.
+ * <p><b>Failures.</b> {@link Unavailable} means that nothing was sent. <b>Misuse.</b> A {@code null} or a frame that is
+ * not plain data causes an {@link IllegalArgumentException}.
  */
 public interface Push {
     /** Sends a frame to a destination: a connection or a channel, as the lab says. */

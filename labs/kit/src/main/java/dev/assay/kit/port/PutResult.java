@@ -1,13 +1,13 @@
 package dev.assay.kit.port;
 
-/** What has come of {@link KeyValues#put}. */
+/** The result of {@link KeyValues#put}. */
 public enum PutResult {
     /** This call has written the value, once. */
     DONE,
-    /** This call has not written the value and never will: the key has another version. */
+    /** This call has not written the value and never will: the key has a different version. */
     REFUSED,
     /**
-     * The key has another version now, and it may have been this very call that has written it: an earlier try had no
+     * The key has a different version now, and this call may have been the one that wrote it: an earlier attempt got no
      * answer, and a later one was refused.
      */
     MAYBE

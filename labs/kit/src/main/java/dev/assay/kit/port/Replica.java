@@ -1,8 +1,8 @@
 package dev.assay.kit.port;
 
 /**
- * A copy of a {@link Store} for reading only, which lags behind: it shows what the store had committed up to some
- * moment, never a later commit without an earlier one. It can stand still for long. Each method is one round trip.
+ * A read-only copy of a {@link Store} that lags behind. It shows what the store had committed up to some moment, and
+ * never a later commit without an earlier one. It can stop advancing for a long time. Each method is one round trip.
  *
  * <p><b>Failures</b> and <b>misuse</b> are as with {@link Statements#get}.
  */

@@ -1,6 +1,6 @@
 package dev.assay.kit.port;
 
-/** What this transaction has read was changed by another that committed first (SQLSTATE 40001). */
+/** Data that this transaction read was changed by another transaction that committed first (SQLSTATE 40001). */
 public final class SerializationFailure extends TxAborted {
     private static final long serialVersionUID = 1;
 

@@ -17,8 +17,8 @@ public interface Service {
     default void start() {}
 
     /**
-     * Called again and again on every living instance, never twice at once on one. A port's exception may escape: the
-     * next one comes.
+     * Called periodically on every running instance, never twice at once on the same instance. A port's exception may
+     * escape, and the next tick still runs.
      */
     default void tick() {}
 }

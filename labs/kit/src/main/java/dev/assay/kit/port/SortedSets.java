@@ -3,12 +3,12 @@ package dev.assay.kit.port;
 import java.util.List;
 
 /**
- * A server of sorted sets, as Redis is. A set is ordered by score, and by members' UTF-8 bytes where scores are equal.
- * A set without members is as if it had never been. Each method is one round trip.
+ * A server of sorted sets, like Redis. A set is ordered by score, and by members' UTF-8 bytes where scores are equal. A
+ * set without members behaves as if it had never existed. Each method is one round trip.
  *
  * <p><b>Failures.</b> Any method may throw {@link Unavailable} or, 50 ms after it was called, {@link OutcomeUnknown}.
- * <b>Misuse.</b> A
- * {@code null}, or a score or sum that is not a number, is an {@link IllegalArgumentException}: no effect.
+ * <b>Misuse.</b> A {@code null}, or a score or sum that is not a number, causes an {@link IllegalArgumentException} and
+ * has no effect.
  */
 public interface SortedSets {
     /**
@@ -55,7 +55,7 @@ public interface SortedSets {
     List<Scored> zrevrange(String key, long start, long stop);
 
     /**
-     * How many members have a score from min up, without bound above (ZCOUNT).
+     * How many members have a score of at least {@code min}, with no upper bound (ZCOUNT).
      *
      * @param minExclusive whether min itself does not count
      */

@@ -1,13 +1,13 @@
 package dev.assay.kit.port;
 
 /**
- * A table of a {@link Store}. Its rows' values are plain data: records of primitives, texts, enums, dates, byte arrays,
- * other records, and lists, sets, maps and optionals of these. They are copied on their way in and out. What comes back
- * of a collection is a plain one: a record declares it as {@code List}, {@code Set} or {@code Map}, not as {@code
- * TreeMap}. A table exists once somebody names it.
+ * A table of a {@link Store}. Its rows' values are plain data: records of primitives, strings, enums, dates, byte
+ * arrays, other records, and lists, sets, maps and optionals of these. They are copied on every write and read. A
+ * collection comes back as a plain collection, so declare it as {@code List}, {@code Set} or {@code Map}, not as
+ * {@code TreeMap}. A table exists as soon as it is first used.
  *
  * @param <V> what a row's value is
- * @param name 1 to 60 characters; two tables of one name are one table
+ * @param name 1 to 60 characters; tables with the same name are the same table
  * @param type the class of values
  */
 public record Table<V extends Record>(String name, Class<V> type) {

@@ -2,7 +2,9 @@ package dev.assay.kit.port;
 
 /** This machine's clock, and a sleep. Machines' clocks may differ from each other and from those of stores. */
 public interface Time {
-    /** Milliseconds on this machine's clock. No port call: takes no time, and nothing runs meanwhile. */
+    /**
+     * Milliseconds on this machine's clock. This is not a port call: it takes no time, and nothing else runs meanwhile.
+     */
     long now();
 
     /**

@@ -4,7 +4,7 @@ package dev.assay.kit.port;
  * A topic of a {@link Log}.
  *
  * @param <V> what an entry's value is: plain data, a record or a sealed interface of records
- * @param name two topics of one name are one topic
+ * @param name topics with the same name are the same topic
  * @param type the class of values
  * @param partitions how many partitions it has, at least 1
  */

@@ -1,11 +1,11 @@
 package dev.assay.kit.port;
 
-/** Where a transfer to a bank account stands. */
+/** The status of a transfer to a bank account. */
 public enum TransferStatus {
     /** The provider does not know yet. */
     PROCESSING,
     /** The money has arrived. */
     PAID,
-    /** The bank has refused for good; no money has moved. */
+    /** The bank has refused permanently; no money has moved. */
     REJECTED
 }

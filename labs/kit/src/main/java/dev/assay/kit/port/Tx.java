@@ -1,13 +1,13 @@
 package dev.assay.kit.port;
 
 /**
- * A transaction. What it writes is seen by others when it has committed, all at once; what it writes or locks others
- * cannot write until it ends.
+ * A transaction. Its writes become visible to others all at once, when it commits. Others cannot write the rows that it
+ * has written or locked until it ends.
  *
- * <p><b>Failures.</b> Any statement may throw {@link Unavailable}, {@link Deadlock} or {@link SerializationFailure}:
- * then the transaction is dead, all that it did is undone, its locks are free, and every later statement throws {@link
- * Unavailable}. Only {@link #commit} may throw {@link OutcomeUnknown}. If the process dies, its open transactions are
- * rolled back. <b>Misuse.</b> A statement after commit or close is an {@link IllegalStateException}.
+ * <p><b>Failures.</b> Any statement may throw {@link Unavailable}, {@link Deadlock} or {@link SerializationFailure}.
+ * The transaction is then aborted: its changes are undone, its locks are released, and every later statement throws
+ * {@link Unavailable}. Only {@link #commit} may throw {@link OutcomeUnknown}. If the process dies, its open
+ * transactions are rolled back. <b>Misuse.</b> A statement after commit or close is an {@link IllegalStateException}.
  */
 public interface Tx extends Statements, AutoCloseable {
     /**
@@ -22,7 +22,7 @@ public interface Tx extends Statements, AutoCloseable {
     /** Inserts a row or replaces its value, whatever was there. Waits as {@link #lock} does. */
     <V extends Record> void put(Table<V> table, String id, V value);
 
-    /** Makes all of it durable and visible, and ends the transaction. */
+    /** Makes all its writes durable and visible, and ends the transaction. */
     void commit();
 
     /** Rolls back unless it has committed. No round trip, never fails, can be repeated. */

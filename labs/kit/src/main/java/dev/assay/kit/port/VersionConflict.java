@@ -1,6 +1,6 @@
 package dev.assay.kit.port;
 
-/** Something else is there than the caller expected: nothing was written. */
+/** The stored version is not the one that the caller expected. Nothing was written. */
 public final class VersionConflict extends PortException {
     private static final long serialVersionUID = 1;
 

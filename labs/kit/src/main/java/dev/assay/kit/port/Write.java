@@ -1,10 +1,10 @@
 package dev.assay.kit.port;
 
 /**
- * What {@link Store#transact} writes: a row gets a value, or goes.
+ * A write of {@link Store#transact}, which sets or deletes a row.
  *
  * @param table the row's table
  * @param id the row's id
- * @param value of the table's type; {@code null}: the row goes, if it is there
+ * @param value of the table's type; {@code null} deletes the row if it exists
  */
 public record Write(Table<?> table, String id, Record value) {}

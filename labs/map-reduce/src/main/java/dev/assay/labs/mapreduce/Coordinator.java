@@ -3,11 +3,11 @@ package dev.assay.labs.mapreduce;
 import java.util.List;
 
 /**
- * Hands out the tasks of one job. It never dies, works on one call at a time, and answers without sleeping.
+ * Hands out the tasks of one job. It never crashes, handles one call at a time, and answers without sleeping.
  *
- * <p>A worker reaches it through this interface too, over a network. There both methods can throw
+ * <p>A worker calls it through this same interface, over a network. Both methods can then throw
  * {@link dev.assay.kit.port.Unavailable} (the call had no effect) or, after 200 ms,
- * {@link dev.assay.kit.port.OutcomeUnknown} (it had its effect, will have it within a second, or is lost).
+ * {@link dev.assay.kit.port.OutcomeUnknown} (the call has taken effect, will take effect within a second, or is lost).
  */
 public interface Coordinator {
     /**
@@ -19,11 +19,11 @@ public interface Coordinator {
      *   <li>Any other task is due if it was never handed out, or if its latest attempt is more than 10,000 ms old. It
      *       is not handed out while its latest attempt is less than 5,000 ms old. In between you may choose.
      *   <li>While a task is due, the answer is a task; which one is your choice.
-     *   <li>Once all reduces are done, and no sooner, the answer is {@link Task.Exit}, for everybody who asks.
+     *   <li>Once all reduces are done, and no sooner, the answer is {@link Task.Exit}, for every caller.
      *   <li>Otherwise it is {@link Task.Wait}.
      * </ul>
      *
-     * <p>If several attempts of a map were reported, all attempts of all reduces get the files of the same one.
+     * <p>If several attempts of a map were reported, all attempts of all reduces get the files of the same map attempt.
      */
     Task next();
 
@@ -33,8 +33,8 @@ public interface Coordinator {
      * error.
      *
      * @param id of an attempt that was handed out
-     * @param files of a map, one file for each partition, in the order of the partitions, under names that the worker
-     *     has chosen (empty partitions may share a file); of a reduce, an empty list. The coordinator may keep the
+     * @param files for a map, one file for each partition, in the order of the partitions, under names that the worker
+     *     has chosen (empty partitions may share a file); for a reduce, an empty list. The coordinator may keep the
      *     list, and cannot change it
      */
     void finished(long id, List<String> files);

@@ -3,8 +3,8 @@ package dev.assay.labs.mapreduce;
 import java.util.List;
 
 /**
- * What is computed; the tests bring it. Both functions may take many seconds, and may answer differently each time
- * they are called. They throw nothing. Source: Dean and Ghemawat, "MapReduce", OSDI 2004.
+ * The computation, which the tests provide. Both functions may take many seconds, and may return a different result
+ * each time they are called. They never throw. Source: Dean and Ghemawat, "MapReduce", OSDI 2004.
  */
 public interface Job {
     /**
@@ -15,9 +15,9 @@ public interface Job {
     List<Pair> map(String key, String value);
 
     /**
-     * A reduce task calls this once for each key of its partition. Nobody else calls it.
+     * A reduce task calls this once for each key of its partition. Nothing else calls it.
      *
-     * @param values all that the maps have given for this key, in any order
+     * @param values all values that the maps have produced for this key, in any order
      * @return the key's value in the output, even if it is empty
      */
     String reduce(String key, List<String> values);

@@ -4,7 +4,10 @@ import dev.assay.kit.Entry;
 import dev.assay.kit.port.Time;
 import java.util.List;
 
-/** How the tests reach a solution. Every method gives a new object, and calls neither coordinator, files nor job. */
+/**
+ * How the tests reach a solution. Every method returns a new object, and must not call the coordinator, the files or
+ * the job.
+ */
 @Entry("mapreduce.Solution")
 public interface MapReduceSolution {
     /**
@@ -17,9 +20,9 @@ public interface MapReduceSolution {
     Coordinator coordinator(List<String> inputs, List<String> outputs, Time time);
 
     /**
-     * A worker. One that has died may be replaced by a new one, which remembers nothing.
+     * A worker. One that has crashed may be replaced by a new one, which remembers nothing.
      *
-     * @param coordinator the way to the coordinator; perhaps not to yours
+     * @param coordinator the connection to the coordinator, which may not be your implementation
      */
     Worker worker(Coordinator coordinator, SharedFiles files, Job job, Time time);
 }

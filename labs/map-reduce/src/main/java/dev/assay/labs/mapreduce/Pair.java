@@ -3,10 +3,10 @@ package dev.assay.labs.mapreduce;
 import java.util.Objects;
 
 /**
- * What files hold, and what a job reads and writes.
+ * A key and a value. Files hold pairs, and a job reads and writes them.
  *
- * @param key any text, the empty one included; not null
- * @param value likewise
+ * @param key any string, including the empty string; not null
+ * @param value any string, including the empty string; not null
  */
 public record Pair(String key, String value) {
     /** Refuses null with a {@link NullPointerException}. */

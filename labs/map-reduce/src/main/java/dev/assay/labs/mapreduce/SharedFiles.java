@@ -3,12 +3,12 @@ package dev.assay.labs.mapreduce;
 import java.util.List;
 
 /**
- * The file system that all workers share. A file is a list of pairs. Every call is answered and takes effect as a
- * whole, but a worker can die between any two calls; what it has written stays.
+ * The file system that all workers share. A file is a list of pairs. Every call is answered and is atomic, but a worker
+ * can crash between any two calls. What it has written stays.
  *
- * <p>Any text is a name. Inputs have names like {@code text-0.in} and outputs like {@code result-0.out}; all other
- * names are yours, and nobody has to clean up. An input, an output that exists and a file that was reported never
- * change: no worker appends to them or renames them.
+ * <p>Any string is a valid name. Inputs have names like {@code text-0.in} and outputs like {@code result-0.out}; all
+ * other names are yours to use, and you do not have to clean up. An input, an output that exists and a file that was
+ * reported never change: no worker appends to them or renames them.
  */
 public interface SharedFiles {
     /** How many pairs one {@link #append} takes at most. */
@@ -29,7 +29,7 @@ public interface SharedFiles {
     void append(String file, List<Pair> pairs);
 
     /**
-     * Gives a file another name in one step, unless a file has that name.
+     * Renames a file atomically, unless a file with the new name exists.
      *
      * @return false if the name is taken; then nothing has changed
      * @throws IllegalArgumentException if there is no such file

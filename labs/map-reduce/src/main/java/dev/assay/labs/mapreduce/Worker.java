@@ -9,9 +9,10 @@ public interface Worker {
      *   <li>It reports an attempt only when all of its files are complete and have their final names.
      *   <li>It reports every attempt, however long it took, and asks for the next task only when the report was
      *       answered.
-     *   <li>It repeats a call of the coordinator until it is answered, however often it fails. It does not repeat the
+     *   <li>It retries a call to the coordinator until it is answered, however often it fails. It does not repeat the
      *       work.
-     *   <li>From its start or one call of the coordinator to the next, it sleeps at most 1,000 ms in all.
+     *   <li>It sleeps at most 1,000 ms in total before its first call to the coordinator, and between any two such
+     *       calls.
      * </ul>
      */
     void run();

@@ -3,7 +3,7 @@ package dev.assay.labs.music;
 import java.util.List;
 
 /**
- * How a track is offered, and how much is kept at hand.
+ * The renditions of a track, and how much of it may be buffered.
  *
  * @param kbps bit rates, ascending, at least one
  * @param segmentMs how long a segment is, at least 1

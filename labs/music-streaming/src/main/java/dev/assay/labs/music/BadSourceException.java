@@ -1,6 +1,6 @@
 package dev.assay.labs.music;
 
-/** What was uploaded is no sound. Trying again does not help. */
+/** The upload is not valid audio. Retrying does not help. */
 public final class BadSourceException extends Exception {
     private static final long serialVersionUID = 1;
 

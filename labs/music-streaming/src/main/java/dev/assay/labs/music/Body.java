@@ -1,7 +1,7 @@
 package dev.assay.labs.music;
 
 /**
- * What a path led to. The tests send no bytes, only what tells bodies apart.
+ * The content at a path. The tests send no bytes, only enough to tell bodies apart.
  *
  * @param etag names its version
  * @param length bytes, at least 0

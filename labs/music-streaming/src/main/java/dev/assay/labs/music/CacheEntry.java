@@ -8,7 +8,7 @@ package dev.assay.labs.music;
  * @param expiresAtMs from this moment on it is no longer fresh
  */
 public record CacheEntry(int status, Body body, long expiresAtMs) {
-    /** What it takes of a cache's capacity: its body's length, at least 1. */
+    /** How much of a cache's capacity it uses: its body's length, at least 1. */
     public long weight() {
         return body == null ? 1 : Math.max(1, body.length());
     }

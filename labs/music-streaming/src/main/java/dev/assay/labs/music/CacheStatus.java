@@ -6,9 +6,9 @@ public enum CacheStatus {
     HIT,
     /** This request asked the origin. */
     MISS,
-    /** Another request was asking the origin already, and this is what it heard. */
+    /** Another request was already asking the origin, and this is the result of that fetch. */
     COALESCED,
-    /** The origin has trouble, and this is what it said some time ago. */
+    /** The origin is failing, and this is an earlier answer from it. */
     STALE,
     /** Neither the cache nor the origin was asked. */
     NONE

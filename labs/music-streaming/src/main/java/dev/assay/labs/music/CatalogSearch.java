@@ -3,17 +3,17 @@ package dev.assay.labs.music;
 import java.util.List;
 
 /**
- * Finds songs by words of title and artist. The words of a text are the longest runs of letters and digits in it, those
- * beyond U+FFFF too, after it is in lower case, {@linkplain Letters taken apart}, has lost its marks, and its d with
- * stroke (U+0111) has become a d.
+ * Finds songs by words of title and artist. A text is normalized first: convert it to lower case, {@linkplain Letters
+ * decompose} it, remove the marks, and replace d with stroke (U+0111) by d. Its words are then the longest runs of
+ * letters and digits, including those beyond U+FFFF.
  *
  * <p>A song is found if each word of the query but the last is a word of its title or artist, and the last one is the
- * beginning of such a word. A query without words finds nothing. The work of a search follows from how many songs have
- * its rarest word, not from how many there are.
+ * beginning of such a word. A query without words finds nothing. The cost of a search depends on how many songs have
+ * its rarest word, not on the total number of songs.
  */
 public interface CatalogSearch {
     /**
-     * Adds a song, or puts it in place of the one with its id.
+     * Adds a song, or replaces the song with the same id.
      *
      * @throws IllegalArgumentException if it is {@code null}
      */
@@ -29,8 +29,8 @@ public interface CatalogSearch {
     /**
      * Searches.
      *
-     * @param limit at most so many, at least 1
-     * @param offset so many of the first are left out, at least 0
+     * @param limit the maximum number of results, at least 1
+     * @param offset how many of the first results are skipped, at least 0
      * @return songs, descending by popularity, those of the same popularity ascending by id
      * @throws IllegalArgumentException if the query is {@code null} or a number is out of its range
      */

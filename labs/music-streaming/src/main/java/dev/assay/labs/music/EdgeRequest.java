@@ -1,9 +1,9 @@
 package dev.assay.labs.music;
 
 /**
- * A listener asks for something.
+ * A listener's request.
  *
- * @param path what for
+ * @param path the requested path
  * @param cookie {@code null} if there is none
  */
 public record EdgeRequest(String path, SignedCookie cookie) {}

@@ -1,4 +1,4 @@
 package dev.assay.labs.music;
 
-/** A change of a playlist, said so that it means the same whatever others did in the meantime. */
+/** A change to a playlist, expressed so that it keeps its meaning whatever other devices have done in the meantime. */
 public sealed interface Edit permits Add, Remove, Move {}

@@ -1,13 +1,13 @@
 package dev.assay.labs.music;
 
-/** Why a fetch brought nothing. */
+/** Why a fetch failed. */
 public enum FetchError {
     /** No answer came. */
     TIMEOUT,
     /** There is no such segment at this rendition, and there will not be. */
     NOT_FOUND,
-    /** The server has trouble. */
+    /** The server reported an error. */
     SERVER_ERROR,
-    /** What came was damaged on the way. */
+    /** The data was damaged in transit. */
     CORRUPT
 }

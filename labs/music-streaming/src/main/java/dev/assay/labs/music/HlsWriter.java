@@ -3,8 +3,8 @@ package dev.assay.labs.music;
 import java.util.List;
 
 /**
- * Cuts tracks into segments and writes playlists of HTTP Live Streaming (RFC 8216). Lines end with {@code \n}, the last
- * one too; nothing else is written than what is said here.
+ * Cuts tracks into segments and writes playlists of HTTP Live Streaming (RFC 8216). Lines end with {@code \n},
+ * including the last one. Write only what is specified here.
  */
 public interface HlsWriter {
     /**
@@ -18,9 +18,9 @@ public interface HlsWriter {
     List<Integer> planSegments(long totalFrames, AudioFormat format, long targetMicros);
 
     /**
-     * How long each segment lasts, in microseconds. The boundary after a segment lies at the exact time of all frames
-     * so far, rounded half up to a microsecond, and a duration is the difference of two boundaries: errors do not add
-     * up.
+     * How long each segment lasts, in microseconds. The boundary after a segment is at the exact time of all frames so
+     * far, rounded half up to a microsecond, and a duration is the difference of two boundaries, so that rounding
+     * errors do not add up.
      *
      * @param frames frames of each segment; together at most 10,000,000
      * @throws IllegalArgumentException if the list is empty or a number in it is less than 1
@@ -28,10 +28,10 @@ public interface HlsWriter {
     List<Long> durationsMicros(List<Integer> frames, AudioFormat format);
 
     /**
-     * A media playlist: {@code #EXTM3U}, {@code #EXT-X-VERSION:3}, {@code #EXT-X-TARGETDURATION:} and the longest
-     * duration rounded half up to whole seconds, at least 1, {@code #EXT-X-PLAYLIST-TYPE:VOD},
-     * {@code #EXT-X-MEDIA-SEQUENCE:0}; for each segment {@code #EXTINF:}, its duration in seconds with six decimals, a
-     * comma, and its URI in the next line; at last {@code #EXT-X-ENDLIST}.
+     * A media playlist. Its first lines are {@code #EXTM3U}; {@code #EXT-X-VERSION:3}; {@code #EXT-X-TARGETDURATION:}
+     * followed by the longest duration rounded half up to whole seconds, at least 1; {@code #EXT-X-PLAYLIST-TYPE:VOD};
+     * and {@code #EXT-X-MEDIA-SEQUENCE:0}. Each segment then has {@code #EXTINF:}, its duration in seconds with six
+     * decimals and a comma, followed by its URI in the next line. The last line is {@code #EXT-X-ENDLIST}.
      *
      * @throws IllegalArgumentException if the list is empty, a duration is less than 1, or a URI is {@code null},
      *     blank, begins with {@code #} or has a line break

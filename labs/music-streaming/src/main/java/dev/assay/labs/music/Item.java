@@ -1,9 +1,9 @@
 package dev.assay.labs.music;
 
 /**
- * A place in a playlist. A song can have several.
+ * An entry in a playlist. A song can have several entries.
  *
- * @param itemId names the place, never another one of the same playlist
+ * @param itemId identifies the entry; never used for another entry of the same playlist
  * @param songId the song
  */
 public record Item(String itemId, String songId) {}

@@ -1,11 +1,11 @@
 package dev.assay.labs.music;
 
-/** Takes letters apart, as {@code java.text.Normalizer} does. No port call. */
+/** Decomposes letters, as {@code java.text.Normalizer} does. This is not a port call. */
 public interface Letters {
     /**
-     * A text in which every letter with marks is that letter and after it its marks, as characters of type
-     * {@link Character#NON_SPACING_MARK} (Unicode's form NFD). A letter that is no composition stays, such as d with
-     * stroke, U+0111.
+     * Returns the text in Unicode's form NFD: every letter with marks becomes the base letter followed by its marks, as
+     * characters of type {@link Character#NON_SPACING_MARK}. A letter that is not a composition stays unchanged, such
+     * as d with stroke, U+0111.
      */
     String decompose(String text);
 }

@@ -1,9 +1,9 @@
 package dev.assay.labs.music;
 
 /**
- * An item gets another place. Nothing happens if there is none, or if it is to stand after itself.
+ * Moves an item. Nothing happens if there is no such item, or if it is to be placed after itself.
  *
- * @param itemId which
+ * @param itemId the item to move
  * @param afterItemId as in {@link Add}
  */
 public record Move(String itemId, String afterItemId) implements Edit {}

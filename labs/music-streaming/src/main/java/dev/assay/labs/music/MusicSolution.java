@@ -10,7 +10,7 @@ import dev.assay.kit.port.Store;
 import dev.assay.kit.port.Time;
 import java.util.List;
 
-/** How the tests reach a solution. Every method gives a new object. */
+/** How the tests reach a solution. Every method returns a new object. */
 @Entry("music.Solution")
 public interface MusicSolution {
     /** Plans segments and writes playlists. */
@@ -19,12 +19,12 @@ public interface MusicSolution {
     /**
      * A worker that publishes tracks.
      *
-     * @param blobs where sources lie and what is published goes; here, what is read is never damaged
+     * @param blobs holds the sources and the published files; in this lab, reads are never damaged
      * @param catalog holds {@link Tables#SONGS}
-     * @param encoder encodes
-     * @param writer writes playlists; perhaps not yours
+     * @param encoder encodes the sources
+     * @param writer writes playlists; may not be your implementation
      * @param kbps the bit rates to publish, ascending, at least one
-     * @param format of what the encoder makes
+     * @param format the format of the encoder's output
      */
     PublishWorker publishWorker(Blobs blobs, Store catalog, Encoder encoder, HlsWriter writer, List<Integer> kbps,
             AudioFormat format);
@@ -35,30 +35,30 @@ public interface MusicSolution {
     /**
      * Plays one track.
      *
-     * @param abr chooses bit rates; perhaps not yours
+     * @param abr chooses bit rates; may not be your implementation
      */
     Player player(PlayerContext context, Abr abr, AbrConfig config);
 
     /**
-     * A cache, empty.
+     * An empty cache.
      *
-     * @param capacityBytes what its entries may weigh together, at least 1
-     * @throws IllegalArgumentException if it is less
+     * @param capacityBytes the maximum total weight of its entries, at least 1
+     * @throws IllegalArgumentException if the capacity is less than 1
      */
     SegmentCache cache(long capacityBytes);
 
     /**
-     * A server at the edge, or a shield behind others.
+     * An edge server. It can also act as a shield, which is the origin of other edges.
      *
-     * @param cache keeps what was fetched; perhaps not yours, and it may forget or refuse what it likes
-     * @param signer knows the key of cookies
+     * @param cache keeps what was fetched; it may not be your implementation, and may evict or refuse any entry
+     * @param signer has the key that cookies are signed with
      * @param time this machine's clock
-     * @param fibers lets its requests meet
+     * @param fibers lets concurrent requests wait for each other
      */
     EdgeServer edge(EdgeConfig config, Origin origin, SegmentCache cache, Signer signer, Time time, Fibers fibers);
 
     /**
-     * An instance of the service of playlists. Made again when its process starts again.
+     * An instance of the playlist service. It is created again when its process restarts.
      *
      * @param primary holds {@link Tables#PLAYLISTS}
      * @param replicas copies of it, at least one
@@ -69,14 +69,14 @@ public interface MusicSolution {
     Shuffle shuffle();
 
     /**
-     * An index of songs, empty.
+     * An empty index of songs.
      *
-     * @param letters takes letters apart
+     * @param letters decomposes letters
      */
     @SameProcess
     CatalogSearch search(Letters letters);
 
-    /** Counts plays, none so far. */
+    /** A play counter that has seen no events yet. */
     @SameProcess
     PlayCounter plays();
 

@@ -4,10 +4,10 @@ package dev.assay.labs.music;
  * Something that happened in a player.
  */
 public sealed interface PlayEvent {
-    /** Names the playing of a track, once and for all. */
+    /** The unique id of one playing of a track. */
     String playId();
 
-    /** Counts the events of a play; later ones have higher numbers, with gaps perhaps. */
+    /** Numbers the events of a play. Later events have higher numbers, possibly with gaps. */
     int seq();
 
     /** When it happened, on the device's clock. */
@@ -17,22 +17,22 @@ public sealed interface PlayEvent {
      * A track begins to play.
      *
      * @param userId who listens
-     * @param songId what
+     * @param songId the song that is played
      * @param trackMs how long the track is, at least 1
      */
     record Started(String playId, int seq, long atMs, String userId, String songId,
             long trackMs) implements PlayEvent {}
 
-    /** It stands still. */
+    /** Playback is paused. */
     record Paused(String playId, int seq, long atMs) implements PlayEvent {}
 
-    /** It goes on. */
+    /** Playback resumes. */
     record Resumed(String playId, int seq, long atMs) implements PlayEvent {}
 
     /**
-     * The listener has jumped; if it stands still, it still does.
+     * The listener has jumped to another position. A paused track stays paused.
      *
-     * @param toMs where to
+     * @param toMs the new position
      */
     record Seeked(String playId, int seq, long atMs, long toMs) implements PlayEvent {}
 

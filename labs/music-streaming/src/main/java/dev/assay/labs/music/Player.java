@@ -1,27 +1,27 @@
 package dev.assay.labs.music;
 
 /**
- * Plays one track: a state machine that is told what happens. Methods are called one at a time.
+ * Plays one track, as a state machine driven by events. Methods are called one at a time.
  *
  * <ul>
  *   <li>Segments are appended in order and once each, from the one that contains the position of the last play or seek.
- *   <li>At most one fetch is under way. The answer to a fetch that was cancelled, or that a seek has overtaken, is
+ *   <li>At most one fetch is in flight. The answer to a fetch that was cancelled, or that began before a seek, is
  *       ignored, even if it is for the segment jumped to.
  *   <li>A segment is fetched only if the buffer can hold it: {@code bufferedMs + segmentMs <= maxBufferMs}, with the
  *       length of that segment.
- *   <li>The rendition is what {@link Abr#choose} says; that of the first segment after a seek may be the lowest. While
- *       a fetch is under way, {@link Abr#abandon} is asked every 500 ms, counted from the fetch's beginning, and if it
- *       says so the fetch is cancelled and the segment fetched at the lowest rendition that exists; that fetch is not
- *       given up, whatever is said. {@link Abr#onDownload} hears of every fetch that brought a segment or was
- *       abandoned.
- *   <li>{@link FetchError#NOT_FOUND}: another rendition is fetched; if none is left,
- *       {@code fail("segment <i> unavailable")}, and nothing more is fetched or appended, whatever comes.
- *   <li>Other errors: the segment is fetched again after a wait of at least 500 ms, which is no shorter than the wait
- *       before, at least 4 s from the fifth failure in a row on, and never more than 8 s; after the second failure in a
- *       row at the lowest rendition that exists. A segment that comes, and a seek, end the row. After a wait of 4 s or
- *       more, the next may be up to 150 ms shorter.
- *   <li>When nothing hinders it, the player fetches: with a working network the next segment is appended within its
- *       bytes over the bandwidth and one second.
+ *   <li>The rendition is what {@link Abr#choose} says, but the first segment after a seek may use the lowest. While a
+ *       fetch is in flight, {@link Abr#abandon} is asked every 500 ms, counted from the fetch's beginning. If it
+ *       returns true, the fetch is cancelled and the segment is fetched at the lowest rendition that exists. That
+ *       replacement fetch is never abandoned, whatever {@code abandon} returns. {@link Abr#onDownload} is called for
+ *       every fetch that brought a segment or was abandoned.
+ *   <li>After {@link FetchError#NOT_FOUND}, another rendition is fetched. If none is left, call {@code fail("segment
+ *       <i> unavailable")}, after which nothing more is fetched or appended, whatever happens.
+ *   <li>After any other error, the segment is fetched again after a wait. The wait is at least 500 ms, no shorter than
+ *       the wait before, at least 4 s from the fifth failure in a row on, and never more than 8 s. After a wait of 4 s
+ *       or more, the next may be up to 150 ms shorter. After the second failure in a row, the fetch is at the lowest
+ *       rendition that exists. A segment that arrives, or a seek, resets the count of failures.
+ *   <li>The player fetches whenever these rules allow it. With a working network, the next segment is appended within
+ *       its transfer time (its bytes divided by the bandwidth) plus one second.
  * </ul>
  */
 public interface Player {
@@ -35,8 +35,8 @@ public interface Player {
     void onFetchFailed(long fetchId, FetchError error);
 
     /**
-     * The listener jumps. What is buffered has to be flushed before this returns. A position at or behind the end of
-     * the track is its end: nothing more is fetched.
+     * The listener seeks. What is buffered has to be flushed before this returns. A position at or beyond the end of
+     * the track means its end, so nothing more is fetched.
      *
      * @param positionMs from the beginning of the track, at least 0
      * @throws IllegalArgumentException if it is negative
@@ -46,7 +46,7 @@ public interface Player {
     /** Playback stops. Buffering does not. */
     void onPause();
 
-    /** Playback goes on. */
+    /** Playback resumes. */
     void onResume();
 
     /** A timer has run out. */

@@ -1,6 +1,6 @@
 package dev.assay.labs.music;
 
-/** What a player can see and do. Nothing here waits; what comes later comes to {@link Player}. */
+/** What a player can see and do. No method here blocks. Results that arrive later are delivered to {@link Player}. */
 public interface PlayerContext {
     /** Milliseconds on the device's clock. */
     long nowMs();
@@ -8,7 +8,7 @@ public interface PlayerContext {
     /** How many segments the track has, at least 1. */
     int segments();
 
-    /** How many renditions there are of each. */
+    /** How many renditions there are of each segment. */
     int renditions();
 
     /** How long a segment is. The last can be shorter. */
@@ -21,18 +21,20 @@ public interface PlayerContext {
      * Begins to fetch a segment.
      *
      * @return the fetch's id, never used before
-     * @throws IllegalStateException if a fetch is under way
+     * @throws IllegalStateException if a fetch is in flight
      * @throws IllegalArgumentException if there is no such segment or rendition
      */
     long fetch(int rendition, int segment);
 
-    /** Gives a fetch up; another can begin at once. Its answer may still come. Nothing happens if it has ended. */
+    /**
+     * Cancels a fetch, so that another can begin at once. Its answer may still come. Nothing happens if it has ended.
+     */
     void cancel(long fetchId);
 
     /** How many bytes of a fetch have come so far. */
     long received(long fetchId);
 
-    /** Hands a segment to the audio pipeline, behind what is there. */
+    /** Appends a segment to the end of the audio pipeline. */
     void append(SegmentData data);
 
     /** Drops what is in the pipeline and has not been played. */
@@ -42,13 +44,13 @@ public interface PlayerContext {
     long bufferedMs();
 
     /**
-     * Has {@link Player#onTimer} called later.
+     * Schedules a call of {@link Player#onTimer}.
      *
      * @param delayMs at least 0
-     * @param tag comes back with it
+     * @param tag is passed to that call
      */
     void setTimer(long delayMs, int tag);
 
-    /** Gives the track up, and tells the listener why. */
+    /** Gives up on the track, and tells the listener why. */
     void fail(String reason);
 }

@@ -2,9 +2,7 @@ package dev.assay.labs.music;
 
 import java.util.List;
 
-/**
- * Playlists that several devices edit and many people read. A port's exception may escape; the client then asks again.
- */
+/** Playlists that several devices edit and many people read. A port's exception may escape; the client then retries. */
 public interface PlaylistService {
     /** The most items that a playlist can have. */
     int MOST_ITEMS = 10_000;
@@ -13,11 +11,12 @@ public interface PlaylistService {
     int MOST_RECENT_OPS = 50;
 
     /**
-     * Edits a playlist; the first edit makes it. The edits are applied in order to its newest revision, all together,
-     * which makes the next revision. An edit that comes again with an id that the playlist remembers changes nothing,
-     * also if it comes to another instance while the first one still works. The session has seen what it has edited.
+     * Edits a playlist; the first edit creates it. The edits are applied atomically and in order to its newest
+     * revision, which produces the next revision. An edit that comes again with an id that the playlist remembers
+     * changes nothing, even if it reaches another instance while the first instance is still working on it. Afterwards
+     * the session counts as having seen the edited revision.
      *
-     * @param opId names this edit; a client that asks again asks with the same
+     * @param opId identifies this edit; a client that retries uses the same id
      * @return a revision that contains the edits
      * @throws IllegalArgumentException if an argument is {@code null} or {@code opId} is blank, if there are no edits,
      *     or if the playlist would have more than 10,000 items after them: nothing is changed
@@ -25,9 +24,10 @@ public interface PlaylistService {
     long edit(Session session, String playlistId, String opId, List<Edit> edits);
 
     /**
-     * Reads a playlist, never older than what the session has seen of it; the session has then seen this. One that is
-     * not there has revision 0 and no items. Replicas are asked in turn; the primary only if a replica does not have
-     * it, is not new enough, or fails.
+     * Reads a playlist. The result is never older than the revision that the session has seen, and afterwards the
+     * session counts as having seen the result. A playlist that does not exist has revision 0 and no items. Replicas
+     * are asked in turn. The primary is asked only if a replica does not have the playlist, is not new enough, or
+     * fails.
      *
      * @throws IllegalArgumentException if an argument is {@code null}
      */

@@ -8,21 +8,22 @@ package dev.assay.labs.music;
  * least three digits.
  *
  * <ul>
- *   <li>A blob is never written again with other bytes.
+ *   <li>A blob is never written again with different bytes.
  *   <li>When {@link SongRow#readyRevision} is r, all that is reachable from r's master exists and is right.
- *   <li>The ready revision never decreases, and the latest one is not the worker's to write. A revision that is no
- *       longer the latest may be published or left out. The status is that of the latest revision.
+ *   <li>The ready revision never decreases, and the worker must not change the latest revision. A revision that is no
+ *       longer the latest may be published or skipped. The status is that of the latest revision.
  * </ul>
  */
 public interface PublishWorker {
     /**
-     * Does a job. Returning normally acknowledges it; after anything else it comes again. It can come again anyway, and
-     * be done by two workers at the same time. A port's exception may escape.
+     * Runs a job. Returning normally acknowledges the job; in any other case it is delivered again. Even an
+     * acknowledged job can be delivered again, and two workers can run it at the same time. A port's exception may
+     * escape.
      *
      * <p>A job for a song that is not in the catalogue, or for a revision that is ready or older than the ready one, is
-     * acknowledged without publishing. If the source is missing or bad, the song becomes {@link SongStatus#FAILED} if
-     * the job's revision is the latest and is not ready (the revision that was ready stays so), and the job is
-     * acknowledged.
+     * acknowledged without publishing. If the source is missing or bad, the job is also acknowledged. In that case the
+     * song becomes {@link SongStatus#FAILED} if the job's revision is the latest and is not ready. The revision that
+     * was ready stays ready.
      *
      * @throws IllegalArgumentException if the job is {@code null}
      */

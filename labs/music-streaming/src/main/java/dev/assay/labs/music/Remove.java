@@ -1,8 +1,8 @@
 package dev.assay.labs.music;
 
 /**
- * An item goes. Nothing happens if there is none.
+ * Removes an item. Nothing happens if there is no such item.
  *
- * @param itemId which
+ * @param itemId the item to remove
  */
 public record Remove(String itemId) implements Edit {}

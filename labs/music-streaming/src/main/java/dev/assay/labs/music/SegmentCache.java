@@ -3,11 +3,11 @@ package dev.assay.labs.music;
 import java.util.Optional;
 
 /**
- * Keeps entries by path up to a capacity. Which ones it keeps is its art; how fresh they are is not its business. Used
- * by one fiber at a time, without waiting. Each method takes amortised constant or logarithmic time.
+ * Keeps entries by path up to a capacity. You choose which entries it keeps, and it does not check whether they are
+ * fresh. It is used by one fiber at a time, and never waits. Each method takes amortised constant or logarithmic time.
  *
- * <p>The targets, as a share of the hits of a cache that knows the future, for the testbed's crowds: 0.55 when tastes
- * are steady, and 0.45 when they change while a crawler runs; for full points 0.58.
+ * <p>The targets are hits on the testbed's workloads, as a fraction of the hits of a cache that knows the future: 0.55
+ * when tastes are steady, and 0.45 when they change while a crawler runs. For full points, the latter must be 0.58.
  */
 public interface SegmentCache {
     /**
@@ -18,13 +18,13 @@ public interface SegmentCache {
     Optional<CacheEntry> get(String path);
 
     /**
-     * Puts an entry. It may be refused if something would have to go for it, and must be kept if nothing would. What
-     * was kept for the path before is gone in any case.
+     * Puts an entry. It may be refused if another entry would have to be evicted for it, and must be kept otherwise.
+     * The previous entry for the path is gone in any case.
      *
      * @throws IllegalArgumentException if an argument is {@code null}
      */
     void put(String path, CacheEntry entry);
 
-    /** What the entries weigh together, at most the capacity. */
+    /** The total weight of the entries, at most the capacity. */
     long usedBytes();
 }

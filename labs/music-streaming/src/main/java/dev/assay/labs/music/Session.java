@@ -4,7 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What one listener has seen. It travels with the client from request to request, whichever instance answers. Given.
+ * The revisions that one listener has seen. The client passes it with every request, whichever instance answers. This
+ * class is provided.
  */
 public final class Session {
     private final Map<String, Long> seen = new LinkedHashMap<>();
@@ -14,7 +15,7 @@ public final class Session {
         return seen.getOrDefault(playlistId, 0L);
     }
 
-    /** The listener has seen a revision. */
+    /** Records that the listener has seen a revision. */
     public void observe(String playlistId, long revision) {
         seen.merge(playlistId, revision, Math::max);
     }

@@ -1,6 +1,6 @@
 package dev.assay.labs.music;
 
-/** What has become of a song's latest revision. */
+/** The state of a song's latest revision. */
 public enum SongStatus {
     /** It was uploaded. */
     PROCESSING,

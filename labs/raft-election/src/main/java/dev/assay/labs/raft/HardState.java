@@ -1,7 +1,7 @@
 package dev.assay.labs.raft;
 
 /**
- * What a server must never forget, whatever happens to its process.
+ * The state that a server must keep across crashes.
  *
  * @param term the current term, at least 0
  * @param votedFor the id of the server that got this server's vote in that term, or {@link RaftNode#NONE}

@@ -8,7 +8,7 @@ public interface Stable {
     HardState hardState();
 
     /**
-     * Replaces the hard state. An outside effect: a crash can strike before it or after it.
+     * Replaces the hard state. This is an outside effect, so a crash can happen before or after it.
      *
      * @param state what to keep, not null
      */

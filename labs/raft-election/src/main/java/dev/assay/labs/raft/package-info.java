@@ -1,5 +1,5 @@
 /**
- * The contract of the lab on Raft leader election: messages, the server's interface, its disk. Published to students as
- * it stands. What only later parts of Raft need (log replication, snapshots) is not here.
+ * The contract of the Raft leader election lab: the messages, the server's interface and its disk. It is published to
+ * students unchanged. Log replication and snapshots are in the next lab.
  */
 package dev.assay.labs.raft;

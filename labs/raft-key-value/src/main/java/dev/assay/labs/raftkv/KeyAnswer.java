@@ -5,8 +5,8 @@ import dev.assay.kit.port.Versioned;
 /**
  * What the key/value machine answers to a {@link KeyCommand}.
  *
- * @param current the key's version and value after the command, whether or not it has written; not null
- * @param written whether the command has written; false for every read
+ * @param current the key's version and value after the command, whether or not the command wrote; not null
+ * @param written whether the command wrote the value; false for every read
  */
 public record KeyAnswer(Versioned<String> current, boolean written) {
     /** Throws {@link IllegalArgumentException} if there is no value. */

@@ -1,11 +1,11 @@
 package dev.assay.labs.raftkv;
 
 /**
- * What the key/value machine executes. Keys and values are any texts, the empty one too, and never null. A key that was
- * never written has version 0 and an empty text.
+ * A command for the key/value machine. Keys and values can be any strings, including the empty string, but never null.
+ * A key that was never written has version 0 and an empty string.
  */
 public sealed interface KeyCommand {
-    /** The key that it is about. */
+    /** The key that the command reads or writes. */
     String key();
 
     /** Reads a key, and changes nothing. */

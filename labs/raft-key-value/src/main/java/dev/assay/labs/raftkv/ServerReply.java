@@ -1,7 +1,7 @@
 package dev.assay.labs.raftkv;
 
 /**
- * What a server says to a request.
+ * A server's reply to a request.
  *
  * @param <A> the machine's answers
  * @param status not null

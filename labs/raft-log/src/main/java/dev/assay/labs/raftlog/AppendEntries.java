@@ -7,8 +7,8 @@ import java.util.List;
  * answered, even when its term is old.
  *
  * @param term the leader's term
- * @param prevLogIndex index of the entry right before the new ones; 0 when they begin the log
- * @param prevLogTerm term of that entry; 0 when they begin the log
+ * @param prevLogIndex index of the entry right before the new ones; 0 if they start the log
+ * @param prevLogTerm term of that entry; 0 if the new entries start the log
  * @param entries the entries from {@code prevLogIndex + 1} on, perhaps none
  * @param leaderCommit the leader's {@code commitIndex}
  */

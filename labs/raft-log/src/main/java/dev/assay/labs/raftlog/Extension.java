@@ -1,5 +1,5 @@
 package dev.assay.labs.raftlog;
 
-/** What only optional parts of Raft send. A server that has none of them may ignore all of these. */
+/** Messages that only optional features of Raft send. A server without these features may ignore all of them. */
 public sealed interface Extension extends RaftMessage
         permits PreVote, PreVoteReply, TimeoutNow, LeaderCheck, LeaderCheckReply {}

@@ -20,13 +20,13 @@ public interface RaftContext extends Context<RaftMessage> {
     /**
      * Puts the state machine into the state of a snapshot; an outside effect.
      *
-     * @param snapshot what it is to know; never older than what it knows already
+     * @param snapshot the state to restore; never older than the state machine's current state
      */
     void restore(Snapshot snapshot);
 
     /**
-     * Answers a read that {@link RaftNode#read} has brought, from the state machine as it is now; an outside effect.
-     * Only for those who write linearizable reads, a stretch goal.
+     * Answers a read that arrived through {@link RaftNode#read}, from the state machine's current state; an outside
+     * effect. It is needed only for linearizable reads, a stretch goal.
      *
      * @param id that of the read
      */

@@ -1,7 +1,8 @@
 package dev.assay.labs.raftlog;
 
 /**
- * What servers say to each other. There are no sender fields: {@code from} in {@link RaftNode#receive} can be trusted.
+ * The messages that servers send to each other. They have no sender field, because {@code from} in
+ * {@link RaftNode#receive} can be trusted.
  */
 public sealed interface RaftMessage
         permits RequestVote,

@@ -5,6 +5,6 @@ package dev.assay.labs.raftlog;
  *
  * @param role its role, not null
  * @param term its current term, at least 0
- * @param commitIndex up to which index it knows the log to be committed, at least 0
+ * @param commitIndex the index up to which it knows the log to be committed, at least 0
  */
 public record RaftStatus(Role role, long term, long commitIndex) {}

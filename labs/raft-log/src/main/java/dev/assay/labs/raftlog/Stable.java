@@ -3,9 +3,9 @@ package dev.assay.labs.raftlog;
 import java.util.List;
 
 /**
- * A server's disk: its term and vote, its log, and one snapshot that stands for the entries before the log. It survives
- * crashes. Each call is atomic, and what it writes is durable when it returns. {@link #save}, {@link #append}, {@link
- * #truncateFrom} and {@link #saveSnapshot} are outside effects: a crash can strike before or after each of them.
+ * A server's disk: its term and vote, its log, and one snapshot that covers the entries before the log. It survives
+ * crashes. Each call is atomic, and what it writes is durable when it returns. {@link #save}, {@link #append},
+ * {@link #truncateFrom} and {@link #saveSnapshot} are outside effects: a crash can strike before or after each of them.
  */
 public interface Stable {
     /** What was saved last, or {@link HardState#INITIAL}. */
@@ -54,7 +54,7 @@ public interface Stable {
     List<LogEntry> entriesFrom(long index);
 
     /**
-     * Puts entries behind the last one.
+     * Appends entries to the log.
      *
      * @param entries what to add, at least one, none of them null
      */
@@ -71,8 +71,8 @@ public interface Stable {
     Snapshot snapshot();
 
     /**
-     * Replaces the snapshot, and deletes the entries that it stands for. What follows them in the log stays if the log
-     * has the snapshot's last entry, with its index and term; otherwise the log is empty afterwards.
+     * Replaces the snapshot, and deletes the entries that it covers. Later entries stay if the log has the snapshot's
+     * last entry, with the same index and term. Otherwise the log is empty afterwards.
      *
      * @param snapshot one with a higher index than that on the disk; any other fails the run
      */

@@ -1,10 +1,10 @@
 package dev.assay.labs.raftlog;
 
 /**
- * What a server says to a client that has brought a command.
+ * A server's response to a client that has submitted a command.
  *
  * @param accepted whether this server leads and has put the command into its log; it may still be lost
- * @param index where the command will stand in the log if it is ever committed; 0 if it was not accepted
+ * @param index the index that the command will have in the log if it is ever committed; 0 if it was not accepted
  * @param term the server's term
  */
 public record Submitted(boolean accepted, long index, long term) {

@@ -1,5 +1,5 @@
 /**
- * The contract of the lab on Raft's log: messages, the server's interface, its disk, its state machine. Published to
- * students as it stands. Elections work as in the lab on Raft leader election.
+ * The contract of the Raft log replication lab: the messages, the server's interface, its disk and its state machine.
+ * It is published to students unchanged. Elections work as in the Raft leader election lab.
  */
 package dev.assay.labs.raftlog;

@@ -1,4 +1,4 @@
 package dev.assay.labs.ratelimiter;
 
-/** What a leaking bucket says to a request. */
+/** A leaking bucket's decision about a request. */
 public sealed interface Admission permits Scheduled, Dropped {}

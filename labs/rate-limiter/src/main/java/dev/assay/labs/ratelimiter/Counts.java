@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What its sender knows of a window: absolute numbers, never differences, so that a message that comes twice or late
- * does no harm.
+ * The counts that the sender knows for one window. They are absolute numbers, never differences, so a duplicate or late
+ * message does no harm.
  *
- * @param window the window's index: its begin divided by its length
+ * @param window the window's index: its start time divided by its length
  * @param admitted for each key, how many requests each region has admitted, by region
  */
 public record Counts(long window, Map<String, List<Long>> admitted) implements EdgeMessage {

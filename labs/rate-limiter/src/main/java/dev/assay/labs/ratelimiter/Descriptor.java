@@ -1,9 +1,9 @@
 package dev.assay.labs.ratelimiter;
 
 /**
- * What a rule asks of an attribute of a request.
+ * A rule's condition on one attribute of a request.
  *
  * @param key the attribute's name
- * @param value the value that it must have; null: any value, and each is counted by itself
+ * @param value the value that it must have; null matches any value, and each value is counted separately
  */
 public record Descriptor(String key, String value) {}

@@ -3,16 +3,16 @@ package dev.assay.labs.ratelimiter;
 import java.util.List;
 
 /**
- * One of several machines that share limits through a store. Windows and times of log entries are those of the store's
+ * One of several machines that share limits through a store. Windows and the times of log entries use the store's
  * clock.
  *
  * <ul>
- *   <li>One round trip a check.
- *   <li>Never more than the limit passes in a window (fixed, or any window of the last W milliseconds for a sliding
- *       log), whatever machines do at the same time. A rejection is justified: with the request, there would be more.
- *       It consumes nothing.
- *   <li>No answer from the store: the request passes, degraded; no second try.
- *   <li>Every key expires: two windows after the last request nothing is left in the store, also if machines die.
+ *   <li>Each check makes one round trip.
+ *   <li>Never more than the limit passes in a window (a fixed window, or any interval of W milliseconds for a sliding
+ *       log), whatever machines do at the same time. A request is rejected only if allowing it would exceed the limit.
+ *       A rejected request consumes nothing.
+ *   <li>If the store does not answer, the request passes as degraded, without a retry.
+ *   <li>Every key expires: two windows after the last request nothing is left in the store, even if machines crash.
  * </ul>
  */
 public interface DistributedLimiter {
@@ -20,7 +20,7 @@ public interface DistributedLimiter {
      * Checks a request against a rule.
      *
      * @param rules all rules
-     * @param rule the one that fits the request
+     * @param rule the rule that matches the request
      */
     Verdict check(List<Rule> rules, Rule rule, Request request);
 }

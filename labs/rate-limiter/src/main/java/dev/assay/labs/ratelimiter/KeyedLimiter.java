@@ -1,10 +1,10 @@
 package dev.assay.labs.ratelimiter;
 
 /**
- * A limiter for each key, made when it is first needed. A key of which nothing was admitted for the idle time or longer
- * is forgotten: it starts anew, and costs no memory. A rejected call keeps no key alive, but is a call: its time
- * counts. The cost of a call does not grow with the number of keys, on average. Times and ranges as for {@link
- * Limiter}.
+ * One limiter for each key, created when it is first needed. If no request of a key was admitted for the idle time or
+ * longer, the key is forgotten: it starts from scratch, and costs no memory. A rejected call does not keep its key
+ * alive, but its time still counts as a time seen. The cost of a call does not grow with the number of keys, on
+ * average. Times and ranges are as for {@link Limiter}.
  */
 public interface KeyedLimiter {
     /** Asks the key's limiter for permits. */

@@ -6,14 +6,13 @@ import dev.assay.kit.port.Counters;
 import dev.assay.kit.port.Time;
 import java.util.function.Supplier;
 
-/** How the tests reach a solution. Every method gives a new object. Ranges as in {@link Limiter}. */
+/** How the tests reach a solution. Every method returns a new object. Ranges are as in {@link Limiter}. */
 @Entry("ratelimiter.Solution")
 public interface RateLimiterSolution {
     /**
-     * A token bucket. It starts full; its level is {@code min(capacity, level + refillTokens * elapsed /
-     * refillPeriod)}, continuously; a request is allowed if the level is at least its permits. Put otherwise: in any
-     * interval [s, t], at most
-     * {@code capacity + refillTokens * (t - s) / refillPeriod} permits pass.
+     * A token bucket. It starts full, and its level rises continuously as {@code min(capacity, level + refillTokens *
+     * elapsed / refillPeriod)}. A request is allowed if the level is at least its permits. In other words, at most
+     * {@code capacity + refillTokens * (t - s) / refillPeriod} permits pass in any interval [s, t].
      */
     @SameProcess
     Limiter tokenBucket(long capacity, long refillTokens, long refillPeriodMs);
@@ -22,28 +21,31 @@ public interface RateLimiterSolution {
     @SameProcess
     LeakingBucket leakingBucket(int queueCapacity, long drainEveryMs);
 
-    /** Fixed windows [i*W, (i+1)*W): allowed if what the window has admitted and the request make at most the limit. */
+    /**
+     * Fixed windows [i*W, (i+1)*W). A request is allowed if its permits plus those already admitted in the window are
+     * at most the limit.
+     */
     @SameProcess
     Limiter fixedWindow(long limit, long windowMs);
 
     /**
-     * A sliding log: allowed if what was admitted in (t - W, t] and the request make at most the limit. Keeps at most
-     * limit entries.
+     * A sliding log. A request is allowed if its permits plus those admitted in (t - W, t] are at most the limit. The
+     * log keeps at most {@code limit} entries.
      */
     @SameProcess
     Limiter slidingLog(long limit, long windowMs);
 
     /**
-     * A sliding counter. With cur and prev the permits admitted in this fixed window and the one before it, and e the
-     * time since this one began: allowed if {@code cur*W + prev*(W - e) + (permits - 1)*W < limit*W} and {@code permits
-     * <= limit}.
+     * A sliding counter. Let cur and prev be the permits admitted in the current fixed window and in the one before it,
+     * and e the time since the current window began. A request is allowed if {@code cur*W + prev*(W - e) + (permits -
+     * 1)*W < limit*W} and {@code permits <= limit}.
      */
     @SameProcess
     Limiter slidingCounter(long limit, long windowMs);
 
     /**
-     * The generic cell rate algorithm: says what {@link #tokenBucket} with these numbers says, and keeps no more than
-     * two numbers.
+     * The generic cell rate algorithm. It makes the same decisions as {@link #tokenBucket} with these numbers, and
+     * keeps no more than two numbers.
      */
     @SameProcess
     Limiter gcra(long burst, long tokens, long periodMs);
@@ -51,30 +53,30 @@ public interface RateLimiterSolution {
     /**
      * A limiter for each key, see {@link KeyedLimiter}.
      *
-     * @param idleMs after this long a key is forgotten, as a window
+     * @param idleMs the idle time after which a key is forgotten; it has the same range as a window
      */
     @SameProcess
     KeyedLimiter keyed(Supplier<Limiter> factory, long idleMs);
 
-    /** Finds rules. */
+    /** Matches requests to rules. */
     RuleMatcher rules();
 
     /**
-     * Keeps rules at hand.
+     * A cache of the rules.
      *
-     * @param rules finds a request's rule; perhaps not yours
+     * @param rules finds a request's rule; may not be your implementation
      */
     RuleCache ruleCache(RuleSource source, Time time, long refreshMs, RuleMatcher rules);
 
-    /** Says verdicts in HTTP. */
+    /** Translates verdicts into HTTP responses. */
     HttpGate httpGate();
 
     /**
-     * One machine of several that share a store. Made again, with the same name, when the machine restarts.
+     * One of several machines that share a store. It is created again, with the same name, when the machine restarts.
      *
-     * @param nodeId the machine's name, different from all others'
+     * @param nodeId the machine's unique name
      * @param time the machine's own clock, which may be off
-     * @param rules names counters; perhaps not yours
+     * @param rules names the counters; may not be your implementation
      */
     DistributedLimiter distributed(String nodeId, Counters store, Time time, RuleMatcher rules);
 
@@ -86,11 +88,11 @@ public interface RateLimiterSolution {
     EdgeLimiter edge(int regions, long limit, long windowMs, long syncEveryMs);
 
     /**
-     * A client's retries.
+     * A client's retry policy.
      *
-     * @param baseMs the first span
-     * @param capMs the longest span
-     * @param maxAttempts after so many tries it gives up
+     * @param baseMs the first backoff range
+     * @param capMs the longest backoff range
+     * @param maxAttempts the number of attempts after which it gives up
      */
     @SameProcess
     RetryPolicy retryPolicy(long baseMs, long capMs, int maxAttempts);

@@ -7,6 +7,6 @@ package dev.assay.labs.ratelimiter;
  *     nothing else happened; {@link #NEVER} if it can never be, since it asks for more than the limit
  */
 public record Rejected(long retryAfterMs) implements Decision {
-    /** It is no use to come again. */
+    /** The retry time of a request that can never be allowed. */
     public static final long NEVER = Long.MAX_VALUE;
 }

@@ -7,8 +7,8 @@ import java.util.TreeMap;
 /**
  * A request that wants to pass.
  *
- * @param domain whose it is
- * @param attributes what is known of it, such as user and address
+ * @param domain the domain that the request belongs to
+ * @param attributes its attributes, such as user and address
  * @param cost how many permits it takes, at least 1
  */
 public record Request(String domain, Map<String, String> attributes, long cost) {

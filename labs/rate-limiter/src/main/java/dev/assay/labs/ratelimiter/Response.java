@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The head of an answer.
+ * The status and headers of an HTTP response.
  *
  * @param status 200 or 429
  * @param headers names and values; names are compared without regard to case

@@ -5,9 +5,9 @@ import java.util.List;
 /**
  * Limits requests of one kind.
  *
- * @param domain whose requests, not empty in a valid rule
- * @param descriptors what is asked of a request's attributes; no attribute twice in a valid rule
- * @param algorithm how is counted
+ * @param domain the domain whose requests it limits, not empty in a valid rule
+ * @param descriptors the conditions on a request's attributes; no attribute twice in a valid rule
+ * @param algorithm how requests are counted
  * @param limit permits in a window, at least 1 in a valid rule
  * @param windowMs the window, at least 1 ms in a valid rule
  */

@@ -3,12 +3,12 @@ package dev.assay.labs.ratelimiter;
 import java.util.List;
 import java.util.Optional;
 
-/** Keeps the rules at hand, so that no request waits for them. */
+/** Caches the rules, so that no request waits for them. */
 public interface RuleCache {
     /**
-     * Keeps the rules fresh, for ever: loads them at once, and again each time the refresh interval has passed. While
-     * they cannot be loaded the old ones stay in force. A list with an invalid rule (see {@link Rule}) is refused as a
-     * whole; an empty list is valid. Runs beside requests, on a fiber of its own; never returns.
+     * Keeps the rules up to date: loads them at once, and again each time the refresh interval has passed. While they
+     * cannot be loaded the old ones stay in force. A list with an invalid rule (see {@link Rule}) is refused as a
+     * whole; an empty list is valid. This method runs on its own fiber, concurrently with requests, and never returns.
      */
     void run();
 

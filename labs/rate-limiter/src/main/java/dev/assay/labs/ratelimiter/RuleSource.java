@@ -2,7 +2,7 @@ package dev.assay.labs.ratelimiter;
 
 import java.util.List;
 
-/** Where rules come from: a port, slow, and sometimes out of reach. */
+/** The source of the rules. It is a port that is slow and sometimes unreachable. */
 public interface RuleSource {
     /**
      * All rules as they are now.

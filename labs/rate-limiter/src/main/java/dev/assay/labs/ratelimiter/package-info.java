@@ -1,5 +1,6 @@
 /**
- * The contract of the lab "rate limiter": what a student implements, from six algorithms to a limiter that many
- * machines share. Published to students; no test and no solution may live here. Times are milliseconds everywhere.
+ * The contract of the lab "rate limiter": the interfaces that students implement, from six algorithms to a limiter that
+ * many machines share. It is published to students, so it must contain no tests or solutions. Times are milliseconds
+ * everywhere.
  */
 package dev.assay.labs.ratelimiter;

@@ -8,8 +8,8 @@ import java.util.List;
  * Which group owns which shard.
  *
  * @param number 1 for the first configuration, and one more for each that follows
- * @param owners for each of the {@link #SHARDS} shards a group, which is known by any positive number; an unmodifiable
- *     copy
+ * @param owners the id of the owning group, any positive number, for each of the {@link #SHARDS} shards; an
+ *     unmodifiable copy
  */
 public record Configuration(long number, List<Integer> owners) {
     /** How many shards there are; they are counted from 0. */
@@ -46,9 +46,9 @@ public record Configuration(long number, List<Integer> owners) {
     }
 
     /**
-     * Reads what {@link #text} has written.
+     * Parses a string that {@link #text} has produced.
      *
-     * @throws IllegalArgumentException if it is another text, such as the empty one of a key that was never written
+     * @throws IllegalArgumentException for any other string, such as the empty value of a key that was never written
      */
     public static Configuration parse(String text) {
         int colon = text.indexOf(':');

@@ -1,56 +1,58 @@
 package dev.assay.labs.shards;
 
 /**
- * Moves shards and publishes configurations. A controller can die at any call that it makes, or stand still there for
- * any length of time and then go on. So several can be at work at once, and none waits for another. They share the
- * store, where all keys but {@link Configuration#KEY} are yours to use, as many as you like. One
- * controller is asked one thing at a time.
+ * Moves shards and publishes configurations. A controller can crash at any call that it makes, or pause there for any
+ * length of time and then continue. Several controllers can therefore be active at once, and none waits for another.
+ * They share the store, where you may use any number of keys other than {@link Configuration#KEY}. Each controller
+ * handles one call at a time.
  *
  * <p>At every moment these rules hold:
  *
  * <ul>
- *   <li>At most one group serves a shard, and it has all that was written to the shard, with the versions.
+ *   <li>At most one group serves a shard, and that group has everything that was written to the shard, with the
+ *       versions.
  *   <li>A shard that keeps its owner is served throughout a change.
- *   <li>A configuration is published only when each shard is served by its owner in it.
+ *   <li>A configuration is published only when each shard is served by its owner in that configuration.
  *   <li>Configurations are published in the order of their numbers, one for each number.
  * </ul>
  *
  * <p>The service is <em>settled</em> when each shard is served by its published owner and no group keeps a frozen copy.
- * It is settled whenever {@code initialize} or {@code recover} returns or {@code change} gives true, provided that no
+ * It is settled whenever {@code initialize} or {@code recover} returns or {@code change} returns true, provided that no
  * other controller's call has arrived anywhere meanwhile.
  *
- * <p>A controller asks a group again until it has an answer, however long that takes. Between two tries it
- * pauses 10 to 1,000 ms. One whose change somebody else has finished may stop asking, and need not.
+ * <p>A controller retries a call to a group until it has an answer, however long that takes. Between two attempts it
+ * pauses 10 to 1,000 ms. If another controller has finished its change, it may stop retrying, but does not have to.
  */
 public interface Controller {
     /**
-     * Has every shard served, without keys, and publishes the first configuration. It is called once, before any other
-     * controller or clerk is used. Its calls can be lost, but its controller does not die in it.
+     * Makes the owners serve all shards, which start empty, and publishes the first configuration. It is called once,
+     * before any other controller or clerk is used. Its calls can be lost, but the controller does not crash during it.
      *
      * @param first has the number 1
      */
     void initialize(Configuration first);
 
     /**
-     * Finishes the change that another controller has left unfinished, if there is one. If that controller has left no
-     * trace in the store or at a group, there is none.
+     * Finishes the change that another controller has left unfinished, if there is one. A change that has left no trace
+     * in the store or at a group does not count as unfinished.
      */
     void recover();
 
     /**
      * Moves the shards whose owner changes, and publishes a configuration. It need not recover first. If nothing goes
-     * wrong it makes at most 6 calls for each shard that moves and 12 more, those of the store included.
+     * wrong it makes at most 6 calls for each shard that moves plus 12, including calls to the store.
      *
-     * <p>It may give false for two reasons only: the number does not follow the published one, or another controller's
-     * change is unfinished at some time during the call. Of changes that compete for the following number one is
-     * published, unless a controller dies. Two that ask for equal configurations may both give true.
+     * <p>It may return false for two reasons only: the number does not follow the published one, or another
+     * controller's change is unfinished at some time during the call. If several changes compete for the next number,
+     * one of them is published, unless a controller crashes. Two changes that ask for equal configurations may both
+     * return true.
      *
-     * @param next any owners: they need not be balanced, nor differ from the present ones
-     * @return true only if {@code next} has been published, by whichever controller; after false nothing more comes of
-     *     this call
+     * @param next may have any owners: they need not be balanced, or differ from the current ones
+     * @return true only if {@code next} has been published, by whichever controller; after false, this call has no
+     *     further effect
      */
     boolean change(Configuration next);
 
-    /** The configuration that is the published one at some moment during the call. */
+    /** Returns a configuration that was the published one at some moment during the call. */
     Configuration query();
 }

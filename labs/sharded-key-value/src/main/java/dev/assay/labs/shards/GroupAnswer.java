@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What a group answers. {@link GroupOperation} says which answer is due when. */
+/** A group's answer. {@link GroupOperation} specifies the answer for each case. */
 public sealed interface GroupAnswer {
     /** A key's value and version, for a {@code Get}. */
     record Found(Versioned<String> value) implements GroupAnswer {}

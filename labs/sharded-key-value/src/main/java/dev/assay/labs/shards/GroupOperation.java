@@ -6,19 +6,19 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a group is asked, and what its replicated log carries.
+ * An operation on a group, as stored in the group's replicated log.
  *
- * <p>At a group each shard is <em>absent</em>, <em>served</em> or <em>frozen</em>, and has a number of its own: that of
- * the configuration for which it was last installed or frozen there. At first every shard is absent and has the number
- * 0. An operation that is answered with {@code Refused} or {@code NotHere} changes nothing.
+ * <p>At a group each shard is <em>absent</em>, <em>served</em> or <em>frozen</em>. Each shard also has its own number,
+ * which is the number of the configuration for which it was last installed or frozen there. At first every shard is
+ * absent and has the number 0. An operation that is answered with {@code Refused} or {@code NotHere} changes nothing.
  */
 public sealed interface GroupOperation {
-    /** The shard that it is about. It leaves all other shards as they are. */
+    /** The shard that the operation applies to. It leaves all other shards as they are. */
     int shard();
 
     /**
      * Reads a key, and changes nothing. If the shard is served the answer is {@code Found}, with version 0 and an empty
-     * text for a key that was never written. If it is absent or frozen the answer is {@code NotHere}.
+     * string for a key that was never written. If it is absent or frozen the answer is {@code NotHere}.
      */
     record Get(String key) implements GroupOperation {
         @Override
@@ -45,16 +45,16 @@ public sealed interface GroupOperation {
      * this one, and the answer is {@code Frozen}. A shard that is frozen with this very number gives the same answer
      * again. Every other Freeze is {@code Refused}.
      *
-     * @param number that of the configuration in which the shard has left this group
+     * @param number the number of the configuration in which the shard leaves this group
      */
     record Freeze(int shard, long number) implements GroupOperation {}
 
     /**
-     * Begins to serve a shard. A shard that has a smaller number, whether absent, served or frozen, is from now on
+     * Starts serving a shard. If the shard has a smaller number, whether it is absent, served or frozen, it is now
      * served with this number and with this data and no other, and the answer is {@code Applied}. Every other Install
-     * is {@code Refused}, a repeated one too.
+     * is {@code Refused}, including a repeated one.
      *
-     * @param number that of the configuration in which the shard has come to this group
+     * @param number the number of the configuration in which the shard comes to this group
      * @param data the shard's keys with their values and versions; an unmodifiable copy
      */
     record Install(int shard, long number, Map<String, Versioned<String>> data) implements GroupOperation {
@@ -66,7 +66,8 @@ public sealed interface GroupOperation {
 
     /**
      * Frees the memory of a shard's keys and values. A shard that is frozen with this very number becomes absent and
-     * keeps the number, and the answer is {@code Applied}. Every other Delete is {@code Refused}, a repeated one too.
+     * keeps the number, and the answer is {@code Applied}. Every other Delete is {@code Refused}, including a repeated
+     * one.
      *
      * @param number the one that the shard was frozen with
      */

@@ -96,7 +96,8 @@ final class BoundedLoads {
             id = "E1",
             title = "The capacity is exact, and no node is filled above it",
             points = 5,
-            hint = "ceil((1 + 0.10) * 50) is 56 in double arithmetic, and 55 is right. Mind the range of int.")
+            hint = "ceil((1 + 0.10) * 50) is 56 in double arithmetic, but the right answer is 55. Watch for int"
+                    + " overflow too.")
     void capacity(HashingSolution solution, Schedules schedules) {
         for (int percent : new int[] {1, 5, 10, 15, 25, 30, 60, 100, 9_999, 10_000}) {
             BoundedLoad loads = solution.boundedLoad(new BookRing(new Hash64(), 8), percent);
@@ -170,8 +171,8 @@ final class BoundedLoads {
             title = "A key goes to the first node of its preference list that is not full",
             points = 5,
             schedules = 20,
-            hint = "The key that is being placed counts among all keys. A node is full when its load has reached the"
-                    + " capacity.")
+            hint = "Include the key that is being placed in the total number of keys. A node is full when its load"
+                    + " has reached the capacity.")
     void placement(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("requests");
@@ -213,8 +214,8 @@ final class BoundedLoads {
             title = "Only the keys of a node that leaves move; a node that joins moves nothing",
             points = 4,
             schedules = 20,
-            hint = "Place its keys anew one after the other, oldest first, with the capacity of one node less. A key"
-                    + " that was released and comes back is the youngest.")
+            hint = "Reassign its keys one at a time, oldest first, using the capacity for one node fewer. A key that"
+                    + " was released and assigned again counts as the newest.")
     void membership(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("membership");
@@ -270,9 +271,9 @@ final class BoundedLoads {
     @Test
     @Check(
             id = "E4",
-            title = "Assigning twice changes nothing; what makes no sense is refused",
+            title = "Assigning a key twice changes nothing, and invalid calls are refused",
             points = 3,
-            hint = "A key that has a place keeps it, even when its node is over the capacity by now.")
+            hint = "A key that is already assigned stays on its node, even if that node is now over capacity.")
     void edges(HashingSolution solution) {
         Require.refused(
                 "An epsilon of 0 %",

@@ -23,8 +23,8 @@ final class Modulo {
             title = "The owner of a key is the node at hash modulo n",
             points = 3,
             schedules = 20,
-            hint = "Long.remainderUnsigned: half of all hashes are negative when read as signed. Copy the list that"
-                    + " you are passed as it is, and refuse null.")
+            hint = "Use Long.remainderUnsigned, because half of all hashes are negative when read as signed. Copy"
+                    + " the list of nodes unchanged, and reject null.")
     void owner(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Hasher hasher = Inputs.hasher(schedule);
@@ -62,7 +62,8 @@ final class Modulo {
             id = "A2",
             title = "From four nodes to five, four keys in five move; from four to three, three in four",
             points = 3,
-            hint = "Count the keys whose owner differs, by equals. If the share is far off, look at your hash's sign.")
+            hint = "Count the keys whose owner differs, comparing with equals. If the share is far off, check how"
+                    + " you handle the sign of the hash.")
     void movedShare(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Hasher hasher = Inputs.hasher(schedule);
@@ -94,8 +95,7 @@ final class Modulo {
             title = "On a ring, the eleventh node takes its share and no more",
             points = 2,
             schedules = 5,
-            hint = "With a ring of 100 points a node, about one key in eleven moves. Are all points of a node on your"
-                    + " ring?",
+            hint = "With 100 points per node, about one key in eleven moves. Are all of a node's points on your ring?",
             keeps = "the ring beside modulo, measured by the same moved()")
     void ringMovesLittle(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

@@ -31,10 +31,10 @@ final class MovedArcs {
     @Test
     @Check(
             id = "C1",
-            title = "The arcs of nine changes on a drawn ring",
+            title = "The arcs of nine changes on a fixed example ring",
             points = 4,
-            hint = "An arc ends on a point of the node and begins after the point before it. The source is who owned"
-                    + " it until now.",
+            hint = "An arc ends on one of the node's points, and starts just after the previous point. Its source is"
+                    + " its previous owner.",
             keeps = "a drawing, whose sentences name the arcs")
     void drawnRing(HashingSolution solution) {
         TableHasher drawing = new TableHasher()
@@ -117,8 +117,8 @@ final class MovedArcs {
             title = "Every position changes its owner if and only if it lies in an arc",
             points = 6,
             schedules = 40,
-            hint = "Two neighbouring points of the new node: both arcs come from the node behind them, not from the"
-                    + " new node itself. And mind arcs across zero.",
+            hint = "If two points of the new node are adjacent, both arcs come from the next node after them, not"
+                    + " from the new node itself. Watch for arcs that cross zero.",
             keeps = "both sides of every point, of which C1 draws a few")
     void everyPosition(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -177,7 +177,7 @@ final class MovedArcs {
             title = "The keys in the arcs are the keys that move",
             points = 3,
             schedules = 10,
-            hint = "This is what arcs are for: knowing which keys to copy before the node serves them.",
+            hint = "The arcs must tell the caller exactly which keys to copy before the node serves them.",
             keeps = "weights above 1, which C2 does not use")
     void keysInArcs(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -219,7 +219,7 @@ final class MovedArcs {
     @Test
     @Check(
             id = "C4",
-            title = "The whole circle as one arc, and arcs of who owns nothing",
+            title = "The whole circle as one arc, and the arcs of a node that owns nothing",
             points = 3,
             hint = "On a ring with a single position, the point before a point is the point itself.")
     void wholeCircle(HashingSolution solution) {

@@ -28,10 +28,10 @@ final class Replicas {
     @Test
     @Check(
             id = "D1",
-            title = "The preference list is who owns the points that one meets, each once",
+            title = "The preference list has the owners of the following points, each once",
             points = 4,
             schedules = 20,
-            hint = "A node that stands on a position but does not own it is not met there.",
+            hint = "Skip a node that has a point at a position but does not own that position.",
             keeps = "the definition itself, with collisions")
     void preferenceLists(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -100,7 +100,8 @@ final class Replicas {
             title = "When a node leaves, the survivors of a preference list keep their order",
             points = 2,
             schedules = 10,
-            hint = "The list is a walk over the ring; who leaves is passed over, and somebody is added at the end.",
+            hint = "The list is a walk around the ring. A node that has left is skipped, and another node is added"
+                    + " at the end.",
             keeps = "the property that makes fail-over cheap, stated without the definition")
     void failover(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -129,7 +130,7 @@ final class Replicas {
             id = "D4",
             title = "Three replicas cost about the same on a large ring",
             points = 2,
-            hint = "Walk only as far as needed. The key is hashed once; its neighbours on the ring are known.")
+            hint = "Hash the key once, and walk only as far as needed. The positions of the points are already known.")
     void cost(HashingSolution solution) {
         Costs.ofReplicas(solution, new Hash64());
     }

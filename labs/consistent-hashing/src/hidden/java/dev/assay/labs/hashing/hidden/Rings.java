@@ -29,7 +29,7 @@ final class Rings {
     @Test
     @Check(
             id = "B1",
-            title = "The clockwise rule on a drawn ring, at every edge of the circle",
+            title = "The clockwise rule on a fixed example ring, at every boundary of the circle",
             points = 4,
             hint = "Positions are unsigned: -1 is the last point of the circle, and 0 comes after it. Use"
                     + " Long.compareUnsigned.",
@@ -66,8 +66,8 @@ final class Rings {
             title = "Follows the clockwise rule through random changes",
             points = 6,
             schedules = 25,
-            hint = "Every node stands at vnodesPerWeight * weight points, labelled node#0, node#1, ...; removing one"
-                    + " removes them all.")
+            hint = "Every node has vnodesPerWeight * weight points, labelled node#0, node#1, and so on. Removing a"
+                    + " node removes all of its points.")
     void randomChanges(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("changes");
@@ -151,11 +151,11 @@ final class Rings {
     @Test
     @Check(
             id = "B4",
-            title = "Points that collide: the smallest name owns, the others wait",
+            title = "Colliding points: the smallest name owns the position until it leaves",
             points = 3,
             schedules = 20,
-            hint = "Several nodes can stand on one position. When its owner leaves, the next smallest owns it;"
-                    + " nothing may be lost.",
+            hint = "Several nodes can share one position. When its owner leaves, the next smallest name owns it, so"
+                    + " keep all of them.",
             keeps = "collisions alone, so that a mistake there costs no more than that")
     void collisions(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -175,9 +175,9 @@ final class Rings {
     @Test
     @Check(
             id = "B5",
-            title = "Refuses what makes no sense, and a refused call changes nothing",
+            title = "Invalid arguments are refused, and a refused call changes nothing",
             points = 2,
-            hint = "Check everything first, change afterwards.")
+            hint = "Check all arguments before you change anything.")
     void refusals(HashingSolution solution) {
         Hasher hasher = new Hash64();
         Require.refused("A ring with 0 points a node", IllegalArgumentException.class, () -> solution.ring(hasher, 0));
@@ -219,10 +219,10 @@ final class Rings {
     @Test
     @Check(
             id = "B6",
-            title = "A lookup hashes once and grows like the logarithm of the ring",
+            title = "A lookup hashes once and takes logarithmic time",
             points = 3,
-            hint = "Keep the points sorted from change to change, and search by halves. Don't hash a node's labels to"
-                    + " find a key.")
+            hint = "Keep the points sorted between changes, and use binary search. Do not hash the nodes' labels to"
+                    + " look up a key.")
     void cost(HashingSolution solution) {
         Costs.ofLookups(solution, new Hash64());
     }
@@ -230,10 +230,10 @@ final class Rings {
     @Test
     @Check(
             id = "B7",
-            title = "A hundred points a node even the shares out",
+            title = "A hundred points per node balance the shares",
             points = 2,
-            hint = "Each point needs a place of its own on the circle, far from the node's others. Which label does"
-                    + " point i have?",
+            hint = "Each point needs its own position on the circle, far from the node's other points. Which label"
+                    + " does point i have?",
             keeps = "the balance as students measure it, stated without the definition")
     void balance(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -266,7 +266,7 @@ final class Rings {
             title = "Weights multiply the points",
             points = 2,
             schedules = 20,
-            hint = "A node of weight 3 stands at three times as many points, and all of them go when it leaves.",
+            hint = "A node of weight 3 has three times as many points, and all of them are removed when it leaves.",
             keeps = "weights alone, so that a mistake there costs no more than that")
     void weights(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

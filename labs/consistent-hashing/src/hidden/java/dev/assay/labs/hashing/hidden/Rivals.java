@@ -30,7 +30,7 @@ import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 /** The ring's rivals: jump hash, rendezvous hashing, Maglev's table, hash slots. */
-@Part(id = "F", title = "The ring's rivals")
+@Part(id = "F", title = "Alternatives to the ring")
 final class Rivals {
     /**
      * Keys that jump from bucket m - 1 to m * (2^31 / (1024 * m)), for m = 49, 98, 103 and 107. That is 2^21, and one
@@ -58,8 +58,8 @@ final class Rivals {
             title = "Jump hash gives the published bucket for every key and any number of buckets",
             points = 4,
             schedules = 4_000,
-            hint = "Shift unsigned, add 1 to the key's product, divide in double precision, and multiply only then:"
-                    + " whole numbers round in another way.")
+            hint = "Add 1 to the key's product, shift unsigned, divide in double precision, and only then multiply."
+                    + " Integer arithmetic rounds differently.")
     void jump(HashingSolution solution, @ForAll long key, @ForAll @IntRange(min = 1) int buckets) {
         requireBucket(solution.jump(), key, buckets);
         requireBucket(solution.jump(), ROUNDED.get(buckets % ROUNDED.size()), 1 << 21);
@@ -76,7 +76,7 @@ final class Rivals {
             title = "Jump hash moves keys to the new bucket only, in about ln(n) steps and no memory",
             points = 2,
             schedules = 1,
-            hint = "Jump from one bucket to the next in which the key would land, not from bucket to bucket.")
+            hint = "Jump directly to the next bucket that the key would move to, instead of visiting every bucket.")
     void jumpMoves(HashingSolution solution, Schedules schedules) {
         Jump jump = solution.jump();
         Require.refused("A count of 0 buckets", IllegalArgumentException.class, () -> jump.bucket(1, 0));
@@ -102,12 +102,12 @@ final class Rivals {
     @Test
     @Check(
             id = "F3",
-            title = "Rendezvous hashing: the highest bid wins, of equal ones the smallest name's",
+            title = "Rendezvous hashing: the highest bid wins, and the smallest name breaks ties",
             points = 5,
             schedules = 20,
-            hint = "A bid is hash(node + \"/\" + key), unsigned. The answer may not depend on the order of the nodes,"
-                    + " nor on what the caller does with its list afterwards. Each node bids once for a key, for the"
-                    + " list of winners too. Null is refused.")
+            hint = "A bid is hash(node + \"/\" + key), compared as unsigned. The result must not depend on the order"
+                    + " of the nodes, or on later changes to the caller's list. Hash once per node and key, for the"
+                    + " list of winners too. Reject null.")
     void rendezvous(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             boolean ties = schedule.stream("ties").chance(500);
@@ -156,8 +156,8 @@ final class Rivals {
             title = "Maglev's table is filled as the paper says",
             points = 5,
             schedules = 10,
-            hint = "Offset and skip are unsigned remainders, the skip is never 0, and an index times a skip does not"
-                    + " fit an int.")
+            hint = "Offset and skip are unsigned remainders, and the skip is never 0. An index times a skip can"
+                    + " overflow an int.")
     void maglev(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("size");
@@ -206,9 +206,10 @@ final class Rivals {
     @Test
     @Check(
             id = "F5",
-            title = "Maglev refuses what gives no table, and does not mind the order of backends",
+            title = "Maglev refuses invalid arguments, and ignores the order of the backends",
             points = 2,
-            hint = "The permutations only meet every entry if the size is prime. The list of backends is the caller's.")
+            hint = "The permutations reach every entry only if the size is prime. Copy the list of backends, because"
+                    + " it belongs to the caller.")
     void maglevEdges(HashingSolution solution) {
         Hasher hasher = new Hash64();
         for (int size : new int[] {-7, 0, 1, 4, 9, 12, 65_536, 65_535}) {
@@ -261,7 +262,8 @@ final class Rivals {
             id = "F6",
             title = "Slots by CRC-16 of the key or of its tag",
             points = 3,
-            hint = "The first brace, then the first closing brace after it; an empty tag is no tag. Bytes are UTF-8.")
+            hint = "The tag is between the first opening brace and the first closing brace after it. An empty tag"
+                    + " does not count. Hash the UTF-8 bytes.")
     void slotOfKey(HashingSolution solution) {
         Slots slots = solution.slots();
         slot(slots, "123456789", "123456789");
@@ -283,10 +285,11 @@ final class Rivals {
     @Test
     @Check(
             id = "F7",
-            title = "Slots move only to who joins or from who leaves, as few as must, and evenly",
+            title = "Slots stay balanced with the fewest moves, and move only to a joining node or from a leaving one",
             points = 3,
-            hint = "With n nodes each has 16384 / n slots or one more, and a newcomer takes no slot more than it must."
-                    + " Take from those who have most, give to those who have least. What is refused changes nothing.")
+            hint = "With n nodes, each has 16384 / n slots or one more, and a new node takes as few as possible."
+                    + " Take slots from the nodes that have the most, and give them to those that have the fewest."
+                    + " A refused call changes nothing.")
     void slotMoves(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("leavers");

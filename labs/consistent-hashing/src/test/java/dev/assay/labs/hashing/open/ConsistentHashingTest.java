@@ -34,7 +34,7 @@ final class ConsistentHashingTest {
     @Check(
             id = "P1",
             title = "A key belongs to the next point clockwise",
-            hint = "ceiling, not higher: a key that lies exactly on a point belongs to it.")
+            hint = "Use ceiling, not higher: a key that is exactly on a point belongs to that point.")
     void clockwise(HashingSolution solution) {
         Ring ring = threeNodes(solution);
         Require.equal("owner", "The owner of the key at 50", "A", ring.owner("early"));
@@ -43,7 +43,10 @@ final class ConsistentHashingTest {
     }
 
     @Test
-    @Check(id = "P2", title = "After the last point comes the first", hint = "It is a circle.")
+    @Check(
+            id = "P2",
+            title = "After the last point comes the first",
+            hint = "The ring is a circle, so a lookup past the last point wraps around.")
     void wrapsAround(HashingSolution solution) {
         Require.equal(
                 "owner",
@@ -56,7 +59,7 @@ final class ConsistentHashingTest {
     @Check(
             id = "P3",
             title = "A node that joins takes just the arc before its point",
-            hint = "The arc begins after the point before, and ends on the new point.")
+            hint = "The arc starts just after the previous point, and ends on the new point.")
     void arcOfNewNode(HashingSolution solution) {
         Ring ring = solution.ring(drawing(), 1);
         ring.add("A");
@@ -67,8 +70,9 @@ final class ConsistentHashingTest {
     @Test
     @Check(
             id = "P4",
-            title = "Two nodes on one position: the smaller name owns it",
-            hint = "Whoever came first does not matter: two clients may learn of the nodes in different order.")
+            title = "If two nodes share a position, the smaller name owns it",
+            hint = "It must not matter which node was added first, because two clients may learn about the nodes in"
+                    + " a different order.")
     void collision(HashingSolution solution) {
         Ring ring = solution.ring(new TableHasher().place("A#0", 7).place("B#0", 7).place("key", 5), 1);
         ring.add("B");
@@ -82,7 +86,7 @@ final class ConsistentHashingTest {
     @Test
     @Check(
             id = "P5",
-            title = "The preference list walks on, each node once",
+            title = "The preference list continues clockwise and has each node once",
             hint = "Walk at most once around the circle.")
     void replicas(HashingSolution solution) {
         Ring ring = threeNodes(solution);
@@ -91,7 +95,10 @@ final class ConsistentHashingTest {
     }
 
     @Test
-    @Check(id = "P6", title = "The capacity of ten keys on three nodes and 25 %", hint = "Round up, in whole numbers.")
+    @Check(
+            id = "P6",
+            title = "The capacity of ten keys on three nodes and 25 %",
+            hint = "Round up, using integer arithmetic.")
     void capacity(HashingSolution solution) {
         long capacity = solution.boundedLoad(solution.ring(drawing(), 1), 25).capacity(10, 3);
         Require.equal("capacity", "capacity(10, 3) at 25 %", 5L, capacity);
@@ -101,7 +108,7 @@ final class ConsistentHashingTest {
     @Check(
             id = "P7",
             title = "Jump hash gives the published buckets",
-            hint = "The shift is unsigned; the division is in double.")
+            hint = "Use an unsigned shift, and divide in double precision.")
     void jump(HashingSolution solution) {
         Require.equal("jump", "bucket(1, 10)", 6, solution.jump().bucket(1, 10));
         Require.equal("jump", "bucket(42, 57)", 43, solution.jump().bucket(42, 57));
@@ -110,7 +117,10 @@ final class ConsistentHashingTest {
     }
 
     @Test
-    @Check(id = "P8", title = "Slots of Redis Cluster, with a hash tag", hint = "CRC-16/XMODEM begins with 0.")
+    @Check(
+            id = "P8",
+            title = "Slots of Redis Cluster, with a hash tag",
+            hint = "The initial value of CRC-16/XMODEM is 0.")
     void slots(HashingSolution solution) {
         Require.equal("slot", "slot(123456789)", 12_739, solution.slots().slot("123456789"));
         Require.equal("slot", "slot(user:42)", 15_880, solution.slots().slot("user:42"));
@@ -121,7 +131,7 @@ final class ConsistentHashingTest {
     @Check(
             id = "P9",
             title = "Maglev's table of three backends and seven entries",
-            hint = "The backends take turns; whoever meets a taken entry walks on by its own skip.")
+            hint = "The backends take turns. A backend that finds an entry taken advances by its own skip.")
     void maglev(HashingSolution solution) {
         List<String> table = solution.maglev(new Hash64(), List.of("c", "a", "b"), 7).table();
         Require.equal("maglev", "The table", List.of("a", "c", "b", "c", "b", "a", "a"), table);
@@ -141,7 +151,7 @@ final class ConsistentHashingTest {
 
     @Test
     @Check(id = "P11", title = "Rendezvous hashing: three bids for one key",
-            hint = "The highest unsigned bid wins, and of equal bids that of the smaller name.")
+            hint = "The highest unsigned bid wins. If bids are equal, the smaller name wins.")
     void rendezvous(HashingSolution solution) {
         TableHasher bids = new TableHasher().place("A/key", 5).place("B/key", 5).place("C/key", -1);
         Rendezvous rendezvous = solution.rendezvous(bids, List.of("B", "C", "A"));

@@ -33,8 +33,9 @@ final class Clerk {
     }
 
     @Test
-    @Check(id = "B1", title = "Nothing is lost: one operation is one call", points = 4,
-            hint = "A clerk keeps no values, for others write too, and a refusal is an answer.")
+    @Check(id = "B1", title = "Without losses, each operation makes one call", points = 4,
+            hint = "Do not cache values in the clerk, because other clients write too. A refusal is a reply, so do"
+                    + " not retry it.")
     void calm(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             KeyValueSystem system = system(solution, new World(KeyValueSystem.setup(solution, schedule)), schedule);
@@ -67,8 +68,8 @@ final class Clerk {
 
     @Test
     @Check(id = "B2", title = "Each call in turn is lost, late or unanswered", points = 7,
-            hint = "Ask again until there is an answer. A repeated write that is refused may have been refused because "
-                    + "of its own first try.",
+            hint = "Retry until you get a reply. A retried write may be refused because its own first attempt"
+                    + " succeeded.",
             keeps = "It meets each loss by itself, so a student reads which call it was; B5 meets them by chance.")
     void everyLoss(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new Explorer(KeyValueSystem.setup(solution, schedule))
@@ -88,8 +89,12 @@ final class Clerk {
     }
 
     @Test
-    @Check(id = "B3", title = "The first try of a write fails, and somebody else writes the same value", points = 7,
-            hint = "DONE and REFUSED are promises. A value that looks like yours may be another client's.")
+    @Check(
+            id = "B3",
+            title = "The first attempt of a write fails, and another client writes the same value",
+            points = 7,
+            hint = "Return DONE or REFUSED only if you are certain. A value that looks like yours may be another"
+                    + " client's.")
     void maybe(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (Fault fault : Trouble.LOSSES) {
@@ -117,7 +122,7 @@ final class Clerk {
 
     @Test
     @Check(id = "B4", title = "The server is unreachable for a minute", points = 4,
-            hint = "Neither get nor put may give up. Both sleep 10 to 1,000 ms between two tries.")
+            hint = "Neither get nor put may give up. Both sleep 10 to 1,000 ms between attempts.")
     void outage(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (Fault fault : OUTAGES) {
@@ -145,7 +150,7 @@ final class Clerk {
 
     @Test
     @Check(id = "B5", title = "Five clients, two keys, and one call in five is lost", points = 8, schedules = 40,
-            hint = "Every answer must fit one order of all operations.",
+            hint = "All results must be consistent with a single order of all operations.",
             keeps = "Only here do many clerks meet while several calls of one operation are lost.")
     void chaos(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule ->

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 final class Commands {
     @Test
     @Check(id = "D1", title = "New, repeated and old command numbers of several clients", points = 6,
-            hint = "Each client has its own numbers. They grow, can have gaps, and can begin with any long, even 0.")
+            hint = "Each client has its own numbers. They increase, can have gaps, and can start with any long, even"
+                    + " 0.")
     void numbers(KeyValueSolution solution) {
         List<String> executed = new ArrayList<>();
         CommandServer server = solution.onceOnly(text -> {
@@ -78,8 +79,8 @@ final class Commands {
     }
 
     @Test
-    @Check(id = "D2", title = "A thousand commands of one client leave one answer", points = 3,
-            hint = "A client that sends its next command has the answer to the one before.")
+    @Check(id = "D2", title = "A thousand commands of one client leave one stored result", points = 3,
+            hint = "A client that sends its next command already has the result of the previous one.")
     void memory(KeyValueSolution solution) {
         MemoryGrowth.requireBounded(solution.onceOnly(text -> "done: " + text), 1_000);
     }
@@ -87,8 +88,8 @@ final class Commands {
     @Test
     @Check(id = "D3", title = "Each call of two sessions in turn is lost, late or unanswered; then a long outage",
             points = 7,
-            hint = "The same command has the same number, however often it is sent. No two clients have one name."
-                    + " A session never gives up, and sleeps 10 to 1,000 ms between two tries.")
+            hint = "A command keeps its number however often it is sent, and each client has a unique name. A"
+                    + " session never gives up, and sleeps 10 to 1,000 ms between attempts.")
     void everyLoss(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             new Explorer(KeyValueSystem.setup(solution, schedule)).everyCall(Trouble.LOSSES, world -> {
@@ -109,9 +110,10 @@ final class Commands {
     }
 
     @Test
-    @Check(id = "D4", title = "Four clients, losses, and commands that arrive once more, long after their answer",
+    @Check(id = "D4", title = "Four clients, lost calls, and duplicate commands that arrive long after the reply",
             points = 8, schedules = 40,
-            hint = "A command that comes late is older than its client's latest one: its number says so.",
+            hint = "You can recognize a late command by its number, which is lower than that of its client's latest"
+                    + " command.",
             keeps = "Only here do commands arrive long after their answer, while others are on their way.")
     void chaos(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule ->

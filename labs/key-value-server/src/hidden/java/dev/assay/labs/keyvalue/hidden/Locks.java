@@ -39,8 +39,9 @@ final class Locks {
     }
 
     @Test
-    @Check(id = "C1", title = "Two locks of one client, given back in the order in which they were taken", points = 6,
-            hint = "Another name is another lock. After a lost answer the client itself may be the holder.")
+    @Check(id = "C1", title = "One client acquires two locks and releases them in the same order", points = 6,
+            hint = "Locks with different names are independent. After a lost reply, the client itself may already be"
+                    + " the holder.")
     void twoLocks(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new Explorer(KeyValueSystem.setup(solution, schedule))
                 .everyCall(Trouble.LOSSES, world -> {
@@ -62,8 +63,8 @@ final class Locks {
 
     @Test
     @Check(id = "C2", title = "Two clients take turns, and each call in turn is lost, late or unanswered", points = 10,
-            hint = "A write that arrives late must find another version than the one that it names. Give back what you "
-                    + "have taken, not what you read now.")
+            hint = "A write that arrives late must be refused because its version is out of date. Release by writing"
+                    + " over the version that you acquired, not the one that you read now.")
     void everyLoss(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (long millis : List.of(30L, 170L)) {
@@ -103,8 +104,8 @@ final class Locks {
     }
 
     @Test
-    @Check(id = "C3", title = "One of two clients stands still before a call", points = 7,
-            hint = "Between reading and writing the lock may have had another holder.",
+    @Check(id = "C3", title = "One of two clients pauses before a call", points = 7,
+            hint = "Another client may have held the lock between your read and your write.",
             keeps = "Only here does a client stand still between reading and writing without any loss.")
     void pauses(KeyValueSolution solution, Schedules schedules) {
         List<Fault> pauses = List.of(new Fault.Pause(15), new Fault.Pause(100), new Fault.Pause(700));
@@ -120,7 +121,7 @@ final class Locks {
 
     @Test
     @Check(id = "C4", title = "Four clients take turns, and one call in seven is lost", points = 7, schedules = 30,
-            hint = "After MAYBE only the store knows who has the lock.",
+            hint = "After MAYBE, only the store can tell you which client holds the lock.",
             keeps = "More than two clients meet, and several calls of one operation are lost.")
     void chaos(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule ->
@@ -136,7 +137,7 @@ final class Locks {
 
     @Test
     @Check(id = "C5", title = "A client waits for a lock for ten seconds, and for a minute", points = 5,
-            hint = "Sleep between two questions: at most 60 a second, and no more than a second.")
+            hint = "Sleep between polls. Make at most 60 calls per second, and never sleep for more than a second.")
     void waiting(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (long heldMillis : List.of(9_000L, 9_700L, 62_000L)) {
@@ -148,8 +149,9 @@ final class Locks {
     }
 
     @Test
-    @Check(id = "C6", title = "A lock that was given back is taken by another client, who keeps it", points = 3,
-            hint = "Giving back waits for nobody. If the key has another version than yours, it is done.")
+    @Check(id = "C6", title = "A released lock is acquired by another client, which keeps it", points = 3,
+            hint = "release must not wait for other clients. If the key no longer has your version, the lock is"
+                    + " already released.")
     void keeps(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new Explorer(KeyValueSystem.setup(solution, schedule))
                 .everyCallOf(call -> call.instance().equals("a"), Trouble.LOSSES,

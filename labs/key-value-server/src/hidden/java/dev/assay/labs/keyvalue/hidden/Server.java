@@ -30,9 +30,9 @@ final class Server {
     }
 
     @Test
-    @Check(id = "A1", title = "A write replaces the version that it names, and no other", points = 4,
-            hint = "Older and newer versions are refused alike, and a refusal changes nothing. A write of the same "
-                    + "value is a write.")
+    @Check(id = "A1", title = "A write replaces only the version that it specifies", points = 4,
+            hint = "Refuse both older and newer versions, and change nothing when you refuse. Writing the same value"
+                    + " again still counts as a write.")
     void versions(KeyValueSolution solution) {
         KeyValueServer server = solution.server();
         put(server, "k", "early", 1, false);
@@ -60,8 +60,8 @@ final class Server {
     }
 
     @Test
-    @Check(id = "A2", title = "Two keys have two versions and two values", points = 2,
-            hint = "A write of one key leaves all others as they are. Keys are equal only if String.equals says so.")
+    @Check(id = "A2", title = "Each key has its own version and value", points = 2,
+            hint = "Writing one key must not change any other. Keys are equal only if String.equals says so.")
     void keys(KeyValueSolution solution) {
         KeyValueServer server = solution.server();
         put(server, "left", "one", 0, true);
@@ -76,7 +76,7 @@ final class Server {
 
     @Test
     @Check(id = "A3", title = "A thousand writes leave one value", points = 2,
-            hint = "With versions the server need not remember who has written what.")
+            hint = "With versions, the server does not have to remember which client wrote what.")
     void memory(KeyValueSolution solution) {
         MemoryGrowth.requireBounded(solution.server(), 1_000);
     }

@@ -45,7 +45,7 @@ final class KeyValueTest {
 
     @Test
     @Check(id = "P2", title = "The answer to a write is lost",
-            hint = "The second try is refused. Was it the first one that has written the value, or somebody else?")
+            hint = "The retry is refused. Was the value written by the first attempt, or by another client?")
     void lostAnswer(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             KeyValueSystem system = system(solution, schedule, Faults.at(Map.of(0, new Fault.LostReply())));
@@ -60,8 +60,8 @@ final class KeyValueTest {
 
     @Test
     @Check(id = "P3", title = "Two clients take turns with a lock",
-            hint = "Write who has the lock into its key; a write over the version that you have read is refused if "
-                    + "another client was faster.")
+            hint = "Write the holder's name into the lock's key. A write over the version that you read is refused"
+                    + " if another client was faster.")
     void lock(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             KeyValueSystem system = system(solution, schedule, Faults.none());
@@ -79,9 +79,9 @@ final class KeyValueTest {
     }
 
     @Test
-    @Check(id = "P4", title = "The lock is taken, and the answer that says so is lost",
-            hint = "After MAYBE read the key: does it say that the lock is yours? Then every client, and every "
-                    + "acquire, needs a name of its own.")
+    @Check(id = "P4", title = "The lock is acquired, but the reply is lost",
+            hint = "After MAYBE, read the key to see whether the lock is yours. For that to work, every client and"
+                    + " every acquire needs a unique name.")
     void lockWithoutAnswer(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Faults firstPut = call ->
@@ -99,7 +99,7 @@ final class KeyValueTest {
 
     @Test
     @Check(id = "P5", title = "A command arrives twice and is executed once",
-            hint = "Keep the number and the answer of each client's latest command.")
+            hint = "Keep the number and the result of each client's latest command.")
     void twice(KeyValueSolution solution) {
         List<String> executed = new ArrayList<>();
         CommandServer server = solution.onceOnly(text -> {
@@ -113,7 +113,10 @@ final class KeyValueTest {
     }
 
     @Test
-    @Check(id = "P6", title = "Two clients and no trouble", hint = "One operation is one call of the server.")
+    @Check(
+            id = "P6",
+            title = "Two clients without faults",
+            hint = "Each operation should make exactly one call to the server.")
     void calm(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             KeyValueSystem system = system(solution, schedule, Faults.none());
@@ -132,7 +135,7 @@ final class KeyValueTest {
     }
 
     @Test
-    @Check(id = "P7", title = "The server is unavailable for the first try of a read and of a write",
+    @Check(id = "P7", title = "The server is unavailable for the first attempt of a read and of a write",
             hint = "Unavailable means that the call had no effect: sleep 10 to 1,000 ms and retry.")
     void unavailable(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -146,7 +149,8 @@ final class KeyValueTest {
 
     @Test
     @Check(id = "P8", title = "A session loses an answer, and then finds the server unavailable",
-            hint = "Send the same command, with the same number, until it is answered. The next one gets a new number.")
+            hint = "Resend the same command with the same number until you get a reply. The next command gets a new"
+                    + " number.")
     void session(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Faults faults = Faults.at(Map.of(0, new Fault.LostReply(), 1, new Fault.Refused()));

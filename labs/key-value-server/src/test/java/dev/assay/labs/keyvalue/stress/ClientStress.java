@@ -75,7 +75,8 @@ final class ClientStress {
             id = "X5",
             title = "Clients compete for locks through losses, pauses and outages",
             schedules = 30,
-            hint = "After MAYBE only the store knows who holds the lock. Release the version that you acquired.")
+            hint = "After MAYBE, only the store knows which client holds the lock. Release the version that you"
+                    + " acquired.")
     void locks(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> play(solution, schedule, (world, names, moves) -> {
             KeyValueSystem system = system(solution, world, schedule);

@@ -83,7 +83,7 @@ final class ServerStress {
             id = "X2",
             title = "The command server gets new, repeated and old commands",
             schedules = 30,
-            hint = "Each client has its own numbers. They grow, can have gaps, and can begin with any long.")
+            hint = "Each client has its own numbers. They increase, can have gaps, and can start with any long.")
     void commands(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("commands");

@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The student's workers with the reference's coordinator, where nothing goes wrong. */
-@Part(id = "A", title = "Workers without trouble")
+@Part(id = "A", title = "Workers without faults")
 final class HealthyWorkers {
     private static MapReduceSystem computed(
             MapReduceSolution solution, Schedule schedule, Workload workload, String... workers) {
@@ -30,7 +30,7 @@ final class HealthyWorkers {
 
     @Test
     @Check(id = "A1", title = "One worker counts the words of three inputs", points = 4,
-            hint = "Reduce is called once for a key, with the values from all files. Outputs are sorted by key.",
+            hint = "Call reduce once per key, with the values from all files. Sort outputs by key.",
             keeps = "It is the plainest job: a worker that is right in the main earns these points.")
     void counts(MapReduceSolution solution, Schedules schedules) {
         Workload workload = Workload.wordCount(3,
@@ -42,8 +42,8 @@ final class HealthyWorkers {
 
     @Test
     @Check(id = "A2", title = "Two workers make an index of the lines in which each word occurs", points = 3,
-            hint = "The partition depends on the key alone. Two workers at the same moment need different file names."
-                    + " The id of an attempt can be any long.",
+            hint = "The partition depends only on the key. Workers that run at the same time need different file"
+                    + " names. An attempt's id can be any long.",
             keeps = "It is the plainest job with two workers, and with different values for one key.")
     void index(MapReduceSolution solution, Schedules schedules) {
         // Two inputs of equal size keep the workers in step, so that they write at the same moments in both phases.
@@ -65,8 +65,9 @@ final class HealthyWorkers {
     }
 
     @Test
-    @Check(id = "A4", title = "Keys and values are any texts, and equal pairs all count", points = 3,
-            hint = "Empty texts, blanks, capitals and equal hash codes are nothing special. Sort by String.compareTo.")
+    @Check(id = "A4", title = "Keys and values can be any strings, and duplicate pairs all count", points = 3,
+            hint = "Empty strings, spaces, capital letters and equal hash codes must all work. Sort by"
+                    + " String.compareTo.")
     void texts(MapReduceSolution solution, Schedules schedules) {
         List<Pair> pairs = new ArrayList<>();
         for (String key : Workload.AWKWARD_TEXTS) {
@@ -86,7 +87,7 @@ final class HealthyWorkers {
 
     @Test
     @Check(id = "A5", title = "One worker waits while the other one needs nine seconds for a map", points = 2,
-            hint = "After each Wait sleep 100 to 1,000 ms and ask again, however often that is the answer.",
+            hint = "After each Wait, sleep 100 to 1,000 ms and ask again, however many times you get Wait.",
             keeps = "It shows mistakes in waiting where nothing else goes wrong.")
     void waits(MapReduceSolution solution, Schedules schedules) {
         Workload workload = Workload.wordCount(1, Workload.words(3)).withMillis(_ -> 9_000, _ -> 0);
@@ -107,7 +108,8 @@ final class HealthyWorkers {
 
     @Test
     @Check(id = "A7", title = "Thirteen maps write twelve partitions each", points = 2,
-            hint = "Attempt 1 with partition 11 is not attempt 11 with partition 1. Report files by partition.")
+            hint = "Attempt 1 with partition 11 needs a different file name from attempt 11 with partition 1. Report"
+                    + " the files in partition order.")
     void many(MapReduceSolution solution, Schedules schedules) {
         String[] texts = Collections.nCopies(13, Workload.words(30)).toArray(String[]::new);
         schedules.forEach(schedule -> computed(solution, schedule, Workload.wordCount(12, texts), "a", "b", "c"));

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /** The student's workers with the reference's coordinator, and one fault at each of their calls in turn. */
-@Part(id = "C", title = "Workers in trouble")
+@Part(id = "C", title = "Workers under faults")
 final class TroubledWorkers {
     /** The work grows with the square of the calls. A worker that appends pair by pair makes fewer than these. */
     private static final Predicate<PortCall> TRIED = call -> call.number() < 160;
@@ -39,10 +39,10 @@ final class TroubledWorkers {
     }
 
     @Test
-    @Check(id = "C1", title = "A worker dies at each call in turn; another one takes over, or it is replaced",
+    @Check(id = "C1", title = "A worker crashes at each call in turn, and another one takes over or replaces it",
             points = 8,
-            hint = "What a dead worker has written stays: half a file, or an output that it never reported. Its "
-                    + "replacement remembers nothing. What makes a file name this attempt's alone?",
+            hint = "A crashed worker can leave half a file, or an output that it never reported. Its replacement"
+                    + " remembers nothing. How can you make a file name unique to one attempt?",
             keeps = "It tries a death at every call, with files of several appends; D4 meets deaths by chance.")
     void deaths(MapReduceSolution solution, Schedules schedules) {
         // The replacement begins with the task that the dead worker began with, so names from a counter collide.
@@ -57,10 +57,10 @@ final class TroubledWorkers {
     }
 
     @Test
-    @Check(id = "C2", title = "A worker stands still at each call in turn, and goes on when its task was taken over",
+    @Check(id = "C2", title = "A worker pauses at each call in turn, and resumes after its task was taken over",
             points = 7,
-            hint = "Two attempts of one task can both run to their end. Neither may touch what the other has written, "
-                    + "and both are reported.",
+            hint = "Two attempts of one task can both run to completion. Neither may touch the other's files, and"
+                    + " both must be reported.",
             keeps = "It tries a pause at every call, with files of several appends; D4 meets pauses by chance.")
     void pauses(MapReduceSolution solution, Schedules schedules) {
         Workload workload = LONG_FILES.withMillis(_ -> 700, _ -> 0);
@@ -79,7 +79,9 @@ final class TroubledWorkers {
     }
 
     @Test
-    @Check(id = "C4", title = "Map answers differently each time; a worker dies or stands still at each call in turn",
+    @Check(
+            id = "C4",
+            title = "Map returns a different result each time, and a worker crashes or pauses at each call in turn",
             points = 6,
             hint = "Renaming makes one file appear at once, but a map writes several. Can the files in your report "
                     + "come from two attempts?")
@@ -92,9 +94,9 @@ final class TroubledWorkers {
     }
 
     @Test
-    @Check(id = "C5", title = "A question or a report fails 120 times in a row", points = 3,
-            hint = "A coordinator that does not answer has not ended. Never give up, and never sleep for more than "
-                    + "1,000 ms between two tries.")
+    @Check(id = "C5", title = "A request or a report fails 120 times in a row", points = 3,
+            hint = "A coordinator that does not reply may still be running. Never give up, and never sleep for more"
+                    + " than 1,000 ms between attempts.")
     void outage(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (String method : List.of("next", "finished")) {

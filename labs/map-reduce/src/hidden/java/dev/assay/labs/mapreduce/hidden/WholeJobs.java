@@ -42,8 +42,9 @@ final class WholeJobs {
     }
 
     @Test
-    @Check(id = "D1", title = "Maps run side by side, and so do reduces", points = 4,
-            hint = "While a task is due, whoever asks gets one. Reduces share the work only if the keys are spread.",
+    @Check(id = "D1", title = "Maps run in parallel, and so do reduces", points = 4,
+            hint = "While any task is due, every worker that asks must get a task. Reduces share the work only if"
+                    + " the keys are spread evenly.",
             keeps = "It observes what the whole design is for: work on several machines at the same time.")
     void parallel(MapReduceSolution solution, Schedules schedules) {
         // Workers that sleep as much as they may begin at most 2 s apart; tasks take longer than that.
@@ -88,10 +89,10 @@ final class WholeJobs {
     }
 
     @Test
-    @Check(id = "D3", title = "Some tasks take longer than the time-out; the job ends, and nobody exits before that",
+    @Check(id = "D3", title = "Some tasks take longer than the timeout; the job still ends, and no worker exits early",
             points = 5, schedules = 5,
-            hint = "Every attempt of a slow task is late, and one of them has to count. Exit comes after the last "
-                    + "report of a reduce.",
+            hint = "Every attempt of a slow task is late, so a late report has to count. Return Exit only after the"
+                    + " last reduce is reported.",
             keeps = "Only here is a task slow on every worker, so that several attempts of it always run together.")
     void stragglers(MapReduceSolution solution, Schedules schedules) {
         Workload workload = growingLines(5, 3, 3)
@@ -100,9 +101,9 @@ final class WholeJobs {
     }
 
     @Test
-    @Check(id = "D4", title = "Workers die and stand still again and again, and calls get lost", points = 10,
+    @Check(id = "D4", title = "Workers crash and pause repeatedly, and calls are lost", points = 10,
             schedules = 25,
-            hint = "Parts B and C show each kind of trouble by itself: begin with what fails there.",
+            hint = "Parts B and C test each kind of fault separately. Fix their failures first.",
             keeps = "Only here do several faults meet, in both of the student's halves.")
     void chaos(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

@@ -37,7 +37,8 @@ final class MapReduceTest {
 
     @Test
     @Check(id = "P2", title = "A map without a report is handed out again after ten seconds",
-            hint = "There is no timer: look at the clock when somebody asks. The new attempt needs a new id.")
+            hint = "There is no timer, so check the clock when a worker asks for a task. The new attempt needs a new"
+                    + " id.")
     void silence(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> CoordinatorScript.play(solution, schedule, 1, 1, script -> {
             script.take();
@@ -50,7 +51,7 @@ final class MapReduceTest {
 
     @Test
     @Check(id = "P3", title = "The report of a map arrives twice",
-            hint = "Two reports are not two tasks that are done.")
+            hint = "Two reports of the same task count as one finished task.")
     void twice(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> CoordinatorScript.play(solution, schedule, 2, 1, script -> {
             Task map = script.take();
@@ -62,7 +63,7 @@ final class MapReduceTest {
 
     @Test
     @Check(id = "P4", title = "One worker counts words",
-            hint = "One append takes 20 pairs, and an output is complete from the moment at which it exists.")
+            hint = "One append takes at most 20 pairs, and an output must be complete from the moment it exists.")
     void count(MapReduceSolution solution, Schedules schedules) {
         Workload workload = Workload.wordCount(2, "one fish\ntwo fish", "fish " + Workload.words(45));
         schedules.forEach(schedule -> system(solution, schedule, workload, Faults.none())
@@ -73,7 +74,7 @@ final class MapReduceTest {
 
     @Test
     @Check(id = "P5", title = "Two workers, one slow map, and more partitions than words",
-            hint = "After Wait, sleep and ask again. A partition without keys has its files all the same.")
+            hint = "After Wait, sleep and ask again. A partition without keys still needs its files.")
     void idle(MapReduceSolution solution, Schedules schedules) {
         Workload workload = Workload.wordCount(3, "one fish").withMillis(_ -> 2_000, _ -> 0);
         schedules.forEach(schedule ->
@@ -82,7 +83,7 @@ final class MapReduceTest {
 
     @Test
     @Check(id = "P6", title = "A worker dies while it writes the result of a reduce",
-            hint = "What a dead worker has written stays. Does the next attempt write into the same file?")
+            hint = "The files of a crashed worker remain. Does the next attempt write to the same file?")
     void death(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Faults faults = atTheLastOf(new Fault.CrashAfter(), "finished", "append");
@@ -94,8 +95,8 @@ final class MapReduceTest {
     }
 
     @Test
-    @Check(id = "P7", title = "A worker stands still before it reports a reduce, and another one does it again",
-            hint = "The output exists, and the coordinator does not know. Who is going to tell it?")
+    @Check(id = "P7", title = "A worker pauses before it reports a reduce, and another one repeats the task",
+            hint = "The output exists, but the coordinator does not know that yet. Which worker will tell it?")
     void pause(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Faults faults = atTheLastOf(new Fault.Pause(25_000), "finished", "next", "finished");
@@ -107,7 +108,7 @@ final class MapReduceTest {
     }
 
     @Test
-    @Check(id = "P8", title = "A report is lost", hint = "Send the report again; the work is done.")
+    @Check(id = "P8", title = "A report is lost", hint = "Retry the report. Do not repeat the work.")
     void loss(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Faults faults = atTheLastOf(new Fault.LostRequest(), "finished");
@@ -120,7 +121,7 @@ final class MapReduceTest {
 
     @Test
     @Check(id = "P9", title = "Keys whose hash codes are negative",
-            hint = "In Java, % of a negative number is negative, and so is Math.abs of the least int.")
+            hint = "In Java, % of a negative number can be negative, and Math.abs(Integer.MIN_VALUE) is negative too.")
     void negativeHashes(MapReduceSolution solution, Schedules schedules) {
         Workload workload = Workload.wordCount(3, "herring mackerel sardine anchovy " + Workload.LEAST_HASH);
         schedules.forEach(schedule ->

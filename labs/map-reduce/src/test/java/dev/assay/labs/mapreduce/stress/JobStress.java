@@ -39,7 +39,7 @@ final class JobStress {
     @Test
     @Check(
             id = "X1",
-            title = "The coordinator gets requests, reports and silence in random order",
+            title = "The coordinator gets requests, reports and idle periods in random order",
             schedules = 20,
             hint = "Any attempt can be reported at any time, any number of times. Timeouts count per task.")
     void coordinator(MapReduceSolution solution, Schedules schedules) {
@@ -62,7 +62,7 @@ final class JobStress {
             id = "X2",
             title = "Random jobs without faults",
             schedules = 15,
-            hint = "Keys and values are any texts, files can be empty or long, and equal pairs all count.")
+            hint = "Keys and values can be any strings, files can be empty or long, and equal pairs all count.")
     void healthy(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("size");
@@ -117,9 +117,9 @@ final class JobStress {
     @Test
     @Check(
             id = "X5",
-            title = "Workers die, stand still or are slow, and calls get lost",
+            title = "Workers crash, pause or are slow, and calls are lost",
             schedules = 40,
-            hint = "What a dead worker wrote stays, and two attempts of one task can both run to their end.")
+            hint = "The files of a crashed worker remain, and two attempts of one task can both run to completion.")
     void faults(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("size");

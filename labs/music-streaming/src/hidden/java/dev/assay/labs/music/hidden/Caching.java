@@ -36,11 +36,11 @@ final class Caching {
     @Test
     @Check(
             id = "C1",
-            title = "Never more than the capacity, and never another entry than the last",
+            title = "The cache stays within its capacity, and returns only the latest entry for a path",
             points = 3,
             schedules = 60,
-            hint = "What is put over an old entry replaces its weight too. What is too large is not kept, nor is what"
-                    + " it replaces.")
+            hint = "Replacing an entry also replaces its weight. If the new entry is too large, keep neither it nor"
+                    + " the old one.")
     void holds(MusicSolution solution, Schedules schedules) {
         Require.refused("A capacity of 0", IllegalArgumentException.class, () -> solution.cache(0));
         SegmentCache any = solution.cache(5);
@@ -83,9 +83,10 @@ final class Caching {
     @Test
     @Check(
             id = "C2",
-            title = "The cache keeps what is asked for",
+            title = "The cache keeps frequently requested entries",
             points = 4,
-            hint = "Whoever was used lately will be used soon. Using is not the same as coming.",
+            hint = "A recently used entry is likely to be used again. Track when an entry was last used, not only"
+                    + " when it was added.",
             keeps = "what a cache is for, before it is asked about its corners")
     void keepsWhatIsUsed(MusicSolution solution) {
         least(hits(solution, false), LEAST_HITS[0], "A crowd whose taste does not change");
@@ -97,8 +98,8 @@ final class Caching {
             id = "C3",
             title = "A crawler asks for everything once, and tastes change",
             points = 3,
-            hint = "Let nobody in for one visit while there is somebody better to keep; and let go of yesterday's"
-                    + " favourites.")
+            hint = "Do not evict a popular entry for one that was requested only once. But do evict entries that are"
+                    + " no longer popular.")
     void resistsCrawlers(MusicSolution solution) {
         double hits = hits(solution, true);
         Require.that(
@@ -115,7 +116,7 @@ final class Caching {
 
     @Test
     @Check(id = "C4", title = "A cache of 64 times the size is not slower", points = 2,
-            hint = "Who has to go must be at hand, not looked for.")
+            hint = "Find the entry to evict without scanning the cache.")
     void scales(MusicSolution solution) {
         Work small = CacheRules.work(solution, 100);
         Work large = CacheRules.work(solution, 6_400);

@@ -102,11 +102,11 @@ final class Edges {
     @Test
     @Check(
             id = "C5",
-            title = "A thundering herd makes one fetch a path",
+            title = "A thundering herd causes one fetch per path",
             points = 4,
             schedules = 40,
-            hint = "Say that you are fetching before you fetch. Who waits shares the answer, not what the cache has"
-                    + " kept of it.")
+            hint = "Record that a fetch is in flight before you start it. Give waiting requests the response itself,"
+                    + " because the cache may not have kept it.")
     void herd(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             herd(solution, schedule, goodCache(), true);
@@ -155,9 +155,9 @@ final class Edges {
     @Test
     @Check(
             id = "C6",
-            title = "The fetch that everybody waits for fails",
+            title = "The fetch that all requests are waiting for fails",
             points = 3,
-            hint = "Whatever becomes of the fetch, tell those who wait, and forget it.")
+            hint = "However the fetch ends, notify the waiting requests and remove your record of it.")
     void failingLeader(MusicSolution solution) {
         for (int followers : new int[] {0, 1, 7, 50}) {
             for (Fault fault : List.of(new Fault.LostRequest(), new Fault.Refused(), Faults.NONE)) {
@@ -203,9 +203,9 @@ final class Edges {
     @Test
     @Check(
             id = "C7",
-            title = "Fresh, expired, stale, not there: to the millisecond",
+            title = "Fresh, expired, stale and missing entries, to the millisecond",
             points = 4,
-            hint = "Expired entries are asked about with their etag. An error is never an entry.")
+            hint = "Revalidate an expired entry with its etag. Never cache an error.")
     void times(MusicSolution solution) {
         fresh(solution);
         forgotten(solution);
@@ -338,10 +338,10 @@ final class Edges {
     @Test
     @Check(
             id = "C8",
-            title = "Who may hear what, and that it is no part of what is cached",
+            title = "Cookies control access, and are not part of the cache key",
             points = 2,
-            hint = "First the path, then the cookie, and only then the cache, also for what is in it; the cache is"
-                    + " asked by path.")
+            hint = "Check the path first, then the cookie, and only then the cache, even for cached entries. The"
+                    + " cache key is just the path.")
     void cookies(MusicSolution solution) {
         Signatures signatures = new Signatures();
         World world = new World(setup(solution, Schedule.of(1)));
@@ -407,8 +407,8 @@ final class Edges {
             id = "C9",
             title = "Eight edges behind a shield make one fetch",
             points = 1,
-            hint = "A shield is an edge that answers edges and listeners, with one fetch for all of them. It tells how"
-                    + " long its entry stays fresh, that of a 404 too, and knows etags.")
+            hint = "A shield is an edge that serves both edges and listeners, with one fetch for all of them. It"
+                    + " reports how long its entry stays fresh, even for a 404, and it supports etags.")
     void shield(MusicSolution solution) {
         World world = new World(setup(solution, Schedule.of(1)).withLatency(Latency.millis(5, 40)));
         ScriptedOrigin origin = new ScriptedOrigin(world);

@@ -55,8 +55,8 @@ final class Editing {
             title = "Three devices edit at the same time, and calls fail",
             points = 4,
             schedules = 50,
-            hint = "Look at the newest revision again when somebody was faster. What you do not know, find out: the"
-                    + " row remembers edits.",
+            hint = "If another device wrote first, read the newest revision again. If you do not know whether your"
+                    + " write succeeded, check the edit ids in the row.",
             keeps = "several devices and several failures at once; the others take one at a time")
     void devices(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -98,8 +98,8 @@ final class Editing {
             id = "D2",
             title = "An answer is lost, or an effect comes late, at every single call",
             points = 2,
-            hint = "The client asks again with the same id, perhaps another instance. Was it applied already? Look each"
-                    + " time that you read the row.",
+            hint = "The client retries with the same id, possibly at another instance. Each time you read the row,"
+                    + " check whether the edit was already applied.",
             keeps = "every single lost answer in turn, before chance chooses several")
     void everyCall(MusicSolution solution) {
         List<Fault> faults = new ArrayList<>(Fault.COMMON);
@@ -173,10 +173,10 @@ final class Editing {
     @Test
     @Check(
             id = "D3",
-            title = "Who has seen a revision never sees an older one",
+            title = "A session that has seen a revision never sees an older one",
             points = 4,
             schedules = 40,
-            hint = "A replica's row says how new it is; the session says how new it has to be.")
+            hint = "Compare the revision in the replica's row with the revision that the session has already seen.")
     void sessions(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("replicas");
@@ -227,9 +227,9 @@ final class Editing {
     @Test
     @Check(
             id = "D4",
-            title = "Reads are the replicas' work",
+            title = "Reads go to the replicas",
             points = 1,
-            hint = "One replica after the other; the primary only when it must be.")
+            hint = "Use the replicas in turn, and the primary only when necessary.")
     void spread(MusicSolution solution) {
         World world = new World(setup(solution, Schedule.of(1)).withLatency(Latency.millis(1, 5)));
         PlaylistSite site = new PlaylistSite(solution, world, 3, () -> 20);
@@ -260,9 +260,9 @@ final class Editing {
     @Test
     @Check(
             id = "D5",
-            title = "Missing anchors, edits of nothing, and too many items",
+            title = "Missing anchors, edits without effect, and too many items",
             points = 2,
-            hint = "Whoever stands after somebody who is gone stands at the end.")
+            hint = "An item whose anchor no longer exists goes to the end.")
     void corners(MusicSolution solution) {
         World world = new World(setup(solution, Schedule.of(1)));
         PlaylistSite site = new PlaylistSite(solution, world, 1, () -> 0);
@@ -375,8 +375,8 @@ final class Editing {
             id = "D6",
             title = "Every order is as likely as any other",
             points = 2,
-            hint = "With n outcomes n times there are n^n ways, and n! does not divide them. Exchange with what is"
-                    + " left only.")
+            hint = "n swaps with n choices each give n^n outcomes, and n! does not divide that. Swap only with the"
+                    + " positions that remain.")
     void fair(MusicSolution solution) {
         Shuffle shuffle = solution.shuffle();
         Map<String, Integer> counts = new LinkedHashMap<>();
@@ -418,8 +418,8 @@ final class Editing {
     }
 
     @Test
-    @Check(id = "D7", title = "The same chance gives the same order", points = 1,
-            hint = "All chance comes from what was given.")
+    @Check(id = "D7", title = "The same random numbers give the same order", points = 1,
+            hint = "Take all randomness from the RandomSource that you are given.")
     void repeatable(MusicSolution solution) {
         List<Integer> tracks = new ArrayList<>(IntStream.range(0, 50).boxed().toList());
         tracks.addAll(tracks);

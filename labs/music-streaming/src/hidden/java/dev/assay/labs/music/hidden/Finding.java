@@ -37,10 +37,11 @@ final class Finding {
     @Test
     @Check(
             id = "E1",
-            title = "The result, and in which order",
+            title = "Search finds the right songs in the right order",
             points = 4,
             schedules = 12,
-            hint = "Whole words but for the last. A song that was changed has lost its old words.")
+            hint = "All words but the last must match completely. When a song is updated, remove its old words from"
+                    + " the index.")
     void finds(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("songs");
@@ -131,7 +132,7 @@ final class Finding {
             id = "E2",
             title = "A rare word is found as fast among ten times as many songs",
             points = 2,
-            hint = "Begin with the word that the fewest songs have, wherever it stands in the query.")
+            hint = "Start with the word that occurs in the fewest songs, wherever it is in the query.")
     void scales(MusicSolution solution) {
         Work few = work(solution, 600);
         Work many = work(solution, 6_000);
@@ -183,10 +184,11 @@ final class Finding {
     @Test
     @Check(
             id = "E3",
-            title = "What was really heard, counted once",
+            title = "Only real listening time counts, and a play counts once",
             points = 4,
             schedules = 150,
-            hint = "Add up the time between events while it plays. Jumping is not listening, and events come twice.")
+            hint = "Add up the time between events while the track is playing. A seek adds no listening time, and"
+                    + " events can arrive twice.")
     void plays(MusicSolution solution, Schedules schedules) {
         jumped(solution);
         toTheMillisecond(solution);

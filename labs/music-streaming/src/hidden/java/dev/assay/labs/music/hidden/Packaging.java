@@ -42,7 +42,7 @@ final class Packaging {
             title = "Segments are as long as they may be, and their durations add up",
             points = 4,
             schedules = 60,
-            hint = "Whole frames, rounded down. Round the boundaries, not the durations.")
+            hint = "A segment has a whole number of frames, rounded down. Round the boundaries, not the durations.")
     void plans(MusicSolution solution, Schedules schedules) {
         HlsWriter writer = solution.hlsWriter();
         AudioFormat aac = new AudioFormat(44_100, 1_024);
@@ -118,10 +118,11 @@ final class Packaging {
     @Test
     @Check(
             id = "A2",
-            title = "Playlists that every player can read",
+            title = "Playlists follow the HLS format exactly",
             points = 4,
             schedules = 40,
-            hint = "Six decimals, whole seconds rounded half up, and the lines in their order.")
+            hint = "Durations have six decimals, the target duration is rounded half up to whole seconds, and the"
+                    + " order of the lines matters.")
     void playlists(MusicSolution solution, Schedules schedules) {
         HlsWriter writer = solution.hlsWriter();
         for (long[] row : new long[][] {{5_499_999, 5}, {5_500_000, 6}, {6_000_000, 6}, {6_499_999, 6}, {400_000, 1},
@@ -221,7 +222,8 @@ final class Packaging {
             id = "A3",
             title = "A worker dies, or an answer is lost, at every single call",
             points = 4,
-            hint = "The row says READY last. What a first try has left must not hinder the second.")
+            hint = "Write READY to the row last. Blobs left over from an earlier attempt must not make the next"
+                    + " attempt fail.")
     void everyCall(MusicSolution solution) {
         List<Fault> faults = new ArrayList<>(Fault.COMMON);
         faults.add(new Fault.LateEffect(40_000)); // when the job has come again and is done
@@ -260,9 +262,10 @@ final class Packaging {
     @Test
     @Check(
             id = "A4",
-            title = "A worker stands still at every call while others go on",
+            title = "A worker pauses at every call while others continue",
             points = 4,
-            hint = "The row that you have read is old by the time you write. Compare and set, and look again.")
+            hint = "The row that you read may be stale by the time you write. Use compare-and-set, and read the row"
+                    + " again if it fails.")
     void pausedWorkers(MusicSolution solution) {
         Studio[] now = new Studio[1];
         TranscodeJob[] job = new TranscodeJob[1];
@@ -331,9 +334,9 @@ final class Packaging {
     @Test
     @Check(
             id = "A5",
-            title = "Noise is uploaded",
+            title = "An upload is not valid audio",
             points = 2,
-            hint = "Say so in the row, if it is about the latest revision, and let the job go.")
+            hint = "Mark the row as failed if the job is for the latest revision, and acknowledge the job.")
     void noise(MusicSolution solution) {
         for (String sound : new String[] {Studio.NOISE, null}) {
             World world = new World(setup(solution));

@@ -106,8 +106,7 @@ final class Playing {
             title = "Whatever the network does, the track is heard from beginning to end",
             points = 4,
             schedules = 60,
-            hint = "The next segment is the one after the last that was appended, not after the last that was asked"
-                    + " for.")
+            hint = "The next segment is the one after the last appended segment, not after the last requested one.")
     void anyNetwork(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("session");
@@ -149,9 +148,9 @@ final class Playing {
     @Test
     @Check(
             id = "B2",
-            title = "The listener jumps, pauses and jumps again at every moment",
+            title = "The listener seeks, pauses and seeks again at every moment",
             points = 5,
-            hint = "Drop what is buffered, give up what is under way, and know an old answer when it comes.")
+            hint = "Flush the buffer, cancel the fetch in flight, and recognize a stale response when it arrives.")
     void jumps(MusicSolution solution) {
         int segments = 9;
         for (BandwidthTrace trace : List.of(BandwidthTrace.steady(300), Networks.of(6, 3))) {
@@ -234,11 +233,11 @@ final class Playing {
     @Test
     @Check(
             id = "B3",
-            title = "Missing segments, an outage, and a fetch that is given up",
+            title = "Missing segments, an outage, and an abandoned fetch",
             points = 4,
-            hint = "Not found is for good, other errors pass. Wait longer each time, and come back with the smallest."
-                    + " Each fetch has a timer of its own, which ends with it; what replaces one that was given up is"
-                    + " waited for.")
+            hint = "NOT_FOUND is permanent, and other errors are temporary. Wait longer each time, and retry at the"
+                    + " lowest rendition. Each fetch has its own timer, which ends with it. Never abandon the fetch"
+                    + " that replaces an abandoned one.")
     void trouble(MusicSolution solution) {
         for (int missing = 0; missing < 3; missing++) {
             int gone = missing;
@@ -513,16 +512,16 @@ final class Playing {
             id = "B4",
             title = "Little silence on eight kinds of networks",
             points = 4,
-            hint = "An average of the past says little about the next ten seconds. The buffer says what you can"
-                    + " afford.",
+            hint = "Average past throughput says little about the next ten seconds. The buffer level tells you how"
+                    + " much risk you can take.",
             keeps = "what listeners notice, over all networks; the other tests take one rule each")
     void silence(MusicSolution solution) {
         silence(score(solution), MOST_SILENCE[0]);
     }
 
     @Test
-    @Check(id = "B5", title = "It sounds better than the least", points = 3,
-            hint = "Silence is not the only evil: a network of 450 kbit/s carries 320.")
+    @Check(id = "B5", title = "Quality is clearly above the lowest bit rate", points = 3,
+            hint = "Avoiding silence is not the only goal. A network of 450 kbit/s can carry 320 kbit/s.")
     void quality(MusicSolution solution) {
         worth(score(solution), LEAST_WORTH[0]);
         Listening.of(solution.abr(SMALL_OFFER), SMALL_OFFER, BandwidthTrace.steady(700));
@@ -557,10 +556,10 @@ final class Playing {
     @Test
     @Check(
             id = "B6",
-            title = "It sounds nearly as good as can be, without more silence",
+            title = "Quality is close to the optimum, without more silence",
             points = 3,
-            hint = "Use what is buffered, not only what came: a full buffer can afford a large segment, an empty one"
-                    + " cannot.")
+            hint = "Use the buffer level as well as the measured throughput. A large segment is safe with a full"
+                    + " buffer, but not with an empty one.")
     void nearlyBest(MusicSolution solution) {
         Score score = score(solution);
         worth(score, LEAST_WORTH[1]);
@@ -570,10 +569,10 @@ final class Playing {
     @Test
     @Check(
             id = "B7",
-            title = "The network collapses while a large segment is under way",
+            title = "The network collapses while a large segment is in flight",
             points = 3,
-            hint = "Ask every half second whether it will be there in time, and whether the smallest would be there"
-                    + " sooner.",
+            hint = "Every half second, check whether the segment will arrive in time, and whether the lowest"
+                    + " rendition would arrive sooner.",
             keeps = "one collapse by itself, with a message that tells the story")
     void collapse(MusicSolution solution) {
         for (int percent : new int[] {10, 25, 50}) {

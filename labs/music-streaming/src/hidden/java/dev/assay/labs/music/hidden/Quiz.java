@@ -21,7 +21,7 @@ final class Quiz {
     }
 
     @Test
-    @Check(id = "Q1", title = "Bytes of all songs", points = 1, hint = "The post's 90 TB are one bit rate.")
+    @Check(id = "Q1", title = "Bytes of all songs", points = 1, hint = "The article's 90 TB cover only one bit rate.")
     void bytes(MusicSolution solution) {
         Estimates estimates = solution.estimates();
         within("30 million songs of 3 MB, three times", 2.7e14, estimates.replicatedBytes(3e7, 3e6, 3), 0.01);
@@ -34,7 +34,7 @@ final class Quiz {
 
     @Test
     @Check(id = "Q2", title = "Seconds and segments", points = 1,
-            hint = "The last segment of a song is one, however short.")
+            hint = "A song's last segment counts as a whole segment, however short it is.")
     void objects(MusicSolution solution) {
         Estimates estimates = solution.estimates();
         within("3 MB at 128 kbit/s", 187.5, estimates.songSeconds(3e6, 128), 0.001);
@@ -46,7 +46,11 @@ final class Quiz {
     }
 
     @Test
-    @Check(id = "Q3", title = "Bits a second", points = 1, hint = "What the edges answer does not leave the origin.")
+    @Check(
+            id = "Q3",
+            title = "Bandwidth in bits per second",
+            points = 1,
+            hint = "Bytes that the edges serve from their caches do not leave the origin.")
     void egress(MusicSolution solution) {
         Estimates estimates = solution.estimates();
         within("10 million streams of 128 kbit/s", 1.28e12, estimates.egressBps(1e7, 128), 0.01);

@@ -93,7 +93,10 @@ final class MusicStreamingTest {
     }
 
     @Test
-    @Check(id = "P2", title = "A song that is uploaded can be played soon", hint = "READY comes last.")
+    @Check(
+            id = "P2",
+            title = "An uploaded song soon becomes playable",
+            hint = "Write READY last, after all blobs are stored.")
     void publish(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             World world = world(solution, schedule);
@@ -108,7 +111,7 @@ final class MusicStreamingTest {
 
     @Test
     @Check(id = "P3", title = "A track of ten segments is heard from beginning to end",
-            hint = "One fetch at a time; wait while the buffer is full.")
+            hint = "Fetch one segment at a time, and wait while the buffer is full.")
     void listens(MusicSolution solution) {
         Device device = new Device(context -> solution.player(context, solution.abr(OFFER), OFFER), OFFER, 10, 2_000,
                 BandwidthTrace.steady(450),
@@ -117,7 +120,10 @@ final class MusicStreamingTest {
     }
 
     @Test
-    @Check(id = "P4", title = "A jump to 0:27", hint = "Flush, cancel, and fetch segment 4.")
+    @Check(
+            id = "P4",
+            title = "A seek to 0:27",
+            hint = "Flush the buffer, cancel the current fetch, and fetch segment 4.")
     void jumps(MusicSolution solution) {
         Device device = new Device(context -> solution.player(context, solution.abr(OFFER), OFFER), OFFER, 10, 2_000,
                 BandwidthTrace.steady(450),
@@ -133,9 +139,9 @@ final class MusicStreamingTest {
     @Test
     @Check(
             id = "P5",
-            title = "What listeners get on eight kinds of networks",
-            hint = "Look at the numbers: what is heard against perfect foresight, silence, and silence when the"
-                    + " network collapses.")
+            title = "Listening quality on eight kinds of networks",
+            hint = "Look at the three numbers: the quality relative to the optimum, the total silence, and the"
+                    + " silence after a network collapse.")
     void adapts(MusicSolution solution) {
         double worth = 0;
         double silence = 0;
@@ -158,7 +164,7 @@ final class MusicStreamingTest {
     }
 
     @Test
-    @Check(id = "P6", title = "A cache never holds more than it can", hint = "usedBytes() is the sum of the weights.")
+    @Check(id = "P6", title = "A cache never exceeds its capacity", hint = "usedBytes() is the sum of the weights.")
     void capacity(MusicSolution solution) {
         SegmentCache cache = solution.cache(10);
         for (int i = 0; i < 100; i++) {
@@ -171,7 +177,7 @@ final class MusicStreamingTest {
 
     @Test
     @Check(id = "P7", title = "The second listener is served from the cache",
-            hint = "MISS, then HIT; those at the same time share one fetch.")
+            hint = "The first request is a MISS and later ones are HITs. Concurrent requests share one fetch.")
     void hitAfterMiss(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             World world = world(solution, schedule);
@@ -197,7 +203,7 @@ final class MusicStreamingTest {
 
     @Test
     @Check(id = "P8", title = "Three songs in a playlist, and one moves",
-            hint = "After which item, not to which position.")
+            hint = "An edit names the item that comes before the new place, not a position.")
     void edits(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             World world = world(solution, schedule);
@@ -226,7 +232,10 @@ final class MusicStreamingTest {
     }
 
     @Test
-    @Check(id = "P9", title = "A shuffle loses nothing and leaves the list as it was", hint = "Copy it first.")
+    @Check(
+            id = "P9",
+            title = "A shuffle loses nothing and leaves the list as it was",
+            hint = "Copy the list before you shuffle it.")
     void shuffles(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             List<Integer> tracks = new ArrayList<>(List.of(1, 2, 3, 4, 5));
@@ -238,8 +247,8 @@ final class MusicStreamingTest {
     }
 
     @Test
-    @Check(id = "P10", title = "A song with strange letters is found",
-            hint = "D with stroke is a letter of its own for Unicode.")
+    @Check(id = "P10", title = "A song with accented letters is found",
+            hint = "Unicode treats d with stroke as a separate letter, so decomposing does not change it.")
     void searches(MusicSolution solution) {
         CatalogSearch search = solution.search(new Alphabet());
         Song song = new Song("1", "\u0110\u01b0\u1eddng v\u1ec1 nh\u00e0", "V\u00fc", 5);
@@ -250,7 +259,10 @@ final class MusicStreamingTest {
     }
 
     @Test
-    @Check(id = "P11", title = "31 seconds are a play", hint = "Count while it plays.")
+    @Check(
+            id = "P11",
+            title = "31 seconds of listening count as a play",
+            hint = "Add up the time during which the track is playing.")
     void counts(MusicSolution solution) {
         PlayCounter plays = solution.plays();
         Require.equal("plays", "The first event", Optional.empty(),

@@ -74,7 +74,8 @@ final class LibraryStress {
             id = "X1",
             title = "Plans and durations for any format and target",
             schedules = 40,
-            hint = "Whole frames that fit the target. Round the boundaries half up, not the durations.")
+            hint = "A segment has as many whole frames as fit the target. Round the boundaries half up, not the"
+                    + " durations.")
     void plans(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("input");
@@ -208,7 +209,7 @@ final class LibraryStress {
     @Check(
             id = "X4",
             title = "A shuffle is a fair and repeatable permutation",
-            hint = "Exchange each place with one of those that are left, itself included.")
+            hint = "Swap each position with one of the positions that remain, itself included.")
     void shuffle(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("input");

@@ -24,7 +24,8 @@ final class PlayerStress {
             id = "X7",
             title = "A listener jumps and pauses while fetches fail, are missing or are abandoned",
             schedules = 80,
-            hint = "See the list at Player. Every timer and every answer may belong to something that is over.")
+            hint = "See the rules in Player. Any timer or response may belong to a fetch or a wait that has already"
+                    + " ended.")
     void player(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             PlayerWatch watch = new PlayerWatch(solution, schedule.stream("network"));
@@ -62,9 +63,9 @@ final class PlayerStress {
     @Test
     @Check(
             id = "X8",
-            title = "Bit rates are chosen for any offer, and a collapsing network causes little silence",
+            title = "Bit rates are chosen for any set of renditions, and a collapsing network causes little silence",
             schedules = 6,
-            hint = "An offer has one bit rate or many. Abandon a fetch that will not arrive in time.")
+            hint = "A track can have one bit rate or many. Abandon a fetch that will not arrive in time.")
     void bitRates(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("offer");

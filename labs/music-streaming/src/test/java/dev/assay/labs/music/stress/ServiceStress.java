@@ -64,7 +64,7 @@ final class ServiceStress {
             id = "X9",
             title = "Bursts of requests reach an edge as entries expire and the origin fails",
             schedules = 6,
-            hint = "Follow the list at EdgeServer in its order. Times count at the moment of the origin's answer.")
+            hint = "Follow the steps in EdgeServer in order. Measure times from the moment of the origin's answer.")
     void edge(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             EdgeDriver driver = new EdgeDriver(solution, schedule);
@@ -176,7 +176,8 @@ final class ServiceStress {
             id = "X11",
             title = "Devices edit and read a playlist while calls fail and replicas lag",
             schedules = 4,
-            hint = "An edit is applied once, to the newest revision. A session never goes back in time.")
+            hint = "An edit is applied once, to the newest revision. A session never reads an older revision than it"
+                    + " has seen.")
     void playlists(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             FaultSwarm primary = new FaultSwarm(schedule).on("primary", 200, FAULTS);

@@ -35,7 +35,7 @@ final class Crashes {
     @Test
     @Check(
             id = "D1",
-            title = "Random crashes and restarts break no promise",
+            title = "Random crashes and restarts violate no safety rule",
             points = 4,
             schedules = 30,
             feedback = Feedback.TRACE,
@@ -68,12 +68,12 @@ final class Crashes {
     @Test
     @Check(
             id = "D2",
-            title = "A crash at any point of granting a vote leaves no second vote",
+            title = "A crash at any point while granting a vote does not lead to a second vote",
             points = 6,
             schedules = 2,
             feedback = Feedback.TRACE,
-            hint = "Imagine the crash between any two calls of save and send in your handler. What is on disk then,"
-                    + " and who knows what? Term and vote belong into one write.")
+            hint = "Imagine a crash between any two calls to save and send in your handler. What is on disk at that"
+                    + " point, and what have other servers been told? Save the term and vote in one write.")
     void crashWhileVoting(RaftSolution solution, Schedules schedules) {
         List<Question> questions = List.of(
                 new Question(HardState.INITIAL, 1, 1),
@@ -128,12 +128,12 @@ final class Crashes {
     @Test
     @Check(
             id = "D3",
-            title = "Terms and votes that were told to others survive crashes",
+            title = "Terms and votes that were sent to other servers survive crashes",
             points = 3,
             schedules = 2,
             feedback = Feedback.TRACE,
-            hint = "A term learnt from a heartbeat must be on disk before the reply leaves, too, and without the vote"
-                    + " of an older term.",
+            hint = "A term that you learn from a heartbeat must also be on disk before you reply. Do not save it"
+                    + " with the vote of an older term.",
             keeps = "the only deterministic test of terms learnt from others; D1 and E3 need luck")
     void memory(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -224,11 +224,11 @@ final class Crashes {
     @Test
     @Check(
             id = "D4",
-            title = "A crash at any point of starting a campaign leaves no second vote",
+            title = "A crash at any point while starting a campaign does not lead to a second vote",
             points = 3,
             schedules = 4,
             feedback = Feedback.TRACE,
-            hint = "A candidate votes for itself. That promise must be on disk before the first request leaves.",
+            hint = "A candidate votes for itself. That vote must be on disk before the first request is sent.",
             keeps = "deterministic; E3 finds requests sent before the save only by luck")
     void crashWhileCampaigning(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

@@ -21,7 +21,8 @@ final class HealthyCluster {
             title = "Three servers elect one leader and keep it",
             points = 4,
             schedules = 30,
-            hint = "A new leader tells everybody at once, and its heartbeats keep the others from campaigning.")
+            hint = "A new leader sends heartbeats to all servers immediately, and its heartbeats keep them from"
+                    + " campaigning.")
     void initialElection(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster = new RaftCluster(solution, 3, schedule).requireAnnouncement().boot();
@@ -51,10 +52,11 @@ final class HealthyCluster {
     @Test
     @Check(
             id = "B3",
-            title = "A minute of peace costs little: few messages, no disk writes, no new term",
+            title = "An idle minute needs few messages, no disk writes and no new term",
             points = 4,
             schedules = 6,
-            hint = "In peace nothing changes, so nothing needs to be saved, and ten heartbeats a second are enough.")
+            hint = "In an idle cluster nothing changes, so nothing has to be saved. Ten heartbeats per second are"
+                    + " enough.")
     void peace(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             SteadyState.require(new RaftCluster(solution, 5, schedule).limitMessages(40).boot());
@@ -67,7 +69,7 @@ final class HealthyCluster {
             title = "Split votes end, even when all servers start together",
             points = 3,
             schedules = 40,
-            hint = "Two candidates that time out together must not time out together for ever.",
+            hint = "Two candidates that time out at the same moment must not keep doing so in every later round.",
             keeps = "the only test of servers that start at the same moment; A7 shows only one server's dice")
     void splitVotes(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

@@ -27,7 +27,7 @@ final class HostileNetwork {
             points = 4,
             schedules = 24,
             feedback = Feedback.TRACE,
-            hint = "Every message may arrive twice, or long after the next one.",
+            hint = "Any message may arrive twice, or long after a message that was sent later.",
             keeps = "the mildest storm, with the most readable trace")
     void lossAndDuplicates(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -46,7 +46,7 @@ final class HostileNetwork {
             points = 4,
             schedules = 45,
             feedback = Feedback.TRACE,
-            hint = "A reply may belong to an election that is long over. Its term tells.",
+            hint = "A reply may belong to an election that ended long ago. Check its term.",
             keeps = "the only test in which most replies belong to an earlier election")
     void lateReplies(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -68,11 +68,12 @@ final class HostileNetwork {
     @Test
     @Check(
             id = "E3",
-            title = "Everything at once: cuts, crashes inside handlers, loss, duplicates, stragglers",
+            title = "All faults together: partitions, crashes inside handlers, and lost, duplicate and late messages",
             points = 5,
             schedules = 60,
             feedback = Feedback.TRACE,
-            hint = "The failure that you see here is usually one of an earlier part. Look there first.",
+            hint = "A failure here is usually caused by a bug that an earlier part also shows. Fix those failures"
+                    + " first.",
             keeps = "catches the most of all tests: crashes inside handlers of a whole cluster")
     void storm(RaftSolution solution, Schedules schedules) {
         int[] sizes = {3, 4, 5, 7};
@@ -108,10 +109,10 @@ final class HostileNetwork {
     @Test
     @Check(
             id = "E4",
-            title = "Without a quorum nobody floods the network",
+            title = "Servers without a quorum do not flood the network",
             points = 2,
             schedules = 10,
-            hint = "Retry when the next election timeout comes, not at once.")
+            hint = "Retry at the next election timeout, not immediately.")
     void patience(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster = new RaftCluster(solution, 5, schedule).limitMessages(40);

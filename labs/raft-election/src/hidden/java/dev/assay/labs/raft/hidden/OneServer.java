@@ -38,7 +38,8 @@ final class OneServer {
             title = "Boots as a follower from its disk, waits, then campaigns in the next term",
             points = 2,
             schedules = 4,
-            hint = "What a server finds on its disk at boot is where it left off. A boot is no reason to speak.")
+            hint = "At boot, a server continues from the term and vote on its disk. It sends nothing just because it"
+                    + " has booted.")
     void boot(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             bootsQuietly(new Bench(solution, 3, schedule, HardState.INITIAL), HardState.INITIAL, 0, 0);
@@ -78,8 +79,9 @@ final class OneServer {
             title = "Grants and denies votes by the rules",
             points = 5,
             schedules = 2,
-            hint = "One vote a term, the same candidate may ask again, and a higher term is adopted even when the"
-                    + " vote is denied. Whatever brings a new term, a late reply too, sets the vote free.")
+            hint = "A server has one vote per term, and the same candidate may ask again. Adopt a higher term even"
+                    + " when you deny the vote. Every new term frees the vote, even if you learn of it from a late"
+                    + " reply.")
     void voteTable(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (long past : new long[] {0, 1L << 40}) { // terms are longs, small or large
@@ -146,8 +148,8 @@ final class OneServer {
             id = "A3",
             title = "Compares logs by last term, then by last index",
             points = 4,
-            hint = "The log whose last entry has the higher term is newer; only between equal terms does the length"
-                    + " decide.",
+            hint = "The log whose last entry has the higher term is newer. The length decides only if those terms"
+                    + " are equal.",
             keeps = "names the broken comparison; C6 shows the same mistakes only as a late symptom")
     void logComparison(RaftSolution solution, Schedules schedules) {
         List<long[]> logs = List.of(
@@ -180,8 +182,8 @@ final class OneServer {
             title = "Follows leaders, and steps down for higher terms",
             points = 5,
             schedules = 2,
-            hint = "Any message of a higher term ends a candidacy or a leadership. A heartbeat of the same term ends"
-                    + " a candidacy, and gives no vote back.")
+            hint = "Any message with a higher term makes a candidate or leader a follower. A heartbeat of the same"
+                    + " term also ends a campaign, but does not free the vote.")
     void stepDown(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Bench bench = new Bench(solution, 3, schedule, new HardState(500, NONE)).boot();
@@ -311,8 +313,8 @@ final class OneServer {
             title = "Re-arms its election timer for the right messages, and for no others",
             points = 4,
             schedules = 6,
-            hint = "Three events re-arm the election timer: granting a vote, a heartbeat of the current term, and a"
-                    + " campaign of one's own. Any other message must not keep a server from campaigning.")
+            hint = "Three events re-arm the election timer: granting a vote, receiving a heartbeat of the current"
+                    + " term, and starting a campaign. No other message may delay a campaign.")
     void electionTimer(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream gaps = schedule.stream("gaps");
@@ -460,8 +462,8 @@ final class OneServer {
             title = "Leads exactly when a majority has voted for it",
             points = 5,
             schedules = 4,
-            hint = "Count voters, not replies; only votes of the current term; a majority of the cluster. A vote that"
-                    + " comes after the victory is no news.")
+            hint = "Count distinct voters instead of replies, and only votes of the current term. You need a"
+                    + " majority of the whole cluster. Ignore votes that arrive after you have won.")
     void counting(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int size : new int[] {2, 4, 5, 6}) {
@@ -556,12 +558,12 @@ final class OneServer {
     @Test
     @Check(
             id = "A7",
-            title = "Draws every election timeout afresh",
+            title = "Draws a new random election timeout every time",
             points = 2,
             schedules = 2,
-            hint = "Whoever does not lead has its election timer running, a leader that has just lost its office too,"
-                    + " and draws a new timeout each time. One that is drawn once, or from a narrow range, lets the"
-                    + " same servers collide again and again.")
+            hint = "Every server that is not the leader needs a running election timer, including a leader that has"
+                    + " just stepped down. Draw a new timeout each time. If you draw it only once, or from a narrow"
+                    + " range, the same servers collide again and again.")
     void timeouts(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Bench alone = new Bench(solution, 3, schedule, HardState.INITIAL).boot();

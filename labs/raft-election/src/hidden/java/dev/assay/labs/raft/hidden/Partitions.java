@@ -26,7 +26,7 @@ final class Partitions {
             points = 5,
             schedules = 30,
             feedback = Feedback.TRACE,
-            hint = "A leader that was away learns from the first message of a higher term that its time is over.",
+            hint = "A leader that was cut off must step down as soon as it receives a message with a higher term.",
             keeps = "MIT's TestReElection3A, the first re-election that a student meets")
     void reElection(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -59,11 +59,11 @@ final class Partitions {
     @Test
     @Check(
             id = "C2",
-            title = "Four of seven always find a leader",
+            title = "Any four of seven servers elect a leader",
             points = 5,
             schedules = 30,
             feedback = Feedback.TRACE,
-            hint = "Four of seven are a majority, whoever they are.")
+            hint = "Any four of seven servers are a majority.")
     void manyElections(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster = new RaftCluster(solution, 7, schedule).boot();
@@ -86,13 +86,12 @@ final class Partitions {
     @Test
     @Check(
             id = "C3",
-            title = "A leader with a quorum stays, without one there is none, and one comes as soon as there is a"
-                    + " quorum",
+            title = "A cluster has a leader exactly when it has a quorum, and keeps that leader",
             points = 3,
             schedules = 40,
             feedback = Feedback.TRACE,
-            hint = "Two of five are no majority, however long they wait. A server that comes back must still be able"
-                    + " to vote.")
+            hint = "Two of five servers are not a majority, however long they wait. A server that comes back must"
+                    + " still be able to vote.")
     void quorum(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster = new RaftCluster(solution, 5, schedule).boot();
@@ -130,11 +129,12 @@ final class Partitions {
     @Test
     @Check(
             id = "C4",
-            title = "A leader that can only listen is replaced; one that can only speak does no harm",
+            title = "A leader that can only receive is replaced; one that can only send does no harm",
             points = 4,
             schedules = 30,
             feedback = Feedback.TRACE,
-            hint = "Links can fail in one direction. A leader that nobody hears still hears its successor.",
+            hint = "Links can fail in one direction. A leader whose messages are lost can still receive those of its"
+                    + " successor.",
             keeps = "the only scripted test of one-way links; E3 has them by luck")
     void oneWay(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -171,7 +171,7 @@ final class Partitions {
             points = 4,
             schedules = 30,
             feedback = Feedback.TRACE,
-            hint = "The old leader is on the small side. When the sides meet again, the higher term wins.",
+            hint = "The old leader is on the minority side. When the partition heals, the higher term wins.",
             keeps = "the only scripted split in which a follower stays with the old leader")
     void partition(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -194,7 +194,8 @@ final class Partitions {
             points = 3,
             schedules = 40,
             feedback = Feedback.TRACE,
-            hint = "Servers with old logs cannot win, but they can raise the term. The others must cope with that.",
+            hint = "Servers with old logs cannot win, but they can raise the term. The other servers must still"
+                    + " elect a leader.",
             keeps = "the only test in which real candidates carry real logs; A1 and A3 see one side each")
     void logs(RaftSolution solution, Schedules schedules) {
         List<long[][]> known = List.of(

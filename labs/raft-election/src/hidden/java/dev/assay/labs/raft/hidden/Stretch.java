@@ -14,10 +14,10 @@ final class Stretch {
     @Test
     @Check(
             id = "S1",
-            title = "PreVote: a server that was cut off for ten seconds comes back and disturbs nobody",
+            title = "PreVote: a server that was cut off for ten seconds rejoins without disrupting the leader",
             schedules = 10,
-            hint = "A server that asks first whether it would win does not raise its term in vain (Raft thesis,"
-                    + " section 9.6).",
+            hint = "Ask whether you would win before you campaign, so that you do not raise the term for nothing"
+                    + " (Raft thesis, section 9.6).",
             keeps = "a stretch goal")
     void preVote(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -43,9 +43,9 @@ final class Stretch {
     @Test
     @Check(
             id = "S2",
-            title = "CheckQuorum: a leader that hears nobody steps down within two seconds",
+            title = "CheckQuorum: a leader that gets no replies steps down within two seconds",
             schedules = 10,
-            hint = "A leader whose followers have not answered for an election timeout cannot know whether it still"
+            hint = "If its followers have not replied for an election timeout, a leader cannot know whether it still"
                     + " leads (Raft thesis, section 6.2).",
             keeps = "a stretch goal")
     void checkQuorum(RaftSolution solution, Schedules schedules) {

@@ -50,8 +50,8 @@ final class RaftElectionTest {
     @Check(
             id = "P2",
             title = "Grants and denies votes by the rules",
-            hint = "One vote a term; the same candidate may ask again; an older log gets no vote, but its term is"
-                    + " adopted.")
+            hint = "A server has one vote per term, and the same candidate may ask again. A candidate with an older"
+                    + " log gets no vote, but you still adopt its term.")
     void votes(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Bench bench = new Bench(solution, 5, schedule, new HardState(3, RaftNode.NONE), 1, 3).boot();
@@ -93,7 +93,7 @@ final class RaftElectionTest {
             id = "P4",
             title = "A crashed leader is replaced",
             schedules = 5,
-            hint = "Followers that hear nothing campaign in a new term.")
+            hint = "A follower that hears nothing from a leader starts a campaign in a new term.")
     void replacesCrashedLeader(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster = new RaftCluster(solution, 3, schedule).boot();
@@ -110,7 +110,7 @@ final class RaftElectionTest {
             id = "P5",
             title = "A cut-off leader is replaced, and steps down when it comes back",
             schedules = 5,
-            hint = "A message with a higher term ends every leadership.")
+            hint = "A leader must step down when it receives any message with a higher term.")
     void replacesLostLeader(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster = new RaftCluster(solution, 3, schedule).boot();

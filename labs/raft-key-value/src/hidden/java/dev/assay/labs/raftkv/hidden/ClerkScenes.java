@@ -33,7 +33,8 @@ final class ClerkScenes {
 
     @Test
     @Check(id = "E1", title = "Each server leads in turn", points = 4,
-            hint = "Remember who replied DONE, for reads and writes alike. ELSEWHERE leaves no doubt.")
+            hint = "Remember which server replied DONE, for both reads and writes. After ELSEWHERE, you know that"
+                    + " the command was not executed.")
     void turns(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> List.of(1, 4, 7).forEach(size -> Explorer.tryOne(schedule, () -> {
             ClerkBench bench = new ClerkBench(solution, machine(), size, schedule);
@@ -53,9 +54,10 @@ final class ClerkScenes {
     }
 
     @Test
-    @Check(id = "E2", title = "Two tries fail, in every way, while another client writes", points = 5,
-            hint = "After UNKNOWN or silence the value may be written, now or later. That doubt lasts to the end of "
-                    + "the operation, and no longer. A value that looks like yours may be another client's.")
+    @Check(id = "E2", title = "Two attempts fail in every possible way while another client writes", points = 5,
+            hint = "After UNKNOWN or a timeout, the value may have been written or may be written later. Remember"
+                    + " this until the end of the operation, and no longer. A value that looks like yours may be"
+                    + " another client's.")
     void doubts(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (TryOutcome first : FAILURES) {
@@ -101,8 +103,9 @@ final class ClerkScenes {
     }
 
     @Test
-    @Check(id = "E3", title = "Nobody leads for a long time, then another server does", points = 3,
-            hint = "However a try fails, go on to other servers. Pause 10 to 1,000 ms after a round. Never give up.")
+    @Check(id = "E3", title = "There is no leader for a long time, and then a different server leads", points = 3,
+            hint = "Whichever way an attempt fails, move on to the other servers. Pause 10 to 1,000 ms after a"
+                    + " round. Never give up.")
     void outage(RaftKeyValueSolution solution, Schedules schedules) {
         List<TryOutcome> failures = List.of(
                 TryOutcome.ELSEWHERE, TryOutcome.UNAVAILABLE, TryOutcome.UNKNOWN_DROPPED, TryOutcome.SILENT_DROPPED);
@@ -125,7 +128,8 @@ final class ClerkScenes {
 
     @Test
     @Check(id = "E4", title = "Four clerks, one key, and leaders that come and go", points = 2, schedules = 10,
-            hint = "Others write too: a clerk keeps no values, and says only what it knows.",
+            hint = "Other clients write too. A clerk must not cache values, and must report only what it knows for"
+                    + " certain.",
             keeps = "It meets longer runs of different failures than the scenes have.")
     void rivals(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

@@ -42,7 +42,7 @@ final class GroupCosts {
 
     @Test
     @Check(id = "D2", title = "A command takes one round trip, and an idle log does not grow", points = 3,
-            hint = "Submit a command when it comes. One entry is enough for it.")
+            hint = "Submit each command as soon as it arrives, as a single entry.")
     void speed(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Costs.requireSpeed(RunningTotal.group(solution, schedule), ONE_WAY_MILLIS, Plus::new);
@@ -50,9 +50,9 @@ final class GroupCosts {
     }
 
     @Test
-    @Check(id = "D3", title = "A leader that has been replaced, and does not know it, is asked a hundred times",
-            points = 5, hint = "Its state is old: it can neither answer a read nor refuse a write. All get a reply in "
-                    + "the end.")
+    @Check(id = "D3", title = "A replaced leader that still thinks it leads gets a hundred requests",
+            points = 5, hint = "Its state is stale, so it can neither answer a read nor refuse a write. Every"
+                    + " request must get a reply eventually.")
     void stale(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             KeyValueWorkload workload = new KeyValueWorkload(solution, 5, schedule);
@@ -71,7 +71,7 @@ final class GroupCosts {
 
     @Test
     @Check(id = "D4", title = "Replicas and their snapshots do not grow with the number of requests", points = 3,
-            hint = "Forget a request when it has its reply, and an entry when it is executed.")
+            hint = "Forget a request once you have replied to it, and an entry once you have executed it.")
     void memory(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Costs.requireBoundedMemory(RunningTotal.group(solution, schedule), Plus::new);

@@ -13,7 +13,7 @@ import dev.assay.simulator.RandomStream;
 import org.junit.jupiter.api.Test;
 
 /** The submission's replica and machine together, under busy clients and faults that chance decides. */
-@Part(id = "C", title = "A group in trouble")
+@Part(id = "C", title = "A group under faults")
 final class GroupFaults {
     private static final String UNSCRIPTED = "It meets orders of events that no scene was written for.";
 
@@ -52,9 +52,10 @@ final class GroupFaults {
     }
 
     @Test
-    @Check(id = "C3", title = "Servers crash, also in the middle of a handler", points = 7, schedules = 8,
+    @Check(id = "C3", title = "Servers crash, even in the middle of a handler", points = 7, schedules = 8,
             keeps = UNSCRIPTED,
-            hint = "After a boot there is only the snapshot and the log. Entries come again for which nobody waits.")
+            hint = "After a boot, only the snapshot and the log are left. Entries are delivered again, with no"
+                    + " request waiting for them.")
     void crashes(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             KeyValueWorkload workload = new KeyValueWorkload(solution, 3, schedule);
@@ -71,8 +72,13 @@ final class GroupFaults {
     }
 
     @Test
-    @Check(id = "C4", title = "Crashes, cuts, and a network that loses and doubles", points = 9, schedules = 24,
-            keeps = UNSCRIPTED, hint = "Every reply must be true, and all answers must fit one order of the commands.")
+    @Check(
+            id = "C4",
+            title = "Crashes, partitions, and a network that loses and duplicates messages",
+            points = 9,
+            schedules = 24,
+            keeps = UNSCRIPTED, hint = "Every reply must be true, and all answers must be consistent with a single"
+                    + " order of the commands.")
     void chaos(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             int servers = 3 + 2 * schedule.stream("size").nextInt(2);

@@ -57,7 +57,8 @@ final class MachineAnswers {
 
     @Test
     @Check(id = "B2", title = "A snapshot replaces the whole state", points = 3,
-            hint = "Values and versions move, whatever their texts are. Nothing of the earlier state is left.")
+            hint = "A snapshot carries values and versions, whatever the strings contain. Nothing of the earlier"
+                    + " state may remain.")
     void moves(RaftKeyValueSolution solution) {
         StateMachine<KeyCommand, KeyAnswer> source = solution.keyValues();
         StateMachine<KeyCommand, KeyAnswer> target = solution.keyValues();
@@ -92,7 +93,8 @@ final class MachineAnswers {
 
     @Test
     @Check(id = "B3", title = "Machine and snapshot do not grow with the number of commands", points = 2,
-            hint = "Keep a value and a version for each key that was written. Reads and refusals leave nothing.")
+            hint = "Keep a value and a version for each key that was written. Reads and refused writes must store"
+                    + " nothing.")
     void size(RaftKeyValueSolution solution) {
         Costs.requireBoundedMemory(solution.keyValues());
     }

@@ -17,8 +17,9 @@ import org.junit.jupiter.api.Test;
 @Part(id = "A", title = "The replica by the book")
 final class ReplicaScenes {
     @Test
-    @Check(id = "A1", title = "Commands come one by one, to leaders and to followers", points = 5,
-            hint = "Every server executes what is committed. Only the one that was asked replies, and only once.",
+    @Check(id = "A1", title = "Commands arrive one at a time, at leaders and at followers", points = 5,
+            hint = "Every server executes every committed entry. Only the server that received the request replies,"
+                    + " and only once.",
             keeps = "The first points of a replica that can do nothing else yet.")
     void single(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -34,7 +35,7 @@ final class ReplicaScenes {
 
     @Test
     @Check(id = "A2", title = "Many requests wait at once, some with equal commands", points = 5,
-            hint = "Only client and id together name a request. Ids are any numbers, and come in any order.",
+            hint = "Only the client and the id together identify a request. Ids can be any numbers, in any order.",
             keeps = "It shows requests that are confused without any fault around them.")
     void crowd(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -50,7 +51,7 @@ final class ReplicaScenes {
     }
 
     @Test
-    @Check(id = "A3", title = "Other entries are committed where requests wait", points = 7,
+    @Check(id = "A3", title = "Other entries are committed at the indexes of waiting requests", points = 7,
             hint = "Another leader's entry can have the same index, an equal command, and the same client or id.",
             keeps = "Under every seed it replaces an entry by one that looks like it; others do by chance.")
     void replaced(RaftKeyValueSolution solution, Schedules schedules) {
@@ -72,7 +73,8 @@ final class ReplicaScenes {
 
     @Test
     @Check(id = "A4", title = "A leader steps down while requests wait, and later leads again", points = 7,
-            hint = "Reply to all who wait, say only what you know, and forget them. Their entries may be committed.",
+            hint = "Reply to all waiting requests, claim only what you know for certain, and then forget them. Their"
+                    + " entries may still be committed.",
             keeps = "Under every seed a server leads twice, and inherits entries; others see that by chance.")
     void deposed(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -117,8 +119,9 @@ final class ReplicaScenes {
     }
 
     @Test
-    @Check(id = "A5", title = "A snapshot arrives where requests wait", points = 5,
-            hint = "A snapshot replaces the state of a running machine too. It does not say whose commands are in it.",
+    @Check(id = "A5", title = "A snapshot arrives that covers the indexes of waiting requests", points = 5,
+            hint = "A snapshot also replaces the state of a running machine. It does not say which requests it"
+                    + " includes.",
             keeps = "Under every seed a snapshot covers a request that waits; others see that by chance.")
     void overtaken(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -135,8 +138,8 @@ final class ReplicaScenes {
 
     @Test
     @Check(id = "A6", title = "Servers restart at every length of the log", points = 5,
-            hint = "Every server takes snapshots of exactly the entries up to the index, and is never more than 30"
-                    + " entries beyond its latest one.")
+            hint = "Every server takes snapshots that contain exactly the entries up to their index. It is never"
+                    + " more than 30 entries beyond its latest snapshot.")
     void restarts(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule).judgeSnapshots();

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Test;
 final class RaftKeyValueTest {
     @Test
     @Check(id = "P1", title = "A leader replies after the commit, a follower at once",
-            hint = "Submit the command and note who waits. Every server executes it in committed().")
+            hint = "Submit the command and record which request is waiting for it. Every server executes it in"
+                    + " committed().")
     void replies(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule);
@@ -41,7 +42,8 @@ final class RaftKeyValueTest {
 
     @Test
     @Check(id = "P2", title = "Another leader's entry is committed at the index of a request",
-            hint = "An index does not name an entry. And the entry comes before the news that you lead no longer.")
+            hint = "An index alone does not identify an entry. Also, the entry arrives before you are told that you"
+                    + " are no longer the leader.")
     void sameIndex(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule);
@@ -56,7 +58,7 @@ final class RaftKeyValueTest {
 
     @Test
     @Check(id = "P3", title = "A leader steps down, and the next one commits its entry",
-            hint = "Those who wait need a reply. ELSEWHERE promises that the command will never be executed.")
+            hint = "Waiting requests need a reply. ELSEWHERE guarantees that the command will never be executed.")
     void entryOutlivesLeader(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule);
@@ -72,7 +74,7 @@ final class RaftKeyValueTest {
 
     @Test
     @Check(id = "P4", title = "A server restarts from its snapshot",
-            hint = "A snapshot of an index has the effects of exactly the entries up to that index.")
+            hint = "A snapshot at an index contains the effects of exactly the entries up to that index.")
     void restart(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule).judgeSnapshots();
@@ -85,7 +87,7 @@ final class RaftKeyValueTest {
     }
 
     @Test
-    @Check(id = "P5", title = "The machine writes over the right version, and moves in a snapshot",
+    @Check(id = "P5", title = "The machine writes only over the right version, and a snapshot transfers its state",
             hint = "Every answer has the key's version and value after the command.")
     void machine(RaftKeyValueSolution solution) {
         StateMachine<KeyCommand, KeyAnswer> first = solution.keyValues();
@@ -103,7 +105,7 @@ final class RaftKeyValueTest {
 
     @Test
     @Check(id = "P6", title = "Three clients use the store while servers crash and links break", schedules = 20,
-            hint = "This is your replica with your machine. Make the tests before this one pass first.")
+            hint = "This test runs your replica with your state machine. Make the earlier tests pass first.")
     void faults(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             KeyValueWorkload workload = new KeyValueWorkload(solution, 3, schedule);
@@ -116,7 +118,7 @@ final class RaftKeyValueTest {
 
     @Test
     @Check(id = "P7", title = "A clerk follows the leader, and waits for an election", needs = "P5",
-            hint = "Begin with the server that replied DONE last, go on to the others, and pause after a round.")
+            hint = "Start with the server that last replied DONE, then try the others, and pause after a full round.")
     void movingLeader(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             ClerkBench bench = new ClerkBench(solution, solution.keyValues(), 3, schedule);
@@ -137,7 +139,7 @@ final class RaftKeyValueTest {
 
     @Test
     @Check(id = "P8", title = "A write is executed, and the reply is UNKNOWN", needs = "P5",
-            hint = "The second try is refused. Was it the first one that has written, or somebody else?")
+            hint = "The retry is refused. Was the value written by the first attempt, or by another client?")
     void doubt(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             ClerkBench bench = new ClerkBench(solution, solution.keyValues(), 3, schedule);

@@ -77,7 +77,7 @@ final class KeyValueStress {
             id = "X4",
             title = "Clients use the store on a faulty network while servers crash",
             schedules = 3,
-            hint = "Every reply must be true, and all answers must fit one order of the commands.")
+            hint = "Every reply must be true, and all answers must be consistent with a single order of the commands.")
     void faults(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("clients");
@@ -122,7 +122,7 @@ final class KeyValueStress {
     @Test
     @Check(
             id = "X6",
-            title = "The tries of clerks fail in random ways while other clients write",
+            title = "The attempts of clerks fail in random ways while other clients write",
             schedules = 20,
             hint = "After UNKNOWN or a timeout, the write may take effect now or later. Retry until a reply is DONE.")
     void clerks(RaftKeyValueSolution solution, Schedules schedules) {

@@ -42,7 +42,7 @@ final class OneServer {
             points = 4,
             schedules = 2,
             hint = "Figure 8 of the Raft paper: an entry of an older term can be on a majority of disks and still be"
-                    + " replaced. One of your own term after it settles both.",
+                    + " replaced. Committing a later entry of your own term commits both.",
             keeps = "names the mistake that Figure 8 is about")
     void olderTerms(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -96,8 +96,8 @@ final class OneServer {
         try {
             requireCommitted(bench, 0, because);
         } catch (Violation early) {
-            throw early.withHint("A majority is more than half of all servers, for an even number too. Count only"
-                    + " answers of the current term, and reset every matchIndex when you become leader.");
+            throw early.withHint("A majority is more than half of all servers, even if their number is even. Count"
+                    + " only replies of the current term, and reset every matchIndex when you become leader.");
         }
     }
 
@@ -163,10 +163,10 @@ final class OneServer {
     @Test
     @Check(
             id = "U2",
-            title = "A follower commits only what the same request has shown to be equal",
+            title = "A follower commits only as far as the same request has shown the logs to match",
             points = 3,
             schedules = 1,
-            hint = "Behind the last entry of a request your log may have entries that the leader has not.")
+            hint = "After the last entry of a request, your log may have entries that the leader does not have.")
     void unprovenTail(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Bench bench = new Bench(solution, 3, schedule, new HardState(3, NONE), 1, 1, 2, 2).boot();
@@ -236,10 +236,11 @@ final class OneServer {
     @Test
     @Check(
             id = "U3",
-            title = "Late requests do not shorten a log, conflicting ones do",
+            title = "Late requests do not shorten a log, but conflicting ones do",
             points = 4,
             schedules = 1,
-            hint = "Delete only when terms differ at an index. A request that is part of what you have is an old one.",
+            hint = "Delete entries only if the terms differ at an index. A request that contains only entries that"
+                    + " you already have is just a late one.",
             keeps = "names what is wrong with a follower's log; others show it as a late symptom")
     void lateRequests(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -269,10 +270,10 @@ final class OneServer {
     @Test
     @Check(
             id = "U5",
-            title = "Answers count in their own term, and take nothing back",
+            title = "Replies count only in their own term, and late replies undo no progress",
             points = 3,
             schedules = 2,
-            hint = "Count an answer only in the term that it carries. Within a term a follower's matchIndex never"
+            hint = "Count a reply only in the term that it carries. Within a term a follower's matchIndex never"
                     + " decreases, but every new leader starts again with a matchIndex of 0.")
     void lateAnswers(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -341,11 +342,11 @@ final class OneServer {
     @Test
     @Check(
             id = "U6",
-            title = "Whatever a leader sends keeps others from campaigning, refused or not",
+            title = "Every request from the leader delays campaigns, even a rejected one",
             points = 3,
             schedules = 2,
-            hint = "Every request of your term's leader arms the election timer, even one that you refuse. A request"
-                    + " of an older term does not. A timeout lasts 150 to 1,000 ms.")
+            hint = "Every request from your term's leader arms the election timer, even one that you reject. A"
+                    + " request of an older term does not. A timeout lasts 150 to 1,000 ms.")
     void refusalIsContact(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Bench bench = new Bench(solution, 3, schedule, new HardState(3, NONE), 1, 2).boot();
@@ -414,10 +415,10 @@ final class OneServer {
     @Test
     @Check(
             id = "U7",
-            title = "Finds the place where two logs part with few refusals",
+            title = "Finds where two logs diverge with few rejections",
             points = 4,
             schedules = 2,
-            hint = "One step for each term, not for each entry.")
+            hint = "Go back one term at a time, not one entry at a time.")
     void fewRefusals(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             long[] common = terms(1, 5);
@@ -454,10 +455,10 @@ final class OneServer {
     @Test
     @Check(
             id = "U9",
-            title = "What is committed stays committed",
+            title = "Committed entries stay committed",
             points = 2,
             schedules = 1,
-            hint = "A leader that is new may not know yet how much is committed.",
+            hint = "A new leader may not know yet how many entries are committed.",
             keeps = "names the mistake")
     void commitNeverFalls(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

@@ -35,11 +35,11 @@ final class Persistence {
     @Test
     @Check(
             id = "U4",
-            title = "What a follower has acknowledged survives a crash at any point",
+            title = "Entries that a follower has acknowledged survive a crash at any point",
             points = 6,
             schedules = 1,
             feedback = Feedback.TRACE,
-            hint = "The leader counts your answer as a copy on a disk. Imagine the crash right after it has left.",
+            hint = "The leader counts your reply as a copy on disk. Imagine a crash right after the reply is sent.",
             keeps = "deterministic; storms find a crash after an answer only by luck")
     void acknowledged(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -87,10 +87,10 @@ final class Persistence {
     @Test
     @Check(
             id = "G1",
-            title = "Three servers that all restart go on where they were",
+            title = "Three servers that all restart continue where they left off",
             points = 2,
             schedules = 6,
-            hint = "After a boot the log comes from the disk, and the state machine knows nothing.",
+            hint = "After a boot, the log is read from the disk and the state machine is empty.",
             keeps = "MIT's TestPersist1")
     void everybodyRestarts(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -121,11 +121,12 @@ final class Persistence {
     @Test
     @Check(
             id = "G2",
-            title = "Five servers of which others are down each time lose nothing",
+            title = "Five servers lose nothing while different ones are down each time",
             points = 2,
             schedules = 6,
             feedback = Feedback.TRACE,
-            hint = "Who comes back may have missed entries, and may be the only one that has others.",
+            hint = "A server that comes back may have missed some entries, and may be the only running server that"
+                    + " has others.",
             keeps = "MIT's TestPersist2")
     void shifts(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -153,10 +154,10 @@ final class Persistence {
     @Test
     @Check(
             id = "G3",
-            title = "A leader that was cut off, crashed and came back gives way",
+            title = "A leader that was cut off, crashed and came back follows the new leader",
             points = 2,
             schedules = 8,
-            hint = "What was on its disk and nowhere else may be replaced; what a majority had may not.",
+            hint = "Entries that were only on its disk may be replaced. Entries that a majority had may not.",
             keeps = "MIT's TestPersist3")
     void cutAndCrashed(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -179,11 +180,11 @@ final class Persistence {
     @Test
     @Check(
             id = "G4",
-            title = "Leaders that crash all the time, in the middle of what they do",
+            title = "Leaders crash repeatedly in the middle of their handlers",
             points = 4,
             schedules = 12,
             feedback = Feedback.TRACE,
-            hint = "Figure 8 of the Raft paper happens here, again and again.",
+            hint = "This test repeatedly produces the situation in figure 8 of the Raft paper.",
             keeps = "crashes inside handlers of leaders, for mistakes that nobody thought of")
     void figureEight(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -236,10 +237,10 @@ final class Persistence {
     @Test
     @Check(
             id = "G5",
-            title = "Agrees on a network that loses and doubles messages",
+            title = "Servers agree on a network that loses and duplicates messages",
             points = 2,
             schedules = 6,
-            hint = "What is not answered is sent again, and every message may arrive twice.",
+            hint = "Resend entries that were not acknowledged, and expect any message to arrive twice.",
             keeps = "MIT's TestUnreliableAgree")
     void unreliable(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -258,11 +259,11 @@ final class Persistence {
     @Test
     @Check(
             id = "G6",
-            title = "Leaders that are cut off all the time, and answers that come seconds late",
+            title = "Leaders are cut off repeatedly, and replies arrive seconds late",
             points = 3,
             schedules = 8,
             feedback = Feedback.TRACE,
-            hint = "An answer may belong to an earlier term, or to a request that you have repeated since.",
+            hint = "A reply may belong to an earlier term, or to a request that you have since repeated.",
             keeps = "MIT's TestFigure8Unreliable")
     void lateAndCut(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -295,7 +296,8 @@ final class Persistence {
             points = 2,
             schedules = 8,
             feedback = Feedback.TRACE,
-            hint = "The failure that you see here is usually one of an earlier test. Look there first.",
+            hint = "A failure here is usually caused by a bug that an earlier test also shows. Fix those failures"
+                    + " first.",
             keeps = "MIT's TestReliableChurn")
     void churn(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> churn(new RaftCluster(solution, 5, schedule), schedule));
@@ -308,7 +310,8 @@ final class Persistence {
             points = 2,
             schedules = 12,
             feedback = Feedback.TRACE,
-            hint = "The failure that you see here is usually one of an earlier test. Look there first.",
+            hint = "A failure here is usually caused by a bug that an earlier test also shows. Fix those failures"
+                    + " first.",
             keeps = "MIT's TestUnreliableChurn")
     void churnUnreliable(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

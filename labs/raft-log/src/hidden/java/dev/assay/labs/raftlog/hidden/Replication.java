@@ -20,10 +20,11 @@ final class Replication {
     @Test
     @Check(
             id = "F1",
-            title = "Three servers agree on one command after the other",
+            title = "Three servers agree on a sequence of commands",
             points = 3,
             schedules = 8,
-            hint = "A leader appends, sends, counts, and tells its followers what is committed.",
+            hint = "A leader appends the command, sends it to its followers, counts their acknowledgements, and"
+                    + " tells them what is committed.",
             keeps = "MIT's TestBasicAgree, the first thing that a student sees work")
     void basicAgree(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -72,7 +73,7 @@ final class Replication {
             title = "A command is sent to each follower once",
             points = 2,
             schedules = 2,
-            hint = "A follower that has answered does not need the same entries again.",
+            hint = "Do not resend entries that a follower has acknowledged.",
             keeps = "the only bound on how much is sent")
     void bytes(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -91,10 +92,11 @@ final class Replication {
     @Test
     @Check(
             id = "F3",
-            title = "Two of three agree without a follower, one alone never does",
+            title = "Two of three servers commit without a follower, but one alone never does",
             points = 3,
             schedules = 8,
-            hint = "A majority of the cluster, not of those who answer. In a cluster of one, nobody answers.",
+            hint = "You need a majority of the cluster, not of the servers that reply. In a cluster of one, there"
+                    + " are no replies at all.",
             keeps = "MIT's TestFollowerFailure")
     void followerFailure(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -135,10 +137,10 @@ final class Replication {
     @Test
     @Check(
             id = "F4",
-            title = "Two of three agree without their leader, one alone never does",
+            title = "Two of three servers commit without their old leader, but one alone never does",
             points = 3,
             schedules = 8,
-            hint = "A new leader begins with what is in its log, and finds out what the others have.",
+            hint = "A new leader starts from its own log, and has to find out which entries the others have.",
             keeps = "MIT's TestLeaderFailure")
     void leaderFailure(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -168,10 +170,11 @@ final class Replication {
     @Test
     @Check(
             id = "F5",
-            title = "A follower that was away gets what it has missed",
+            title = "A follower that was away catches up",
             points = 3,
             schedules = 8,
-            hint = "A refusal says that the follower lacks more than you thought. Go back until the logs meet.",
+            hint = "A rejection means that the follower lacks more entries than you assumed. Go back until the logs"
+                    + " match.",
             keeps = "MIT's TestFailAgree, the plainest test of a follower that catches up")
     void catchUp(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -193,10 +196,10 @@ final class Replication {
     @Test
     @Check(
             id = "F6",
-            title = "Two of five commit nothing, and go on when the others are back",
+            title = "Two of five servers commit nothing, and continue when the others are back",
             points = 3,
             schedules = 8,
-            hint = "What a leader has appended without a majority may be committed later, or replaced.",
+            hint = "Entries that a leader appended without a majority may later be either committed or replaced.",
             keeps = "MIT's TestFailNoAgree")
     void noQuorum(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -216,10 +219,11 @@ final class Replication {
     @Test
     @Check(
             id = "F7",
-            title = "Commands that come at the same moment all find a place",
+            title = "Commands that arrive at the same moment are all committed",
             points = 2,
             schedules = 8,
-            hint = "Each command gets its own index, even a repeated one, and none waits for another to be committed.",
+            hint = "Each command gets its own index, even a repeated one. Do not wait for one command to commit"
+                    + " before you accept the next.",
             keeps = "the only test of commands that come together")
     void concurrent(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -247,11 +251,11 @@ final class Replication {
     @Test
     @Check(
             id = "F8",
-            title = "What a cut-off leader has appended gives way to what was committed without it",
+            title = "Entries of a cut-off leader are replaced by those that were committed without it",
             points = 3,
             schedules = 12,
             feedback = Feedback.TRACE,
-            hint = "Where terms differ at an index, the follower deletes its entry and all that follow it.",
+            hint = "If the terms differ at an index, the follower deletes that entry and all entries after it.",
             keeps = "MIT's TestRejoin, the plainest conflict of two logs")
     void rejoin(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -280,7 +284,8 @@ final class Replication {
             points = 3,
             schedules = 4,
             feedback = Feedback.TRACE,
-            hint = "Do not go back one entry at a time: a refusal can say where the term of the wrong entry begins.",
+            hint = "Do not go back one entry at a time. A rejection can tell the leader where the conflicting term"
+                    + " starts.",
             keeps = "MIT's TestBackup, with real leaders in place of preset logs")
     void backUp(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -326,10 +331,11 @@ final class Replication {
     @Test
     @Check(
             id = "F10",
-            title = "Few messages for an election, for twelve commands, and for a time of peace",
+            title = "An election, twelve commands and an idle period need few messages",
             points = 2,
             schedules = 4,
-            hint = "Send what has come meanwhile in one message. In peace there are heartbeats and nothing else.")
+            hint = "Batch the commands that have arrived in the meantime into one message. An idle leader sends only"
+                    + " heartbeats.")
     void economy(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster = new RaftCluster(solution, 3, schedule);

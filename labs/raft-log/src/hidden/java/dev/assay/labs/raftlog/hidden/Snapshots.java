@@ -53,11 +53,11 @@ final class Snapshots {
     @Test
     @Check(
             id = "U8",
-            title = "Old snapshots change nothing, new ones replace what they stand for",
+            title = "Old snapshots change nothing, and new ones replace the entries that they cover",
             points = 4,
             schedules = 1,
-            hint = "A snapshot is news only if it goes beyond what is committed here. What your log has after it may"
-                    + " still be right.")
+            hint = "Install a snapshot only if it goes beyond your commitIndex. The entries after it in your log may"
+                    + " still be valid.")
     void oldSnapshots(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Snapshot kept = new Snapshot(5, 2, "five");
@@ -153,10 +153,10 @@ final class Snapshots {
     @Test
     @Check(
             id = "U10",
-            title = "A snapshot takes the place of the log, after a crash too",
+            title = "A snapshot replaces the log, even after a crash",
             points = 4,
             schedules = 1,
-            hint = "With an empty log, the last entry is the one that the snapshot ends with: its index, its term.")
+            hint = "If the log is empty, the index and term of the last entry are those of the snapshot.")
     void emptyLog(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int effects = 0; effects <= 5; effects++) {
@@ -257,7 +257,7 @@ final class Snapshots {
             title = "Logs stay short when snapshots are taken",
             points = 2,
             schedules = 4,
-            hint = "The snapshot stands for the entries that it knows; save it, and they are gone.",
+            hint = "A snapshot replaces the entries that it covers. Saving it deletes them from the log.",
             keeps = "the only test of snapshots when nothing is broken")
     void basic(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> rounds(solution, schedule, LinkOptions.LAN, Absence.NONE));
@@ -266,11 +266,12 @@ final class Snapshots {
     @Test
     @Check(
             id = "H2",
-            title = "A follower that was cut off for long gets a snapshot",
+            title = "A follower that was cut off for a long time gets a snapshot",
             points = 3,
             schedules = 4,
             feedback = Feedback.TRACE,
-            hint = "When the entry before the next one is gone, there is no AppendEntries to send.",
+            hint = "If you have discarded the entry that precedes a follower's next one, you cannot send it an"
+                    + " AppendEntries.",
             keeps = "MIT's TestSnapshotInstall")
     void cut(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> rounds(solution, schedule, LinkOptions.LAN, Absence.CUT));
@@ -279,7 +280,7 @@ final class Snapshots {
     @Test
     @Check(
             id = "H3",
-            title = "A snapshot reaches a follower though messages get lost or come twice",
+            title = "A snapshot reaches a follower although messages are lost or duplicated",
             points = 2,
             schedules = 4,
             feedback = Feedback.TRACE,
@@ -292,11 +293,11 @@ final class Snapshots {
     @Test
     @Check(
             id = "H4",
-            title = "A server that was down for long gets a snapshot",
+            title = "A server that was down for a long time gets a snapshot",
             points = 3,
             schedules = 4,
             feedback = Feedback.TRACE,
-            hint = "After a boot the state machine begins with the snapshot on the disk.",
+            hint = "After a boot, the state machine starts from the snapshot on the disk.",
             keeps = "MIT's TestSnapshotInstallCrash")
     void crash(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> rounds(solution, schedule, LinkOptions.LAN, Absence.DOWN));
@@ -309,7 +310,8 @@ final class Snapshots {
             points = 3,
             schedules = 10,
             feedback = Feedback.TRACE,
-            hint = "Saving a snapshot is one write, telling the state machine is another. What if only one happens?",
+            hint = "Saving a snapshot and restoring the state machine are two separate steps. What happens if the"
+                    + " server crashes between them?",
             keeps = "crashes between saving a snapshot and telling of it, for mistakes that nobody thought of")
     void crashUnreliable(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -335,10 +337,10 @@ final class Snapshots {
     @Test
     @Check(
             id = "H6",
-            title = "All servers restart, and their state machines know what they knew",
+            title = "All servers restart, and their state machines recover their state",
             points = 2,
             schedules = 4,
-            hint = "commitIndex and what was applied begin with the snapshot, not with 0.",
+            hint = "After a boot, commitIndex and the last applied index start at the snapshot's index, not at 0.",
             keeps = "MIT's TestSnapshotAllCrash")
     void everybodyRestarts(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -373,7 +375,7 @@ final class Snapshots {
             title = "A server that restarts twice still has its snapshot",
             points = 2,
             schedules = 4,
-            hint = "What you save after a boot must not forget what was saved before it.",
+            hint = "Saving after a boot must not lose anything that was saved before the boot.",
             keeps = "MIT's TestSnapshotInit")
     void restartsTwice(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

@@ -19,9 +19,9 @@ final class Stretch {
     @Test
     @Check(
             id = "S1",
-            title = "Leadership transfer: another server leads within half a second, and lacks nothing",
+            title = "Leadership transfer: another server with a complete log leads within half a second",
             schedules = 10,
-            hint = "Complete its log first, then tell it to campaign at once (Raft thesis, section 3.10).",
+            hint = "Bring its log up to date first, then tell it to campaign immediately (Raft thesis, section 3.10).",
             keeps = "a stretch goal")
     void transfer(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -49,7 +49,8 @@ final class Stretch {
             id = "S2",
             title = "Linearizable reads without an entry in the log",
             schedules = 10,
-            hint = "Ask a majority whether you still lead, then read what you have applied (Raft thesis, section 6.4).",
+            hint = "Confirm with a majority that you are still the leader, then read from the applied state (Raft"
+                    + " thesis, section 6.4).",
             keeps = "a stretch goal")
     void read(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -96,7 +97,8 @@ final class Stretch {
             id = "S3",
             title = "Membership: two of five leave, and then two of three are a majority",
             schedules = 10,
-            hint = "A change is an entry of the log, and counts as soon as it is there (Raft thesis, chapter 4).",
+            hint = "A membership change is a log entry, and takes effect as soon as it is in the log (Raft thesis,"
+                    + " chapter 4).",
             keeps = "a stretch goal")
     void members(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

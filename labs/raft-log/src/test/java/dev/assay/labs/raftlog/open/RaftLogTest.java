@@ -23,7 +23,8 @@ final class RaftLogTest {
             id = "P1",
             title = "Three servers agree on three commands",
             schedules = 5,
-            hint = "A leader appends, sends, counts, and tells its followers what is committed.")
+            hint = "A leader appends the command, sends it to its followers, counts their acknowledgements, and"
+                    + " tells them what is committed.")
     void agrees(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster = new RaftCluster(solution, 3, schedule).boot();
@@ -36,8 +37,8 @@ final class RaftLogTest {
     @Test
     @Check(
             id = "P2",
-            title = "A follower takes what fits to its log, and refuses what does not",
-            hint = "Compare the entry before the new ones. Delete only where terms differ.")
+            title = "A follower accepts entries that match its log, and rejects others",
+            hint = "Compare the entry that precedes the new ones. Delete entries only where the terms differ.")
     void follows(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Bench bench = new Bench(solution, 3, schedule, new HardState(4, RaftNode.NONE), 1, 3, 3).boot();
@@ -77,9 +78,10 @@ final class RaftLogTest {
     @Test
     @Check(
             id = "P3",
-            title = "A follower that was away gets what it has missed",
+            title = "A follower that was away catches up",
             schedules = 5,
-            hint = "A refusal says that the follower lacks more than you thought. Go back until the logs meet.")
+            hint = "A rejection means that the follower lacks more entries than you assumed. Go back until the logs"
+                    + " match.")
     void catchesUp(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster = new RaftCluster(solution, 3, schedule).boot();
@@ -96,9 +98,9 @@ final class RaftLogTest {
     @Test
     @Check(
             id = "P4",
-            title = "What a cut-off leader has appended gives way to what was committed without it",
+            title = "Entries of a cut-off leader are replaced by those that were committed without it",
             schedules = 5,
-            hint = "Where terms differ at an index, the follower deletes its entry and all that follow it.")
+            hint = "If the terms differ at an index, the follower deletes that entry and all entries after it.")
     void repairs(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster = new RaftCluster(solution, 3, schedule).boot();
@@ -139,9 +141,9 @@ final class RaftLogTest {
     @Test
     @Check(
             id = "P6",
-            title = "Servers that all crash lose nothing",
+            title = "Nothing is lost when all servers crash",
             schedules = 5,
-            hint = "After a boot the log comes from the disk, and the state machine knows nothing.")
+            hint = "After a boot, the log is read from the disk and the state machine is empty.")
     void survives(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster = new RaftCluster(solution, 3, schedule).boot();
@@ -158,9 +160,10 @@ final class RaftLogTest {
     @Test
     @Check(
             id = "P7",
-            title = "A follower that was away for long gets a snapshot",
+            title = "A follower that was away for a long time gets a snapshot",
             schedules = 5,
-            hint = "When the entry before the next one is gone, there is no AppendEntries to send.")
+            hint = "If you have discarded the entry that precedes a follower's next one, you cannot send it an"
+                    + " AppendEntries.")
     void installs(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster = new RaftCluster(solution, 3, schedule).compactEvery(5).boot();

@@ -42,11 +42,11 @@ final class Algorithms {
     @Test
     @Check(
             id = "A1",
-            title = "Token bucket: decisions, remaining and retry-after are those of the definition",
+            title = "Token bucket: decisions, remaining and retry-after match the definition",
             points = 4,
             schedules = 60,
-            hint = "Keep the level in tokens times period, in whole numbers, and add before you compare. It starts"
-                    + " full.")
+            hint = "Store the level as tokens times period, in an integer, and refill before you compare. The bucket"
+                    + " starts full.")
     void tokenBucket(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("bucket");
@@ -64,7 +64,8 @@ final class Algorithms {
             id = "A1b",
             title = "Token bucket: no fraction is lost, and no gap is too long",
             points = 3,
-            hint = "35 days in milliseconds do not fit an int. And a loop over idle time is a loop over idle time.",
+            hint = "35 days in milliseconds overflow an int. Compute the refill with arithmetic instead of looping"
+                    + " over the idle time.",
             keeps = "fractions and long gaps alone, so that a mistake there has a sentence of its own")
     void longTokenBucket(RateLimiterSolution solution) {
         Limiter thirds = solution.tokenBucket(1, 1, 3);
@@ -111,10 +112,10 @@ final class Algorithms {
     @Test
     @Check(
             id = "A2",
-            title = "Leaking bucket: who is taken, when it leaves, how many wait",
+            title = "Leaking bucket: which requests are accepted, when they leave, and how many wait",
             points = 4,
             schedules = 60,
-            hint = "max(t, last departure + D). A dropped request moves nothing.")
+            hint = "A request leaves at max(t, last departure + D). A dropped request changes nothing.")
     void leakingBucket(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("bucket");
@@ -140,7 +141,7 @@ final class Algorithms {
             id = "A2b",
             title = "Leaking bucket: a burst, an idle time, another burst",
             points = 2,
-            hint = "Idle time earns no credit, and costs nothing either.",
+            hint = "Idle time earns no credit, and must not make the next call more expensive.",
             keeps = "the picture of the handout; A2 finds the same by chance")
     void burstAfterIdle(RateLimiterSolution solution) {
         Departures book = new Departures(3, 100);
@@ -157,10 +158,10 @@ final class Algorithms {
     @Test
     @Check(
             id = "A3",
-            title = "Fixed window: decisions, remaining and retry-after are those of the definition",
+            title = "Fixed window: decisions, remaining and retry-after match the definition",
             points = 4,
             schedules = 60,
-            hint = "Windows are aligned to multiples of their length, whenever the first request came.")
+            hint = "Windows are aligned to multiples of their length, regardless of when the first request arrived.")
     void fixedWindow(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("window");
@@ -177,10 +178,10 @@ final class Algorithms {
     @Test
     @Check(
             id = "A4",
-            title = "Sliding log: decisions, remaining and retry-after are those of the definition",
+            title = "Sliding log: decisions, remaining and retry-after match the definition",
             points = 4,
             schedules = 60,
-            hint = "What is exactly one window old is gone. A rejected request leaves no entry.")
+            hint = "An entry that is exactly one window old no longer counts. Do not log rejected requests.")
     void slidingLog(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("window");
@@ -196,7 +197,8 @@ final class Algorithms {
             id = "A4b",
             title = "Sliding log: memory for one window, and the same cost after 40,000 calls",
             points = 2,
-            hint = "Throw away what has left the window. A log that only grows ends a server after a week.")
+            hint = "Discard entries that have left the window. A log that only grows eventually exhausts the"
+                    + " server's memory.")
     void longLog(RateLimiterSolution solution) {
         Costs.ofSlidingLog(solution);
     }
@@ -204,10 +206,11 @@ final class Algorithms {
     @Test
     @Check(
             id = "A5",
-            title = "Sliding counter: decisions, remaining and retry-after are those of the definition",
+            title = "Sliding counter: decisions, remaining and retry-after match the definition",
             points = 5,
             schedules = 80,
-            hint = "cur*W + prev*(W-e) + (k-1)*W < L*W. The window before counts only if it is the very one before.")
+            hint = "The condition is cur*W + prev*(W-e) + (k-1)*W < L*W. An earlier window counts only if it"
+                    + " directly precedes the current one.")
     void slidingCounter(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("window");
@@ -233,9 +236,10 @@ final class Algorithms {
     @Test
     @Check(
             id = "A5b",
-            title = "Sliding counter: seven in a minute, five before, three now, 30 % into it",
+            title = "Sliding counter: a limit of seven per minute, five earlier requests and three current ones",
             points = 2,
-            hint = "5 * 0.7 + 3 = 6.5 is less than 7: one more passes. Then 7.5 is not.",
+            hint = "30 % into the minute, 5 * 0.7 + 3 = 6.5 is less than 7, so one more request passes. After that"
+                    + " the estimate is 7.5, which is too high.",
             keeps = "the example that everybody knows")
     void knownExample(RateLimiterSolution solution) {
         Definition book = Definition.slidingCounter(7, 60_000);
@@ -250,11 +254,11 @@ final class Algorithms {
     @Test
     @Check(
             id = "A6",
-            title = "GCRA says what the token bucket says, and keeps two numbers",
+            title = "GCRA decides exactly like the token bucket, and stores two numbers",
             points = 3,
             schedules = 40,
-            hint = "A theoretical arrival time that lies in the past counts as now. A rejected request does not move"
-                    + " it. Keep it in a long: a double is not exact enough.")
+            hint = "A theoretical arrival time in the past counts as now, and a rejected request does not change it."
+                    + " Store it in a long, because a double is not exact enough.")
     void gcra(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("bucket");
@@ -280,7 +284,7 @@ final class Algorithms {
             id = "A7",
             title = "A limiter for each key, forgotten when it is idle",
             points = 4,
-            hint = "Keep keys in the order of their last admission: those to be forgotten are all at the one end.")
+            hint = "Keep the keys in the order of their last admission, so that all idle keys are at one end.")
     void keyed(RateLimiterSolution solution) {
         KeyedLimiter many = solution.keyed(() -> Definition.fixedWindow(2, 1_000_000_000), 5_000);
         OptionalLong early = OptionalLong.empty();
@@ -372,7 +376,7 @@ final class Algorithms {
             title = "A clock that steps back counts as the largest time seen; bad arguments are refused",
             points = 3,
             schedules = 20,
-            hint = "now = max(now, last). And check arguments before you change anything.")
+            hint = "Use now = max(now, last), and check the arguments before you change anything.")
     void clocksAndArguments(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("parameters");

@@ -17,9 +17,9 @@ final class Client {
     @Test
     @Check(
             id = "F1",
-            title = "Full jitter over a span that doubles, on top of what the server asked for",
+            title = "Full jitter over a range that doubles, added to the delay that the server asked for",
             points = 4,
-            hint = "2^attempt overflows for attempts that do happen. Jitter is drawn anew each time, from 0 up.")
+            hint = "2^attempt overflows for realistic attempt numbers. Draw a new jitter each time, starting from 0.")
     void fullJitter(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("client");

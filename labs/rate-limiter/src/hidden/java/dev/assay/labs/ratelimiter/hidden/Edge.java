@@ -17,10 +17,10 @@ final class Edge {
     @Test
     @Check(
             id = "E1",
-            title = "Each region knows of the others' admissions in time, whatever comes twice",
+            title = "Each region learns of the others' admissions in time, despite duplicate messages",
             points = 3,
             schedules = 60,
-            hint = "Tell absolute numbers and merge them by maximum: then a copy does no harm.",
+            hint = "Send absolute counts and merge them by taking the maximum. A duplicate message then does no harm.",
             keeps = "copies without any cut, which is where most go wrong first")
     void duplicates(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -43,7 +43,7 @@ final class Edge {
             title = "Bursts in all regions at once, and messages that overtake each other",
             points = 3,
             schedules = 60,
-            hint = "What a region has been told stays told: an older message takes nothing back.",
+            hint = "An older message must never lower a count that a region already knows.",
             keeps = "bursts in all regions at one moment, in which more passes than the limit allows until they are"
                     + " told")
     void bursts(RateLimiterSolution solution, Schedules schedules) {
@@ -75,7 +75,7 @@ final class Edge {
             title = "Twenty keys, and messages that are a second late",
             points = 2,
             schedules = 8,
-            hint = "The message that arrives last is not the one that was sent last.")
+            hint = "The message that arrives last may not be the one that was sent last.")
     void late(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("requests");
@@ -91,10 +91,11 @@ final class Edge {
     @Test
     @Check(
             id = "E3",
-            title = "Cut off, each region keeps to the limit alone; healed, they agree again in the next window",
+            title = "Partitioned regions each enforce the limit alone, and agree again in the next window after"
+                    + " healing",
             points = 2,
             schedules = 40,
-            hint = "Windows end, also for a region that hears from nobody.",
+            hint = "Windows must end even in a region that receives no messages.",
             keeps = "regions that are cut off and come back")
     void partition(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -122,8 +123,8 @@ final class Edge {
             title = "Few messages, and memory for a few windows",
             points = 2,
             schedules = 5,
-            hint = "One message to each peer at each interval is enough, and nobody needs to pass on what others"
-                    + " told. Forget old windows.")
+            hint = "One message per peer and interval is enough, and you do not have to forward other regions'"
+                    + " counts. Forget old windows.")
     void economy(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("requests");

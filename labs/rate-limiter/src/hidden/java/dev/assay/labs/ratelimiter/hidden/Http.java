@@ -36,7 +36,7 @@ final class Http {
             id = "C1",
             title = "Status and headers of each kind of verdict",
             points = 3,
-            hint = "Four kinds; say nothing that you do not know.")
+            hint = "There are four kinds of response. Leave out any header whose value you do not know.")
     void kinds(RateLimiterSolution solution) {
         says(
                 solution,
@@ -55,7 +55,11 @@ final class Http {
     }
 
     @Test
-    @Check(id = "C2", title = "Waits in whole seconds, never too short", points = 3, hint = "1,001 ms are 2 seconds.")
+    @Check(
+            id = "C2",
+            title = "Retry times are in whole seconds, and never too short",
+            points = 3,
+            hint = "Round up: 1,001 ms become 2 seconds.")
     void waits(RateLimiterSolution solution) {
         long[] millis = {1, 499, 500, 999, 1_000, 1_001, 1_999, 2_000, 59_999, 60_001, 86_400_000, 2_678_400_000L};
         for (long wait : millis) {

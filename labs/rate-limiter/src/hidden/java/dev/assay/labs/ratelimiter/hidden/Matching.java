@@ -33,8 +33,8 @@ final class Matching {
             title = "The most specific rule wins",
             points = 5,
             schedules = 200,
-            hint = "More descriptors first, then more exact values, then the order of the list. Attributes that no"
-                    + " descriptor names don't matter.")
+            hint = "Prefer more descriptors, then more exact values, then the earlier rule in the list. Attributes"
+                    + " that no descriptor names do not matter.")
     void mostSpecific(RateLimiterSolution solution, Schedules schedules) {
         RuleMatcher matcher = solution.rules();
         schedules.forEach(schedule -> {
@@ -101,12 +101,12 @@ final class Matching {
     @Test
     @Check(
             id = "B2",
-            title = "Different callers never share a counter, and one caller always has the same",
+            title = "Different callers never share a counter, and a caller always gets the same one",
             points = 3,
             schedules = 20,
-            hint = "A counter is one rule's and one caller's. Everything that tells two rules apart belongs into its"
-                    + " key, their windows and limits too. Whatever separates two values may be part of a value: write"
-                    + " the length before each, for example.")
+            hint = "A counter belongs to one rule and one caller. Its key must include everything that distinguishes"
+                    + " two rules, including their windows and limits. Any separator can also occur inside a value,"
+                    + " so write the length before each value, for example.")
     void counterKeys(RateLimiterSolution solution, Schedules schedules) {
         RuleMatcher matcher = solution.rules();
         Rule users = perUser("api", null, Algorithm.FIXED_WINDOW, 5, 1_000);
@@ -238,9 +238,9 @@ final class Matching {
     @Test
     @Check(
             id = "B3",
-            title = "A list of rules with one that is invalid is refused as a whole",
+            title = "A list of rules is refused as a whole if one rule is invalid",
             points = 2,
-            hint = "Check all of them before you keep any.")
+            hint = "Validate all rules before you keep any of them.")
     void allOrNothing(RateLimiterSolution solution, Schedules schedules) {
         List<Rule> invalid = List.of(
                 new Rule("api", List.of(), Algorithm.FIXED_WINDOW, 0, 1_000),
@@ -284,10 +284,10 @@ final class Matching {
     @Test
     @Check(
             id = "B4",
-            title = "New rules are in force after the refresh interval, old ones while the source is down",
+            title = "New rules apply after the refresh interval, and old ones stay while the source is down",
             points = 4,
             schedules = 20,
-            hint = "run() must not end: not by an exception either. A request never waits for rules.")
+            hint = "run() must never end, not even with an exception. A request never waits for rules to load.")
     void refreshes(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("changes");

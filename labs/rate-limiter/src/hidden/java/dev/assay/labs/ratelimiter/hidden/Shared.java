@@ -57,11 +57,11 @@ final class Shared {
     @Test
     @Check(
             id = "D1",
-            title = "Just as many as the limit pass, whatever machines do at the same time",
+            title = "Exactly as many requests as the limit allows pass, however machines interleave",
             points = 6,
             schedules = 100,
-            hint = "Between your read and your write others read too. atomically() runs a script in which nothing"
-                    + " comes between.",
+            hint = "Other machines can read between your read and your write. atomically() runs a script without"
+                    + " interruption.",
             keeps = "the race by itself, at one limit and in one window")
     void exactlyTheLimit(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -111,11 +111,11 @@ final class Shared {
     @Test
     @Check(
             id = "D2",
-            title = "Costs, rules and callers do not get in each other's way",
+            title = "Costs, rules and callers do not interfere with each other",
             points = 3,
             schedules = 60,
-            hint = "A rejected request consumes nothing. Two callers whose names look alike when joined are two"
-                    + " callers.")
+            hint = "A rejected request consumes nothing. Two callers are different even if their attribute values"
+                    + " concatenate to the same string.")
     void costsAndCallers(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("fleet");
@@ -172,8 +172,8 @@ final class Shared {
             title = "A sliding log that machines share",
             points = 4,
             schedules = 80,
-            hint = "Members of a sorted set are unique: two requests in the same millisecond need two names, from"
-                    + " different machines too.")
+            hint = "Members of a sorted set are unique. Two requests in the same millisecond need different names,"
+                    + " even if they come from different machines.")
     void slidingLog(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("fleet");
@@ -226,7 +226,7 @@ final class Shared {
             title = "The store's clock counts, not the machine's",
             points = 3,
             schedules = 60,
-            hint = "Machines' clocks differ by up to 400 ms here. A script knows what time it is at the store.")
+            hint = "The machines' clocks differ by up to 400 ms here. A script can read the store's clock.")
     void skewedClocks(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("fleet");
@@ -257,8 +257,8 @@ final class Shared {
             title = "Machines that die leave nothing behind, and slow traffic is never rejected",
             points = 3,
             schedules = 60,
-            hint = "Every key needs a time to live, given in the same step that makes it. It must end with the"
-                    + " window, also under steady traffic.")
+            hint = "Set every key's time to live in the same step that creates the key. The key must expire with its"
+                    + " window, even under steady traffic.")
     void nothingIsLeft(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("fleet");
@@ -303,11 +303,11 @@ final class Shared {
     @Test
     @Check(
             id = "D6",
-            title = "Without an answer from the store requests pass, degraded, and soon",
+            title = "If the store does not reply, requests pass promptly and are marked as degraded",
             points = 3,
             schedules = 40,
-            hint = "OutcomeUnknown is no reason to fail, to wait again, or to pretend. Whether the permit is burnt,"
-                    + " nobody knows.")
+            hint = "After OutcomeUnknown, do not fail, do not retry, and do not report a normal verdict. You cannot"
+                    + " know whether the permit was consumed.")
     void degraded(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("fleet");
@@ -343,7 +343,7 @@ final class Shared {
             title = "One round trip for each check",
             points = 2,
             schedules = 10,
-            hint = "A script can read, decide and write in one.")
+            hint = "A script can read, decide and write in a single round trip.")
     void oneRoundTrip(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("fleet");

@@ -48,7 +48,7 @@ final class RateLimiterTest {
     @Check(
             id = "P1",
             title = "Token bucket: four tokens, two a second",
-            hint = "It starts full, and half a token is not lost.")
+            hint = "The bucket starts full, and fractions of a token must not be lost.")
     void tokenBucket(RateLimiterSolution solution) {
         Limiter bucket = solution.tokenBucket(4, 2, 1_000);
         says("A token bucket", bucket, 0, 3, new Allowed(1));
@@ -62,7 +62,7 @@ final class RateLimiterTest {
     @Check(
             id = "P2",
             title = "Leaking bucket: a burst of six into a queue of three",
-            hint = "One leaves at once, three wait, two are dropped.")
+            hint = "One request leaves immediately, three wait, and two are dropped.")
     void leakingBucket(RateLimiterSolution solution) {
         LeakingBucket bucket = solution.leakingBucket(3, 100);
         Require.equal("decision", "The first answer", new Scheduled(0, 0), bucket.offer(0));
@@ -76,7 +76,7 @@ final class RateLimiterTest {
     @Test
     @Check(
             id = "P3",
-            title = "Fixed window: five before the edge and five after it",
+            title = "Fixed window: five requests before a boundary and five after it",
             hint = "Windows are aligned to multiples of their length.")
     void fixedWindow(RateLimiterSolution solution) {
         Limiter window = solution.fixedWindow(5, 60_000);
@@ -86,7 +86,10 @@ final class RateLimiterTest {
     }
 
     @Test
-    @Check(id = "P4", title = "Sliding log: two in a minute", hint = "What is exactly a minute old is gone.")
+    @Check(
+            id = "P4",
+            title = "Sliding log: two in a minute",
+            hint = "An entry that is exactly one minute old no longer counts.")
     void slidingLog(RateLimiterSolution solution) {
         Limiter log = solution.slidingLog(2, 60_000);
         says("A sliding log", log, 1_000, 1, new Allowed(1));
@@ -99,7 +102,8 @@ final class RateLimiterTest {
     @Check(
             id = "P5",
             title = "Sliding counter: 6.5 of 7 lets one more pass",
-            hint = "5 before, 3 now, 30 % into the minute: 5 * 0.7 + 3.")
+            hint = "With 5 requests in the previous window and 3 in this one, 30 % into the minute, the estimate is"
+                    + " 5 * 0.7 + 3.")
     void slidingCounter(RateLimiterSolution solution) {
         Limiter counter = solution.slidingCounter(7, 60_000);
         says("A sliding counter", counter, 30_000, 5, new Allowed(2));
@@ -110,7 +114,7 @@ final class RateLimiterTest {
     }
 
     @Test
-    @Check(id = "P6", title = "GCRA answers as a token bucket does", hint = "Two numbers are enough.")
+    @Check(id = "P6", title = "GCRA answers as a token bucket does", hint = "GCRA has to store only two numbers.")
     void gcra(RateLimiterSolution solution) {
         Limiter gcra = solution.gcra(3, 1, 100);
         says("GCRA", gcra, 1_000, 2, new Allowed(1));
@@ -123,7 +127,7 @@ final class RateLimiterTest {
     @Check(
             id = "P7",
             title = "The rule with most descriptors wins",
-            hint = "A descriptor without a value fits any value, but the attribute must be there.")
+            hint = "A descriptor without a value matches any value, but the request must have the attribute.")
     void rules(RateLimiterSolution solution) {
         Rule all = new Rule(
                 "messaging", List.of(new Descriptor("type", "marketing")), Algorithm.FIXED_WINDOW, 5, 86_400_000);
@@ -139,7 +143,7 @@ final class RateLimiterTest {
     }
 
     @Test
-    @Check(id = "P8", title = "Too many requests: 429, come again after 30 seconds", hint = "Seconds are rounded up.")
+    @Check(id = "P8", title = "Too many requests: 429, retry after 30 seconds", hint = "Seconds are rounded up.")
     void tooManyRequests(RateLimiterSolution solution) {
         Rule rule = new Rule("api", List.of(), Algorithm.FIXED_WINDOW, 10, 60_000);
         Response response = solution.httpGate().respond(Optional.of(rule), new Verdict(false, 0, 29_001, false));
@@ -174,8 +178,8 @@ final class RateLimiterTest {
     @Test
     @Check(
             id = "P10",
-            title = "A client waits longer each time, and never the same",
-            hint = "Full jitter: from 0 to the span.")
+            title = "A client's backoff grows, and its delays vary",
+            hint = "Use full jitter: draw the delay from 0 up to the current backoff range.")
     void backoff(RateLimiterSolution solution, Schedules schedules) {
         RetryPolicy policy = solution.retryPolicy(100, 1_000, 4);
         schedules.forEach(schedule -> {
@@ -193,7 +197,7 @@ final class RateLimiterTest {
 
     @Test
     @Check(id = "P11", title = "Each key has its own limiter, until it has been idle",
-            hint = "A key is forgotten when nothing of it was admitted for the idle time.")
+            hint = "A key is forgotten when none of its requests has been admitted for the idle time.")
     void keyed(RateLimiterSolution solution) {
         KeyedLimiter keyed = solution.keyed(() -> Definition.fixedWindow(2, 60_000), 1_000);
         Require.equal("keys", "With 2 permits a minute, the answer to a", new Allowed(1), keyed.tryAcquire("a", 0, 1));
@@ -204,7 +208,7 @@ final class RateLimiterTest {
 
     @Test
     @Check(id = "P12", title = "The rule cache loads the rules, and sees a change",
-            hint = "Load at once, then sleep for the refresh interval, and so on for ever.")
+            hint = "Load the rules immediately, then sleep for the refresh interval, and repeat forever.")
     void ruleCache(RateLimiterSolution solution, Schedules schedules) {
         List<Rule> first = List.of(new Rule("api", List.of(), Algorithm.FIXED_WINDOW, 5, 1_000));
         List<Rule> second = List.of(new Rule("api", List.of(), Algorithm.FIXED_WINDOW, 8, 1_000));
@@ -220,7 +224,8 @@ final class RateLimiterTest {
 
     @Test
     @Check(id = "P13", title = "One region uses up the limit, and the other learns of it",
-            hint = "Count for each region, tell the others your own count at each interval, and add up all counts.")
+            hint = "Keep one count per region, send your own count to the others at each interval, and add up all"
+                    + " counts.")
     void edge(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             EdgeMonitor edge = new EdgeMonitor(solution, 2, 2, 10_000, 100, 10, LinkOptions.LAN, schedule);

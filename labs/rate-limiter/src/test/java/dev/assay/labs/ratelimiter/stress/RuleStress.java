@@ -273,7 +273,7 @@ final class RuleStress {
     @Test
     @Check(
             id = "X9",
-            title = "Retry delays for random spans and attempts",
+            title = "Retry delays for random backoff ranges and attempts",
             schedules = 10,
             hint = "Draw uniformly from 0 to min(cap, base * 2^attempt), both included, and mind the overflow.")
     void retries(RateLimiterSolution solution, Schedules schedules) {

@@ -59,8 +59,9 @@ final class ClerkChecks {
     }
 
     @Test
-    @Check(id = "D1", title = "Clerks follow the shards, and one operation is one call", points = 4,
-            hint = "Keep the configuration until a try fails, and keep no values. NotHere leaves no doubt.")
+    @Check(id = "D1", title = "Clerks follow the shards, and each operation makes one call", points = 4,
+            hint = "Cache the configuration until an attempt fails, but do not cache values. After NotHere, you know"
+                    + " that the attempt had no effect.")
     void clerksFollowShards(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofClerks(solution, schedules, runs -> runs.run(system -> {
             List<Participant<KeyValues>> clients = List.of(firstClient(system), system.client("b"));
@@ -82,9 +83,9 @@ final class ClerkChecks {
     }
 
     @Test
-    @Check(id = "D2", title = "Tries of a write fail while its shard moves or stays", points = 5,
-            hint = "Doubt begins with OutcomeUnknown and lasts to the end of this put, at whichever group. A value "
-                    + "that looks like yours may be another client's.")
+    @Check(id = "D2", title = "Attempts of a write fail while its shard moves or stays", points = 5,
+            hint = "After OutcomeUnknown, the outcome stays uncertain until this put ends, even if the shard moves"
+                    + " to another group. A value that looks like yours may be another client's.")
     void doubtMovesAlong(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofClerks(solution, schedules, runs -> {
             for (Fault first : ShardedSystem.LOSSES) {
@@ -118,9 +119,9 @@ final class ClerkChecks {
     }
 
     @Test
-    @Check(id = "D3", title = "A shard is frozen, or its group is away, for a long time", points = 3,
-            hint = "A clerk waits, however long that takes, with pauses of 10 to 1,000 ms. The configuration can be "
-                    + "the same when you read it again.")
+    @Check(id = "D3", title = "A shard is frozen, or its group is unreachable, for a long time", points = 3,
+            hint = "A clerk keeps retrying, however long it takes, with pauses of 10 to 1,000 ms. The configuration"
+                    + " may be unchanged when you read it again.")
     void clerkWaitsForShard(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofClerks(solution, schedules, runs -> OPERATIONS.forEach(operation -> {
             runs.run(system -> {
@@ -136,7 +137,7 @@ final class ClerkChecks {
 
     @Test
     @Check(id = "D4", title = "A group has left and is switched off", points = 2,
-            hint = "It will never answer NotHere. What else is a reason to read the configuration?")
+            hint = "That group will never answer NotHere. What else should make the clerk reload the configuration?")
     void formerOwnerIsGone(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofClerks(solution, schedules, runs -> OPERATIONS.forEach(operation ->
                 ShardedSystem.OUTAGES.forEach(outage -> runs.run(system -> {

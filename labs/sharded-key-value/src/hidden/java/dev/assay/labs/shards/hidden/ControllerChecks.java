@@ -72,8 +72,8 @@ final class ControllerChecks {
 
     @Test
     @Check(id = "C2", title = "Each call of a controller in turn is lost, late or unanswered", points = 6,
-            hint = "A step that is refused may have been taken by your own first try. MAYBE can mean that it is "
-                    + "written.")
+            hint = "A step may be refused because your own first attempt already did it. After MAYBE, the write may"
+                    + " have succeeded.")
     void eachCallIsLost(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofControllers(solution, schedules, runs -> {
             loseEachCall(runs, (system, subject) -> subject.run("initialize, and two changes", controller -> {
@@ -93,8 +93,8 @@ final class ControllerChecks {
 
     @Test
     @Check(id = "C3", title = "A controller dies at each call of a change, and another one recovers", points = 8,
-            hint = "Write the plan before the first Freeze. Whoever recovers finds each shard untouched, frozen, "
-                    + "installed, or deleted already.",
+            hint = "Write the plan before the first Freeze. The recovering controller may find each shard untouched,"
+                    + " frozen, installed or already deleted.",
             keeps = "One crash and nothing else: it gives points to a recovery that fails only among rivals.")
     void deathAtEachCall(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofControllers(solution, schedules, runs ->
@@ -106,7 +106,7 @@ final class ControllerChecks {
 
     @Test
     @Check(id = "C4", title = "The controller that recovers dies too", points = 3,
-            hint = "Recovery has to leave behind what the next recovery needs, at each of its calls.",
+            hint = "Recovery can crash at any call too, so it must always leave behind what the next recovery needs.",
             keeps = "It finds a recovery that cannot be repeated, without two controllers running at once.")
     void deathInRecovery(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofControllers(solution, schedules, runs -> {
@@ -122,9 +122,10 @@ final class ControllerChecks {
     }
 
     @Test
-    @Check(id = "C5", title = "A controller stands still at each call while another one takes over", points = 6,
-            hint = "After a pause, everything it has read may be several changes old. Write over the version that "
-                    + "your decision rests on, and check the result: after REFUSED, your plan is not stored.",
+    @Check(id = "C5", title = "A controller pauses at each call while another one takes over", points = 6,
+            hint = "After a pause, everything that a controller has read may be several changes old. Write over the"
+                    + " version that you based your decision on, and check the result: after REFUSED, your plan is"
+                    + " not stored.",
             keeps = "It tries every pause; E1 meets a few of them by chance.")
     void pauseAtEachCall(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofControllers(solution, schedules, runs -> JOBS.forEach(job ->
@@ -144,9 +145,9 @@ final class ControllerChecks {
     }
 
     @Test
-    @Check(id = "C6", title = "A controller that stood still goes on in another one's unfinished change", points = 6,
-            hint = "Two reads are not one: the plan that you read need not follow the configuration that you read "
-                    + "just before it.",
+    @Check(id = "C6", title = "A paused controller resumes during another controller's unfinished change", points = 6,
+            hint = "Two reads are not atomic. The plan that you read may not directly follow the configuration that"
+                    + " you read just before it.",
             keeps = "It finds two reads that do not fit together every time; E1 does so by chance.")
     void pauseIntoUnfinishedChange(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofControllers(solution, schedules, runs -> {
@@ -171,8 +172,8 @@ final class ControllerChecks {
 
     @Test
     @Check(id = "C7", title = "Two controllers compete, and each call of one in turn is lost", points = 6,
-            hint = "One write of the store decides whose plan gets a number. After MAYBE the plan there can be yours, "
-                    + "another one with the same number, or a later one.")
+            hint = "A single write to the store decides whose plan gets a number. After MAYBE, the stored plan can"
+                    + " be yours, a different one with the same number, or a later one.")
     void rivalChanges(ShardsSolution solution, Schedules schedules) {
         Configuration other = Reconfigurations.after(ShardedSystem.FIRST);
         List<Consumer<Controller>> rivals = List.of(
@@ -202,8 +203,9 @@ final class ControllerChecks {
     }
 
     @Test
-    @Check(id = "C8", title = "A group is away for a long time while a controller needs it", points = 3,
-            hint = "change, recover and initialize all wait for it, however long, with pauses of 10 to 1,000 ms.")
+    @Check(id = "C8", title = "A group is unreachable for a long time while a controller needs it", points = 3,
+            hint = "change, recover and initialize must all keep retrying, however long it takes, with pauses of 10"
+                    + " to 1,000 ms.")
     void changeWaitsForGroup(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofControllers(solution, schedules, runs -> ShardedSystem.OUTAGES.forEach(outage -> {
             IntStream.of(1, 3).forEach(away -> runs.run(system -> {

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 final class GroupChecks {
     @Test
     @Check(id = "B1", title = "A group reads and writes the keys of the shards that it serves", points = 3,
-            hint = "A new group serves nothing. A Put replaces the version that it names, whatever the value is.",
+            hint = "A new group serves no shards. A Put replaces the version that it specifies, whatever the value"
+                    + " is.",
             keeps = "B5 runs the same script; here a group earns its points without snapshots.")
     void servedKeys(ShardsSolution solution) {
         new GroupScripts(solution, 0).readsAndWrites();
@@ -27,17 +28,17 @@ final class GroupChecks {
 
     @Test
     @Check(id = "B2", title = "A shard leaves and comes back, and another one stays", points = 4,
-            hint = "Each shard has its own state and number. Versions move with the values, and an Install replaces "
-                    + "all that the group had of the shard.",
+            hint = "Each shard has its own state and number. Versions move with the values, and an Install replaces"
+                    + " all the data that the group had for the shard.",
             keeps = "B5 runs the same script; here a group earns its points without snapshots.")
     void shardLeavesAndReturns(ShardsSolution solution) {
         new GroupScripts(solution, 0).awayAndBack();
     }
 
     @Test
-    @Check(id = "B3", title = "Freeze, Install and Delete come twice, late and out of turn", points = 6,
-            hint = "For each operation go through absent, served and frozen, with a smaller, the same and a larger "
-                    + "number. A refusal changes nothing, not even the number.",
+    @Check(id = "B3", title = "Freeze, Install and Delete arrive twice, late and out of order", points = 6,
+            hint = "For each operation, consider an absent, a served and a frozen shard, each with a smaller, an"
+                    + " equal and a larger number. A refusal changes nothing, not even the number.",
             keeps = "B5 runs the same script; here a group earns its points without snapshots.")
     void operationsOutOfTurn(ShardsSolution solution) {
         new GroupScripts(solution, 0).repeatedAndLate();
@@ -45,15 +46,15 @@ final class GroupChecks {
 
     @Test
     @Check(id = "B4", title = "A deleted shard takes no memory", points = 2,
-            hint = "After a Delete only the shard's number is left: no key, no value, no old answer.")
+            hint = "After a Delete, keep only the shard's number. Keep no keys, values or old answers.")
     void deletionFreesMemory(ShardsSolution solution) {
         GroupMemory.requireFreedByDelete(solution);
     }
 
     @Test
     @Check(id = "B5", title = "Replicas restart from snapshots, and get them from each other", points = 5,
-            hint = "Frozen and deleted shards belong in a snapshot too. After restore nothing of the state before it "
-                    + "is left.")
+            hint = "A snapshot must include frozen and deleted shards too. After restore, nothing of the previous"
+                    + " state may remain.")
     void snapshotsKeepEverything(ShardsSolution solution) {
         for (int interval = 1; interval <= 5; interval++) {
             new GroupScripts(solution, interval).readsAndWrites();

@@ -60,7 +60,7 @@ final class PlanChecks {
 
     @Test
     @Check(id = "A3", title = "Equal arguments give equal plans", points = 2, schedules = 5,
-            hint = "Break ties by the groups' numbers, not by the order of a set or a hash table.")
+            hint = "Break ties by group id, not by the iteration order of a set or a hash table.")
     void plansRepeat(ShardsSolution solution, Schedules schedules) {
         forEachCase(schedules, (now, groups) -> PlanRules.requireRepeatable(solution, now, groups));
     }

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 @Part(id = "E", title = "All at once")
 final class WholeServiceChecks {
     @Test
-    @Check(id = "E1", title = "Clients go on while controllers compete and die, and calls are lost", points = 14,
+    @Check(
+            id = "E1",
+            title = "Clients keep working while controllers compete and crash, and calls are lost",
+            points = 14,
             schedules = 10,
             hint = "Here your groups, controllers and clerks work together. Fix parts B to D first: their failures "
                     + "are easier to read.",

@@ -66,7 +66,7 @@ final class ShardsTest {
 
     @Test
     @Check(id = "P2", title = "A shard is installed, frozen and deleted",
-            hint = "GroupOperation says which answer is due when. A deleted shard keeps its number.")
+            hint = "GroupOperation specifies the answer for each case. A deleted shard keeps its number.")
     void life(ShardsSolution solution) {
         installFreezeDelete(new ReplicatedGroup(solution, 0));
     }
@@ -121,7 +121,8 @@ final class ShardsTest {
 
     @Test
     @Check(id = "P5", title = "Three replicas execute one log, with snapshots and restarts",
-            hint = "A snapshot has each shard's state and number beside its keys, and restore replaces everything.")
+            hint = "A snapshot contains each shard's state and number as well as its keys, and restore replaces"
+                    + " everything.")
     void replicas(ShardsSolution solution) {
         for (int interval = 1; interval <= 4; interval++) {
             installFreezeDelete(new ReplicatedGroup(solution, interval));
@@ -129,8 +130,9 @@ final class ShardsTest {
     }
 
     @Test
-    @Check(id = "P6", title = "A controller stands still, is replaced, and goes on two changes later",
-            hint = "Numbers make the groups refuse it, and a version makes the store refuse it.")
+    @Check(id = "P6", title = "A controller pauses, is replaced, and resumes two changes later",
+            hint = "The groups must refuse the old controller because of its configuration number, and the store"
+                    + " because of its version.")
     void replaced(ShardsSolution solution, Schedules schedules) {
         run(solution, schedules, system -> {
             Fault pause = ShardedSystem.standStillDuring(() ->
@@ -144,7 +146,7 @@ final class ShardsTest {
 
     @Test
     @Check(id = "P7", title = "A controller's first write is lost, and another one takes the number",
-            hint = "After MAYBE read the key: whose plan is it?")
+            hint = "After MAYBE, read the key to find out whose plan is stored.")
     void compete(ShardsSolution solution, Schedules schedules) {
         Configuration other = new Configuration(2, List.of(1, 3, 2, 2, 3, 3));
         run(solution, schedules, system -> system.controller("c1")
@@ -155,7 +157,7 @@ final class ShardsTest {
 
     @Test
     @Check(id = "P8", title = "The answer to a write is lost, and the shard moves",
-            hint = "The new owner refuses the write. Can that be because of the try at the old one?")
+            hint = "The new owner refuses the write. Could that be because the attempt at the old owner succeeded?")
     void doubt(ShardsSolution solution, Schedules schedules) {
         run(solution, schedules, system -> system.client("a")
                 .failAt("put", new Fault.LostReply(), () ->

@@ -48,7 +48,8 @@ final class ShardsStress {
             id = "X2",
             title = "A group executes random operations, and is restored from snapshots",
             schedules = 25,
-            hint = "GroupOperation says which answer is due when. A snapshot has each shard's state, number and keys.")
+            hint = "GroupOperation specifies the answer for each case. A snapshot has each shard's state, number and"
+                    + " keys.")
     void group(ShardsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new RandomOperations(solution, schedule.stream("operations")).run());
         GroupMemory.requireFreedByDelete(solution);
@@ -68,9 +69,9 @@ final class ShardsStress {
     @Test
     @Check(
             id = "X4",
-            title = "The tries of a clerk fail while its shard moves and another clerk writes",
+            title = "The attempts of a clerk fail while its shard moves and another clerk writes",
             schedules = 10,
-            hint = "Read the configuration again after any failed try. After a timeout, a refusal means MAYBE.")
+            hint = "Read the configuration again after any failed attempt. After a timeout, a refusal means MAYBE.")
     void clerks(ShardsSolution solution, Schedules schedules) {
         schedules.forEach(schedule ->
                 ShardedSystem.run(schedule, own(solution), system -> new RandomClerks(system, schedule).run()));
