@@ -40,11 +40,11 @@ final class CheckExtension implements ParameterResolver, InvocationInterceptor {
 
     private static Schedules schedules(ExtensionContext context) {
         Method method = context.getTestMethod().orElseThrow(() -> new ParameterResolutionException(
-                "schedules belong to one test: ask for them in its method"));
+                "schedules belong to one test: declare the parameter on the test method"));
         Check check = method.getAnnotation(Check.class);
         if (check == null) {
             throw new ParameterResolutionException(
-                    "%s#%s asks for schedules without @Check, which says how many".formatted(
+                    "%s#%s asks for schedules without @Check; add @Check to set their number".formatted(
                             method.getDeclaringClass().getName(), method.getName()));
         }
         Submission.testContext().startProgress();

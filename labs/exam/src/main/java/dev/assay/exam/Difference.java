@@ -51,8 +51,12 @@ final class Difference {
             at++;
         }
         return what + " must be " + around(expected, at) + ", but is " + around(actual, at)
-                + ". They begin to differ at index " + at + ", counted from 0; the lengths must be and are "
-                + expected.size() + " and " + actual.size() + ".";
+                + ". They begin to differ at index " + at + ", counted from 0."
+                + sizes("length", expected.size(), actual.size());
+    }
+
+    private static String sizes(String measure, int expected, int actual) {
+        return " The expected " + measure + " is " + expected + ", and the actual " + measure + " is " + actual + ".";
     }
 
     private static String around(List<?> list, int at) {
@@ -72,7 +76,7 @@ final class Difference {
     private static String ofSets(String what, Set<?> expected, Set<?> actual) {
         List<Object> missing = without(expected, actual);
         List<Object> extra = without(actual, expected);
-        String sizes = "; the sizes must be and are " + expected.size() + " and " + actual.size() + ".";
+        String sizes = "." + sizes("size", expected.size(), actual.size());
         if (extra.isEmpty()) {
             return what + " must hold " + named(missing) + " too" + sizes;
         }
@@ -102,8 +106,8 @@ final class Difference {
             at++;
         }
         return what + " must be \"" + around(expected, at) + "\", but is \"" + around(actual, at)
-                + "\". They begin to differ at character " + at + ", counted from 0; the lengths must be and are "
-                + expected.length() + " and " + actual.length() + ".";
+                + "\". They begin to differ at character " + at + ", counted from 0."
+                + sizes("length", expected.length(), actual.length());
     }
 
     private static String around(String text, int at) {

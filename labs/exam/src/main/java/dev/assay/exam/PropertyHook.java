@@ -50,7 +50,8 @@ final class PropertyHook implements AroundPropertyHook, AroundTryHook, ResolvePa
     public Optional<ParameterSupplier> resolve(ParameterResolutionContext parameter, LifecycleContext context) {
         Class<?> type = parameter.parameter().getType();
         if (type == Schedules.class) {
-            throw new JqwikException("a property has tries, not schedules: ask for @ForAll long seed in their place");
+            throw new JqwikException("a property has tries, not schedules: declare a @ForAll long seed parameter"
+                    + " instead");
         }
         return type.isAnnotationPresent(Entry.class)
                 ? Optional.of(oneTry -> Submission.solution(type))

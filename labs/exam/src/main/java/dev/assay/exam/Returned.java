@@ -47,7 +47,7 @@ public final class Returned {
         Map<K, V> copy = new LinkedHashMap<>();
         for (Object some : returned.entrySet()) {
             if (!(some instanceof Map.Entry<?, ?> entry)) {
-                throw Violation.of(RULE, WRONG_ELEMENT, what + " holds something that is no entry.");
+                throw Violation.of(RULE, WRONG_ELEMENT, what + " contains something that is not a map entry.");
             }
             copy.put(element(what, keys, entry.getKey()), element(what, values, entry.getValue()));
             bound(what, copy.size());
@@ -66,7 +66,7 @@ public final class Returned {
             throw Violation.of(
                     RULE,
                     WRONG_ELEMENT,
-                    what + " holds " + (element == null ? "null" : "something that is no " + type.getSimpleName())
+                    what + " holds " + (element == null ? "null" : "a value that is not of type " + type.getSimpleName())
                             + ".");
         }
         return type.cast(element);

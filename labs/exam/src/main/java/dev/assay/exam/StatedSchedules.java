@@ -42,10 +42,10 @@ public final class StatedSchedules {
             return Portfolio.timed(check.schedules());
         }
         if (check.schedules() != 1) {
-            throw new IllegalArgumentException("states its schedules twice; leave the count of @Check away");
+            throw new IllegalArgumentException("sets its schedules twice; remove the schedules count from @Check");
         }
         if (AnnotationSupport.isAnnotated(method, Property.class)) {
-            throw new IllegalArgumentException("is a property, which has tries and no schedules; take @Explore away");
+            throw new IllegalArgumentException("is a property, which has tries instead of schedules; remove @Explore");
         }
         List<Portfolio.Stretch> stretches = new ArrayList<>();
         add(stretches, explore.timed(), new Strategy.Timed());

@@ -106,8 +106,7 @@ public final class TestContext {
     /** A new instance of the reference solution. */
     <S> S reference(Class<S> type) {
         return construct(type, reference.orElseThrow(() -> new IllegalStateException(
-                "there is no reference solution here: the grader has none if the reference does not compile or is "
-                        + "refused")));
+                "the reference solution is not available; check that it compiles and passes the allow-list check")));
     }
 
     /** A new instance of another lab's solution, if its classes have come with the submission's. */
@@ -124,7 +123,7 @@ public final class TestContext {
         Entry entry = type.getAnnotation(Entry.class);
         if (entry == null) {
             throw new IllegalStateException(
-                    "%s is no solution interface: it needs @Entry with the name of the entry class".formatted(
+                    "%s is not a solution interface: it needs @Entry with the name of the entry class".formatted(
                             type.getName()));
         }
         return entry;
@@ -137,7 +136,7 @@ public final class TestContext {
             found = Class.forName(entry.value(), false, loader);
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException(
-                    "there is no class %s; it stands in the skeleton and implements %s, copy it from there".formatted(
+                    "there is no class %s that implements %s; copy it from the skeleton".formatted(
                             entry.value(), type.getName()));
         }
         if (!type.isAssignableFrom(found)) {

@@ -56,7 +56,8 @@ class ExpectTest {
                 difference(Map.of("d", 4, "b", "", "a", 10, "c", Set.of(3, 1, 2)), Map.of()));
         Set<Integer> many = Set.copyOf(IntStream.range(1000, 1100).boxed().toList());
         assertEquals(
-                "It must hold [1000, 1001, 1002, 1003, 1004, 95 more] too; the sizes must be and are 100 and 0.",
+                "It must hold [1000, 1001, 1002, 1003, 1004, 95 more] too. The expected size is 100, and the actual"
+                        + " size is 0.",
                 difference(many, Set.of()));
     }
 
@@ -66,23 +67,24 @@ class ExpectTest {
         List<Integer> all = IntStream.range(1000, 1100).boxed().toList();
         List<Integer> less = all.stream().filter(number -> number != 1050).toList();
         assertEquals(
-                "It must be [48 more, 1048, 1049, 1050, 1051, 1052, 47 more], but is [48 more, 1048, 1049, 1051, 1052,"
-                        + " 1053, 46 more]. They begin to differ at index 50, counted from 0; the lengths must be and"
-                        + " are 100 and 99.",
+                "It must be [48 more, 1048, 1049, 1050, 1051, 1052, 47 more], but is [48 more, 1048, 1049, 1051,"
+                        + " 1052, 1053, 46 more]. They begin to differ at index 50, counted from 0. The expected"
+                        + " length is 100, and the actual length is 99.",
                 difference(all, less));
         assertEquals(
-                "It must be [1000, 1001, 1002, 97 more], but is []. They begin to differ at index 0, counted from 0;"
-                        + " the lengths must be and are 100 and 0.",
+                "It must be [1000, 1001, 1002, 97 more], but is []. They begin to differ at index 0, counted from 0."
+                        + " The expected length is 100, and the actual length is 0.",
                 difference(all, List.of()));
         assertEquals(
-                "It must hold [1050] too; the sizes must be and are 100 and 99.",
+                "It must hold [1050] too. The expected size is 100, and the actual size is 99.",
                 difference(new TreeSet<>(all), new TreeSet<>(less)));
         assertEquals(
-                "It must not hold [1050]; the sizes must be and are 99 and 100.",
+                "It must not hold [1050]. The expected size is 99, and the actual size is 100.",
                 difference(new TreeSet<>(less), new TreeSet<>(all)));
         assertEquals(
-                "It must be \"...aaaaaaaaaaaaaaaaaaaaaaaaaaaaaab\", but is \"...aaaaaaaaaaaaaaaaaaaaaaaaaaaaaac\". They"
-                        + " begin to differ at character 100, counted from 0; the lengths must be and are 101 and 101.",
+                "It must be \"...aaaaaaaaaaaaaaaaaaaaaaaaaaaaaab\", but is \"...aaaaaaaaaaaaaaaaaaaaaaaaaaaaaac\"."
+                        + " They begin to differ at character 100, counted from 0. The expected length is 101, and"
+                        + " the actual length is 101.",
                 difference("a".repeat(100) + "b", "a".repeat(100) + "c"));
     }
 }

@@ -285,8 +285,8 @@ class OnClassPathTest {
     @DisplayName("what is missing is named, with the way out")
     void missing() {
         assertEquals(
-                "there is no class nowhere.Solution; it stands in the skeleton and implements "
-                        + "dev.assay.exam.OnClassPathTest$MissingSolution, copy it from there",
+                "there is no class nowhere.Solution that implements dev.assay.exam.OnClassPathTest$MissingSolution;"
+                        + " copy it from the skeleton",
                 rootOf(run("missing")).getMessage());
         assertTrue(rootOf(run("noCheck")).getMessage().contains("without @Check"));
         Map<Class<?>, String> wrong = Map.of(

@@ -24,13 +24,13 @@ final class ConsequenceReader {
     private static final Pattern EXCEPTION_OF_JAVA =
             Pattern.compile(" threw (?:java\\.\\w+\\.)?(\\w{1,40}Exception)\\b");
     /** A dump of a value: nobody reads it. */
-    private static final Pattern DUMP = Pattern.compile("\\S{40}|expected .*got|cannot go on with");
+    private static final Pattern DUMP = Pattern.compile("\\S{40}|expected .*got|cannot continue with");
     /** A comparison of two values; what they are values of says something without them. */
     private static final Pattern COMPARISON =
             Pattern.compile("(.+?),? must (?:be .*, but is|(?:not )?hold) .*", Pattern.DOTALL);
     /** What follows a comparison of lists or texts, to help whoever has both before them. */
     private static final Pattern WHERE_THEY_DIFFER =
-            Pattern.compile("(?:\\. They begin to differ at |; the sizes must be and are ).*");
+            Pattern.compile("(?:\\. They begin to differ at |\\. The expected size is ).*");
     /** How a test says that bad input was taken; the kinds of exceptions are no more than noise in a question. */
     private static final Pattern REFUSAL = Pattern.compile(" must be refused with \\S+, but .*");
     /** Perhaps sentences that set the scene, and then the name of a thing: {@code The reply to a stranger}. */

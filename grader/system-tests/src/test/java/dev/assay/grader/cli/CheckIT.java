@@ -58,7 +58,8 @@ class CheckIT {
         Program.Result result = assay.run("check", "raft-election", path());
         assertEquals(1, result.exitCode(), result.out() + result.err());
         assertTrue(result.out().contains("✗ P4  A crashed leader is replaced\n    M9    No leader"), result.out());
-        assertTrue(result.out().contains("hint  Followers that hear nothing campaign in a new term."), result.out());
+        assertTrue(result.out().contains("hint  A follower that hears nothing from a leader starts a"
+                + " campaign"), result.out());
         assertFalse(result.out().contains("A1"), result.out());
         assertTrue(result.err().contains("could not replace traces/P8.json in assay-out"), result.err());
         assertTrue(result.out().contains("rerun assay replay assay-out/traces/P4.json "), result.out());

@@ -155,7 +155,7 @@ class ExploreIT {
         lookAt("projector", 1920, 1080, "light");
         press("l");
         click("timer S1");
-        shows("#verdict", "used up its budget of computation");
+        shows("#verdict", "used up its instruction budget");
         press("Home");
         press("1");
         shows("#parties", "CANDIDATE");

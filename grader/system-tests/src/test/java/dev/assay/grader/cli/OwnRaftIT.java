@@ -60,7 +60,7 @@ class OwnRaftIT {
         assertSays(1, "not allowed raftlog/RaftServer.java", run("check", LAB, SERVICE, "--on", "mine"));
 
         raftThatBeginsCompactWith("while (index > 0) {}");
-        assertSays(1, "budget of computation", run("check", LAB, SERVICE, "--on", "mine"));
+        assertSays(1, "instruction budget", run("check", LAB, SERVICE, "--on", "mine"));
     }
 
     @Test

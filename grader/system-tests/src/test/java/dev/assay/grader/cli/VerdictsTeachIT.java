@@ -45,18 +45,20 @@ class VerdictsTeachIT {
     @CsvSource(
             delimiter = '|',
             value = {
-                "while (true) {} | SPENT | FUEL | Your code used up its budget of computation, at last at"
-                        + " raft/Trap.java:5: many times what the test needs. Look for a loop that does not end.",
-                "var hoard = new java.util.ArrayList<int[]>(); while (true) hoard.add(new int[1000]); | SPENT | MEMORY"
-                    + " | Your code used up its memory, at last at raft/Trap.java:5: 256 MB for one run. Every"
-                        + " allocation counts, even if it is dropped later. Look for a collection or a text that only"
-                        + " grows, and for objects or texts that are created in a loop.",
-                "spring(context); | SPENT | DEPTH | Your code called itself too deeply, at last at raft/Trap.java:5."
-                        + " Look for a recursion that does not end.",
+                "while (true) {} | SPENT | FUEL | Your code used up its instruction budget and was stopped at"
+                        + " raft/Trap.java:5. The budget is many times what the test needs. Look for an infinite"
+                        + " loop.",
+                "var hoard = new java.util.ArrayList<int[]>(); while (true) hoard.add(new int[1000]); | SPENT |"
+                        + " MEMORY | Your code used up its memory and was stopped at raft/Trap.java:5. The limit is"
+                        + " 256 MB for one run. Every allocation counts, even if it later becomes garbage. Look for a"
+                        + " collection or string that keeps growing, and for objects or strings that are created in a"
+                        + " loop.",
+                "spring(context); | SPENT | DEPTH | Your code recursed too deeply and was stopped at"
+                        + " raft/Trap.java:5. Look for infinite recursion.",
                 "synchronized (context) { try { context.wait(); } catch (InterruptedException e) { return; } } |"
-                        + " FAILED | DEADLOCK | Your code waits at raft/Trap.java:5, and nobody can wake it: while it"
-                        + " waits, nothing else runs that could call notify. Let the handler return, and go on when a"
-                        + " message or a timer comes.",
+                        + " FAILED | DEADLOCK | Your code waits at raft/Trap.java:5, which is a deadlock: no other"
+                        + " code runs while it waits, so nothing can call notify. Return from the handler, and"
+                        + " continue when a message arrives or a timer expires.",
                 "for (int i = 0; i < 1_000_000; i++) context.send(1, null);"
                         + " | FAILED | API | S0 sent null; a message is never null."
             })

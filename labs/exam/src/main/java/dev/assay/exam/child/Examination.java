@@ -27,8 +27,8 @@ import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Runs the tests of an order in their order, each with fresh classes of the submission and fresh fuel. */
 final class Examination {
-    private static final String SHORT = " This test had less than others: those before it have used up most of what"
-            + " all of them may spend together.";
+    private static final String SHORT = " This test had a smaller budget than usual, because earlier tests used up"
+            + " most of the budget that all tests share.";
 
     private final ExaminationOrder order;
     private final Channel channel;
@@ -222,8 +222,8 @@ final class Examination {
     }
 
     private static LabMismatch missing(ExaminationOrder.Test test) {
-        return new LabMismatch(("there is no %s with @Check(id = \"%s\") in the lab; lab.json is out of date, write it "
-                + "again with `assay verify --write-manifest`").formatted(test.method(), test.id()));
+        return new LabMismatch(("there is no %s with @Check(id = \"%s\") in the lab; lab.json is out of date, so"
+                + " regenerate it with `assay verify --write-manifest`").formatted(test.method(), test.id()));
     }
 
     private static Finished.Status status(Verdict.Kind kind) {

@@ -132,9 +132,9 @@ final class FaultAttribution implements Judge {
                 thrown instanceof NullPointerException && thrown.getMessage() != null ? thrown.getMessage() : "");
         return withoutValues(
                 returned.find()
-                        ? "%s() gives null, which its contract does not allow here.".formatted(returned.group(1))
-                        : ("The test cannot go on with what your code gave (%s): something is null, empty, or of"
-                                        + " another kind than its contract promises.")
+                        ? "%s() returned null, which its contract does not allow here.".formatted(returned.group(1))
+                        : ("The test cannot continue with the value that your code returned (%s): something in it is"
+                                + " null, empty, or of a different type than the contract requires.")
                                 .formatted(Blame.kind(thrown)));
     }
 
@@ -193,7 +193,7 @@ final class FaultAttribution implements Judge {
         return Verdict.of(
                 Verdict.Kind.FAILED,
                 ASSERTION,
-                message == null || message.isBlank() ? "Does not hold: " + test.title() : message);
+                message == null || message.isBlank() ? "An assertion failed in this test: " + test.title() : message);
     }
 
     /**
@@ -201,7 +201,7 @@ final class FaultAttribution implements Judge {
      * cannot be said where; but a test that calls ports itself expects them to fail.
      */
     private static Verdict escaped(RuntimeException failure) {
-        return withoutValues("Your code lets %s escape. Calls of ports can fail, and your code has to handle that."
+        return withoutValues("Your code did not catch %s. Calls to ports can fail, and your code has to handle that."
                 .formatted(Blame.kind(failure)));
     }
 
@@ -242,21 +242,22 @@ final class FaultAttribution implements Judge {
         String place = file.isEmpty() ? "" : line == 0 ? " at " + file : " at " + file + ":" + line;
         boolean isFailure = kind == Exhausted.Kind.DEADLOCK || kind == Exhausted.Kind.FORBIDDEN;
         String message = switch (kind) {
-            case FUEL -> "Your code used up its budget of computation%s: many times what the test needs. "
-                    + "Look for a loop that does not end.";
-            case MEMORY -> "Your code used up its memory%s: " + (Fuel.DEFAULT_BYTES >> 20) + " MB for one run. Every"
-                    + " allocation counts, even if it is dropped later. Look for a collection or a text that only"
-                    + " grows, and for objects or texts that are created in a loop.";
-            case DEADLOCK -> "Your code waits%s, and nobody can wake it: while it waits, nothing else runs that could"
-                    + " call notify. Let the handler return, and go on when a message or a timer comes.";
+            case FUEL -> "Your code used up its instruction budget%s. The budget is many times what the test needs."
+                    + " Look for an infinite loop.";
+            case MEMORY -> "Your code used up its memory%s. The limit is " + (Fuel.DEFAULT_BYTES >> 20) + " MB for one"
+                    + " run. Every allocation counts, even if it later becomes garbage. Look for a collection or string"
+                    + " that keeps growing, and for objects or strings that are created in a loop.";
+            case DEADLOCK -> "Your code waits%s, which is a deadlock: no other code runs while it waits, so nothing"
+                    + " can call notify. Return from the handler, and continue when a message arrives or a timer"
+                    + " expires.";
             case FORBIDDEN -> "Your code reached something that a submission may not use%s. The report lists each"
                     + " such place, with the reason and what to use instead.";
-            case DEPTH -> "Your code called itself too deeply%s. Look for a recursion that does not end.";
+            case DEPTH -> "Your code recursed too deeply%s. Look for infinite recursion.";
         };
         return new Verdict(
                 isFailure ? Verdict.Kind.FAILED : Verdict.Kind.SPENT,
                 kind.name(),
-                message.formatted(isFailure || place.isEmpty() ? place : ", at last" + place),
+                message.formatted(isFailure || place.isEmpty() ? place : " and was stopped" + place),
                 file,
                 line,
                 message.formatted(""),

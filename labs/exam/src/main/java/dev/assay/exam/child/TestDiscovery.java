@@ -91,14 +91,14 @@ final class TestDiscovery {
         String place = type.getName() + "#" + method.getName();
         Part part = partOf(type);
         if (part == null) {
-            problems.add("%s: its class belongs to no part; put @Part on it".formatted(place));
+            problems.add("%s: its class belongs to no part; add @Part to the class".formatted(place));
             return;
         }
         if (!AnnotationSupport.isAnnotated(method, Testable.class)) {
-            problems.add("%s: is no test; put @Test or @Property beside @Check".formatted(place));
+            problems.add("%s: is not a test; add @Test or @Property next to @Check".formatted(place));
         }
         if (Modifier.isPrivate(method.getModifiers()) || Modifier.isStatic(method.getModifiers())) {
-            problems.add("%s: JUnit runs no private and no static methods; take that word away".formatted(place));
+            problems.add("%s: JUnit does not run private or static methods; remove that modifier".formatted(place));
         }
         if (placeById.containsValue(place)) {
             problems.add("%s: two tests have this name; rename one".formatted(place));

@@ -107,7 +107,7 @@ public final class Play {
      */
     public List<String> make(List<String> lines) {
         if (!steps.isEmpty() && !canGoOnTo(lines)) {
-            throw new IllegalStateException("this play cannot go on to these moves; begin another one");
+            throw new IllegalStateException("this explore session cannot continue with these moves; start a new one");
         }
         moves = List.copyOf(lines);
         try {
@@ -125,7 +125,7 @@ public final class Play {
         return IntStream.range(1, steps.size())
                 .filter(at -> !steps.get(at).refusal().isEmpty())
                 .mapToObj(
-                        at -> "Step %d, %s, is left out. %s".formatted(at, lines.get(at - 1), steps.get(at).refusal()))
+                        at -> "Step %d, %s, was skipped. %s".formatted(at, lines.get(at - 1), steps.get(at).refusal()))
                 .toList();
     }
 
@@ -172,7 +172,8 @@ public final class Play {
         try {
             ImpossibleMove.unlessRoomIn(recording);
             switch (move.verb()) {
-                case "follow" -> throw new ImpossibleMove("No test goes on at this step, or the number is none.");
+                case "follow" -> throw new ImpossibleMove("There is no test run to follow at this step, or the number"
+                        + " is invalid.");
                 case "ask", "check" -> clients.make(move, controls);
                 default -> controls.make(move);
             }

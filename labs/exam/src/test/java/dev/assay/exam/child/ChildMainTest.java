@@ -100,7 +100,7 @@ class ChildMainTest {
         assertEquals("assertion", answer.finished("P1").rule());
         assertEquals("expected: <2> but was: <4>", answer.finished("P1").message());
         assertEquals("assertion", answer.finished("H10").rule());
-        assertEquals("Does not hold: Adds zero", answer.finished("H10").message());
+        assertEquals("An assertion failed in this test: Adds zero", answer.finished("H10").message());
     }
 
     @Test
@@ -151,8 +151,8 @@ class ChildMainTest {
                 statuses(answer));
         assertEquals("API", answer.finished("H10").rule());
         assertEquals(
-                "The test cannot go on with what your code gave (NullPointerException): something is null, empty, or"
-                        + " of another kind than its contract promises.",
+                "The test cannot continue with the value that your code returned (NullPointerException): something in"
+                        + " it is null, empty, or of a different type than the contract requires.",
                 answer.finished("H10").message());
     }
 
@@ -164,7 +164,7 @@ class ChildMainTest {
                 .finished("H10");
         assertEquals(Status.FAILED, finished.status());
         assertEquals(
-                "Your code lets OutcomeUnknown escape. Calls of ports can fail, and your code has to handle that.",
+                "Your code did not catch OutcomeUnknown. Calls to ports can fail, and your code has to handle that.",
                 finished.message());
     }
 
@@ -349,7 +349,7 @@ class ChildMainTest {
     void falseProperty() throws Exception {
         Finished finished = examine(Pupil.honest(), "X6").finished("X6");
         assertEquals(Status.FAILED, finished.status());
-        assertEquals("Does not hold: Is false", finished.message());
+        assertEquals("An assertion failed in this test: Is false", finished.message());
     }
 
     @Test

@@ -66,18 +66,18 @@ class TestDiscoveryTest {
         Discovered found = discover("", jar("broken"));
         String prefix = "dev.assay.exam.tinylab.broken.";
         for (String problem : List.of(
-                prefix + "BrokenChecks#noTest: is no test; put @Test or @Property beside @Check",
+                prefix + "BrokenChecks#noTest: is not a test; add @Test or @Property next to @Check",
                 prefix + "BrokenChecks#noTest: the id \"X1\" is taken by " + prefix
                         + "BrokenChecks#throwsByItself; choose another",
-                prefix + "BrokenChecks#isPrivate: JUnit runs no private and no static methods; take that word away",
+                prefix + "BrokenChecks#isPrivate: JUnit does not run private or static methods; remove that modifier",
                 prefix + "BrokenChecks#isPrivate: has 0 schedules; there must be at least 1",
-                prefix + "BrokenChecks#twice: states its schedules twice; leave the count of @Check away",
-                prefix + "BrokenChecks#explores: is a property, which has tries and no schedules; take @Explore away",
+                prefix + "BrokenChecks#twice: sets its schedules twice; remove the schedules count from @Check",
+                prefix + "BrokenChecks#explores: is a property, which has tries instead of schedules; remove @Explore",
                 prefix + "BrokenChecks#nothing: a portfolio has at least one stretch; give one a count above 0",
                 prefix + "BrokenChecks#shallow: depth must be at least 1, is 0",
                 prefix + "OtherBrokenChecks#other: part \"X\" is called \"Called otherwise\" here and \"Broken tests\" "
                         + "elsewhere; choose one",
-                prefix + "HomelessChecks#homeless: its class belongs to no part; put @Part on it")) {
+                prefix + "HomelessChecks#homeless: its class belongs to no part; add @Part to the class")) {
             assertTrue(found.problems().contains(problem) || found.problems().contains(swapped(problem)),
                     problem + " in " + found.problems());
         }

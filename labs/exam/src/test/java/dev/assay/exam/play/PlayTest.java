@@ -151,7 +151,7 @@ class PlayTest {
                 moves("deliver S0, boot S1, crash S3, crash S0 soon, cut S0 S0, run, run -1, fly, ask, follow");
         List<String> leftOut = greeters().make(wrong);
         assertEquals(wrong.size(), leftOut.size());
-        assertEquals("Step 1, deliver S0, is left out. There is no message \"S0\" at this step.", leftOut.getFirst());
+        assertEquals("Step 1, deliver S0, was skipped. There is no message \"S0\" at this step.", leftOut.getFirst());
     }
 
     @Test
