@@ -1,6 +1,7 @@
 package dev.assay.grader.course;
 
 import dev.assay.grader.course.handins.ClassListFile;
+import dev.assay.grader.io.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ public final class ClassImport {
         store.history()
                 .start(labId, source(file), Optional.empty(), facts, List.of())
                 .finish(false);
-        store.history().record(labId, setting(file), ClassStore.sha256(Files.readAllBytes(file)));
+        store.history().record(labId, setting(file), Sha256.hex(Files.readAllBytes(file)));
         return facts.stream().map(Fact::account).collect(Collectors.toSet());
     }
 
@@ -39,7 +40,7 @@ public final class ClassImport {
         return Files.isRegularFile(file)
                 && store.history()
                         .setting(labId, setting(file))
-                        .equals(Optional.of(ClassStore.sha256(Files.readAllBytes(file))));
+                        .equals(Optional.of(Sha256.hex(Files.readAllBytes(file))));
     }
 
     /** How a run names the file or folder that it has read. */

@@ -4,13 +4,11 @@ import com.google.gson.Gson;
 import dev.assay.grader.course.people.ClassList;
 import dev.assay.grader.course.people.Person;
 import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.io.Sha256;
 import dev.assay.grader.score.GradeInputs;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -111,7 +109,7 @@ public final class ClassStore implements AutoCloseable {
                 key.submission(), identity.labDigest(), identity.graderVersion(), identity.jdk(), test, chain));
         database.update(
                 "insert into grade values (?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing",
-                key.submission(), identity.labDigest(), identity.graderVersion(), identity.jdk(), sha256(scoreJson),
+                key.submission(), identity.labDigest(), identity.graderVersion(), identity.jdk(), Sha256.hex(scoreJson),
                 scoreJson, cost.millis(), cost.fuel());
         List<byte[]> all = scores(key);
         return all.size() == 1 || all.stream().filter(json -> !StoredScore.read(json).dependsOnMachine()).count() < 2;
@@ -158,7 +156,7 @@ public final class ClassStore implements AutoCloseable {
         database.update(
                 "insert into handin values (?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing",
                 labId, student, key.submission(), time,
-                identity.labDigest(), identity.graderVersion(), identity.jdk(), sha256(scoreJson));
+                identity.labDigest(), identity.graderVersion(), identity.jdk(), Sha256.hex(scoreJson));
         if (key.submission().startsWith(UNREAD)) {
             corrections.follow(labId, student, key.submission(), time);
         }
@@ -184,8 +182,8 @@ public final class ClassStore implements AutoCloseable {
                 """
                 update handin set lab_digest = ?, grader = ?, jdk = ?, score_digest = ?
                 where lab = ? and student = ? and submission = ? and score_digest <> ?""",
-                identity.labDigest(), identity.graderVersion(), identity.jdk(), sha256(scoreJson),
-                labId, studentId, key.submission(), sha256(scoreJson));
+                identity.labDigest(), identity.graderVersion(), identity.jdk(), Sha256.hex(scoreJson),
+                labId, studentId, key.submission(), Sha256.hex(scoreJson));
     }
 
     /** Notes what is going to be graded: until it has a grade, it waits. */
@@ -320,14 +318,6 @@ public final class ClassStore implements AutoCloseable {
         return snapshot.counted(labId, studentId).stream()
                 .map(one -> new Filed(one.key(), one.submittedAt(), snapshot.scoreJson(one)))
                 .toList();
-    }
-
-    static String sha256(byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JDK has SHA-256", e);
-        }
     }
 
     @Override

@@ -1,11 +1,9 @@
 package dev.assay.grader.course;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonParser;
 import dev.assay.grader.lab.CourseKey;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.Overrides;
-import java.nio.charset.StandardCharsets;
+import dev.assay.grader.report.ScoreJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +44,10 @@ public record GradingSettings(String overrides, String courseKey) {
         // Earlier releases recorded no settings. Their scores state the overrides, but not the key.
         String oldOverrides = store.history()
                 .setting(labId, OVERRIDES)
-                .orElseGet(() -> statedOverrides(ledger.scoreJson(graded.get())));
+                .orElseGet(() -> ScoreJson.read(ledger.scoreJson(graded.get()))
+                        .lab()
+                        .overrides()
+                        .orElse(""));
         if (!oldOverrides.equals(overrides)) {
             differences.add(
                     "it was graded %s, and this run is %s".formatted(describe(oldOverrides), describe(overrides)));
@@ -72,14 +73,6 @@ public record GradingSettings(String overrides, String courseKey) {
     public void record(ClassStore store, String labId) {
         store.history().record(labId, OVERRIDES, overrides);
         store.history().record(labId, COURSE_KEY, courseKey);
-    }
-
-    private static String statedOverrides(byte[] scoreJson) {
-        JsonElement stated = JsonParser.parseString(new String(scoreJson, StandardCharsets.UTF_8))
-                .getAsJsonObject()
-                .getAsJsonObject("lab")
-                .get("overrides");
-        return stated == null || stated.isJsonNull() ? "" : stated.getAsString();
     }
 
     private static String describe(String overrides) {

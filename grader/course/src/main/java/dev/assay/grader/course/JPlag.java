@@ -1,14 +1,14 @@
 package dev.assay.grader.course;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonParser;
 import dev.assay.grader.UserFacingException;
 import dev.assay.grader.course.Similarity.Pair;
 import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.io.Folders;
+import dev.assay.grader.io.InvalidJson;
+import dev.assay.grader.io.JsonSyntax;
+import dev.assay.grader.io.JsonValue;
 import dev.assay.grader.publish.Bundle;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,9 +80,7 @@ public final class JPlag {
             }
             return read(work, students, report);
         } finally {
-            try (Stream<Path> files = Files.walk(work)) {
-                files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
-            }
+            Folders.delete(work);
         }
     }
 
@@ -169,7 +167,7 @@ public final class JPlag {
                 }
             }
             throw new UnusableDataException("it wrote no report");
-        } catch (UnusableDataException | IllegalStateException | IndexOutOfBoundsException | NumberFormatException e) {
+        } catch (UnusableDataException | InvalidJson | IndexOutOfBoundsException | NumberFormatException e) {
             throw new UserFacingException(
                     "the output of JPlag (%s) is not in the format of version 6: %s".formatted(jar, e.getMessage()), e);
         }
@@ -180,29 +178,25 @@ public final class JPlag {
     }
 
     /** JPlag's clusters: in an overview until version 6.1, in a file of their own since. */
-    private static List<List<String>> groups(Path result, List<String> students) throws IOException, UnusableDataException {
+    private static List<List<String>> groups(Path result, List<String> students)
+            throws IOException, UnusableDataException, InvalidJson {
         try (ZipFile zip = new ZipFile(result.toFile())) {
             ZipEntry own = zip.getEntry("cluster.json");
             ZipEntry overview = zip.getEntry("overview.json");
             if (own == null && overview == null) {
                 throw new UnusableDataException("its report has no clusters");
             }
-            JsonElement json = json(zip, own == null ? overview : own);
-            JsonArray clusters = own == null ? json.getAsJsonObject().getAsJsonArray("clusters") : json.getAsJsonArray();
-            return clusters.asList().stream()
-                    .map(cluster -> cluster.getAsJsonObject().getAsJsonArray("members").asList().stream()
-                            .map(member -> student(students, member.getAsString()))
-                            .sorted()
-                            .toList())
+            byte[] bytes = zip.getInputStream(own == null ? overview : own).readAllBytes();
+            List<List<String>> clusters = JsonValue.read(
+                    new String(bytes, StandardCharsets.UTF_8),
+                    JsonSyntax.LENIENT,
+                    json -> (own == null ? json.get("clusters") : json)
+                            .list(cluster -> cluster.get("members").list(JsonValue::string)));
+            return clusters.stream()
+                    .map(members -> members.stream().map(name -> student(students, name)).sorted().toList())
                     .sorted(Comparator.<List<String>>comparingInt(group -> -group.size())
                             .thenComparing(List::getFirst))
                     .toList();
-        }
-    }
-
-    private static JsonElement json(ZipFile zip, ZipEntry entry) throws IOException {
-        try (InputStream in = zip.getInputStream(entry)) {
-            return JsonParser.parseString(new String(in.readAllBytes(), StandardCharsets.UTF_8));
         }
     }
 }

@@ -10,6 +10,7 @@ import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.io.Sha256;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.report.RunReport;
 import dev.assay.grader.report.ScoreJson;
@@ -126,7 +127,7 @@ final class SubmissionGrading {
             case Graded.Verdict verdict -> {
                 byte[] json = ScoreJson.bytes(verdict.card());
                 GradeKey key =
-                        known.orElseGet(() -> new GradeKey(ClassStore.UNREAD + ClassStore.sha256(json), identity));
+                        known.orElseGet(() -> new GradeKey(ClassStore.UNREAD + Sha256.hex(json), identity));
                 boolean isAsBefore = storeVerdict(key, verdict, json);
                 file(run, handin, key, json);
                 yield isAsBefore

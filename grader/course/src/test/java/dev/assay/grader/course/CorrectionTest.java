@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.io.Sha256;
 import dev.assay.grader.score.GradeInputs;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -64,7 +65,7 @@ class CorrectionTest {
                         StringBuilder row = new StringBuilder();
                         for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) {
                             Object cell = rows.getObject(i);
-                            row.append(cell instanceof byte[] bytes ? ClassStore.sha256(bytes) : cell).append('|');
+                            row.append(cell instanceof byte[] bytes ? Sha256.hex(bytes) : cell).append('|');
                         }
                         found.add(row.toString());
                     }
@@ -142,7 +143,7 @@ class CorrectionTest {
                         .replace("\"version\": \"0.1.0", "\"version\": \"0.2.0").getBytes(StandardCharsets.UTF_8);
                 String submission = student.equals("anna")
                         ? attempt.submission()
-                        : ClassStore.UNREAD + ClassStore.sha256(json);
+                        : ClassStore.UNREAD + Sha256.hex(json);
                 assertEquals(student.equals("anna"), submission.equals(attempt.submission()), "called otherwise");
                 GradeKey key = new GradeKey(submission, new GradeInputs("lab", "new", "25"));
                 store.keep(key, json, attempt.cost(), Map.of());

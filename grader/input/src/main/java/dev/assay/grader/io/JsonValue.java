@@ -96,6 +96,11 @@ public final class JsonValue {
         return json != null && json.isJsonNull();
     }
 
+    /** Returns whether the value is a list. */
+    public boolean isList() {
+        return json instanceof JsonArray;
+    }
+
     /** Returns the fields of this object in file order. */
     public Map<String, JsonValue> fields() {
         Map<String, JsonValue> fields = new LinkedHashMap<>();

@@ -1,9 +1,8 @@
 package dev.assay.grader.questions;
 
+import dev.assay.grader.io.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
@@ -17,12 +16,8 @@ import java.util.function.Function;
 record Draw(String seed) {
     /** A number for a label, any of 2^64 with the same chance. */
     long number(String label) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            return ByteBuffer.wrap(digest.digest((seed + '\n' + label).getBytes(StandardCharsets.UTF_8))).getLong();
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JDK has SHA-256", e);
-        }
+        byte[] text = (seed + '\n' + label).getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.wrap(Sha256.newDigest().digest(text)).getLong();
     }
 
     /** A number from 0 to below a bound. */

@@ -1,18 +1,14 @@
 package dev.assay.grader.report;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
+import dev.assay.grader.io.InvalidJson;
+import dev.assay.grader.io.JsonSyntax;
+import dev.assay.grader.io.JsonValue;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Function;
 
 /** Reads a score.json back into the scorecard that it was made from. Fields that it does not know are left out. */
 final class ScoreReader {
@@ -20,16 +16,17 @@ final class ScoreReader {
 
     static Scorecard read(byte[] scoreJson) {
         try {
-            return card(JsonParser.parseString(new String(scoreJson, StandardCharsets.UTF_8)).getAsJsonObject());
-        } catch (IllegalArgumentException | IllegalStateException | NullPointerException | JsonParseException e) {
-            throw new IllegalArgumentException("not a valid score.json (schema " + ScoreJson.SCHEMA + ")", e);
+            return JsonValue.read(new String(scoreJson, StandardCharsets.UTF_8), JsonSyntax.STRICT, ScoreReader::card);
+        } catch (InvalidJson e) {
+            throw new IllegalArgumentException(
+                    "not a valid score.json (schema %s): %s".formatted(ScoreJson.SCHEMA, e.getMessage()), e);
         }
     }
 
-    private static Scorecard card(JsonObject json) {
-        JsonObject lab = json.getAsJsonObject("lab");
-        JsonObject grader = json.getAsJsonObject("grader");
-        JsonObject submission = json.getAsJsonObject("submission");
+    private static Scorecard card(JsonValue json) {
+        JsonValue lab = json.get("lab");
+        JsonValue grader = json.get("grader");
+        JsonValue submission = json.get("submission");
         return new Scorecard(
                 new Scorecard.LabName(
                         text(lab, "id"), text(lab, "title"), text(lab, "version"), text(lab, "digest"),
@@ -37,29 +34,29 @@ final class ScoreReader {
                 new Scorecard.Grader(text(grader, "version"), text(grader, "jdk")),
                 new Scorecard.SubmissionName(
                         maybe(submission, "digest"),
-                        all(submission, "files", file ->
+                        submission.get("files").list(file ->
                                 new Scorecard.FileName(text(file, "path"), text(file, "digest")))),
-                Scorecard.Status.valueOf(text(json, "status").toUpperCase(Locale.ROOT)),
+                json.get("status").oneOf(Scorecard.Status.values(), Scorecard.Status::word),
                 number(json, "score"),
                 number(json, "max"),
-                all(json, "parts", part -> new Scorecard.PartScore(
+                json.get("parts").list(part -> new Scorecard.PartScore(
                         text(part, "id"), text(part, "title"), number(part, "score"), number(part, "max"))),
-                all(json, "tests", ScoreReader::test),
-                all(json, "diagnostics", one -> new Scorecard.Diagnostic(
+                json.get("tests").list(ScoreReader::test),
+                json.get("diagnostics").list(one -> new Scorecard.Diagnostic(
                         text(one, "file"), number(one, "line"), number(one, "column"), text(one, "severity"),
                         text(one, "message"))),
-                all(json, "refusals", one -> new Scorecard.Refusal(
+                json.get("refusals").list(one -> new Scorecard.Refusal(
                         text(one, "file"), number(one, "line"), text(one, "rule"), text(one, "message"),
                         text(one, "instead"))));
     }
 
-    private static TestScore test(JsonObject test) {
+    private static TestScore test(JsonValue test) {
         return new TestScore(
                 text(test, "id"),
                 text(test, "part"),
                 text(test, "title"),
                 text(test, "visibility").equals("hidden"),
-                TestStatus.valueOf(text(test, "status").toUpperCase(Locale.ROOT)),
+                test.get("status").oneOf(TestStatus.values(), TestStatus::word),
                 number(test, "score"),
                 number(test, "max"),
                 number(test, "schedules"),
@@ -70,28 +67,24 @@ final class ScoreReader {
                 maybeNumber(test, "line"),
                 maybe(test, "hint"),
                 maybe(test, "trace"),
-                test.getAsJsonArray("needs").asList().stream().map(JsonElement::getAsString).toList(),
+                test.get("needs").list(JsonValue::string),
                 maybe(test, "statement"),
-                test.has("startHere") && test.get("startHere").getAsBoolean());
+                test.get("startHere").ifPresent().map(JsonValue::bool).orElse(false));
     }
 
-    private static <T> List<T> all(JsonObject json, String name, Function<JsonObject, T> reader) {
-        return json.getAsJsonArray(name).asList().stream().map(JsonElement::getAsJsonObject).map(reader).toList();
+    private static String text(JsonValue json, String name) {
+        return json.get(name).string();
     }
 
-    private static String text(JsonObject json, String name) {
-        return json.get(name).getAsString();
+    private static int number(JsonValue json, String name) {
+        return json.get(name).intValue(Integer.MIN_VALUE, Integer.MAX_VALUE);
     }
 
-    private static int number(JsonObject json, String name) {
-        return json.get(name).getAsInt();
+    private static Optional<String> maybe(JsonValue json, String name) {
+        return json.get(name).optional().map(JsonValue::string);
     }
 
-    private static Optional<String> maybe(JsonObject json, String name) {
-        return json.has(name) && !json.get(name).isJsonNull() ? Optional.of(text(json, name)) : Optional.empty();
-    }
-
-    private static OptionalInt maybeNumber(JsonObject json, String name) {
-        return json.get(name).isJsonNull() ? OptionalInt.empty() : OptionalInt.of(number(json, name));
+    private static OptionalInt maybeNumber(JsonValue json, String name) {
+        return json.get(name).isNull() ? OptionalInt.empty() : OptionalInt.of(number(json, name));
     }
 }

@@ -1,8 +1,6 @@
 package dev.assay.grader.course.gradebook;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
+import dev.assay.grader.io.JsonValue;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.TextFile;
 import java.io.IOException;
@@ -11,7 +9,6 @@ import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,21 +47,6 @@ public record CourseFile(
     /** The value of its field {@code schema}. */
     public static final String SCHEMA = "assay/course/v1";
 
-    private static final List<String> FIELDS = List.of(
-            "$schema",
-            "schema",
-            "title",
-            "store",
-            "timeZone",
-            "courseKey",
-            "feedback",
-            "classList",
-            "attempts",
-            "late",
-            "labs",
-            "students");
-    private static final List<String> LAB_FIELDS =
-            List.of("due", "overrides", "groups", "testPoints", "column", "repositoryPrefix");
     private static final int FULL_POINTS = 100;
     private static final int MAX_TEST_POINTS = 1_000;
 
@@ -121,78 +103,76 @@ public record CourseFile(
      * @throws Policy.Unfit as {@link #read} does
      */
     public static CourseFile parse(Path file, String text) throws Policy.Unfit {
-        JsonElement json;
-        try {
-            json = PolicyJson.parse(text);
-        } catch (JsonParseException e) {
-            throw new Policy.Unfit("%s is not valid JSON: %s".formatted(file, e.getMessage()));
-        }
-        Policy.Reader plain = new Policy.Reader(file.toString(), Optional.empty());
-        JsonObject all = plain.object(json, "the file", FIELDS);
-        if (!text(plain, all, "schema").equals(Optional.of(SCHEMA))) {
-            throw plain.unfit("schema must be \"%s\"".formatted(SCHEMA));
-        }
-        Policy.Reader reader = new Policy.Reader(file.toString(), zone(plain, all));
+        return PolicyJson.read(file, text, all -> course(file, all));
+    }
+
+    private static CourseFile course(Path file, JsonValue all) {
+        all.get("schema").oneOf(SCHEMA);
+        all.only(
+                "$schema",
+                "schema",
+                "title",
+                "store",
+                "timeZone",
+                "courseKey",
+                "feedback",
+                "classList",
+                "attempts",
+                "late",
+                "labs",
+                "students");
+        Optional<ZoneId> zone = all.get("timeZone").optional().map(CourseFile::zone);
+        Map<String, LabSettings> labs = PolicyJson.map(all.get("labs"), lab -> settings(file, lab));
         Map<String, ZonedDateTime> due = new TreeMap<>();
-        Map<String, LabSettings> labs = new LinkedHashMap<>();
-        for (Map.Entry<String, JsonElement> entry : reader.entries(all, "labs")) {
-            String place = "labs." + entry.getKey();
-            JsonObject lab = reader.object(entry.getValue(), place, LAB_FIELDS);
-            if (lab.has("due") && !lab.get("due").isJsonNull()) {
-                due.put(entry.getKey(), reader.time(lab.get("due"), place + ".due"));
-            }
-            int testPoints = reader.number(lab, "testPoints", place + ".testPoints", 0, MAX_TEST_POINTS, FULL_POINTS);
-            labs.put(
-                    entry.getKey(),
-                    new LabSettings(
-                            text(reader, lab, "overrides").map(file::resolveSibling),
-                            text(reader, lab, "groups").map(file::resolveSibling),
-                            testPoints * LabManifest.MAX_POINTS / FULL_POINTS,
-                            text(reader, lab, "column"),
-                            text(reader, lab, "repositoryPrefix")));
+        for (String id : labs.keySet()) {
+            Optional<JsonValue> time = all.get("labs").get(id).get("due").optional();
+            time.ifPresent(json -> due.put(id, PolicyJson.deadline(json, zone)));
         }
-        String feedback = text(reader, all, "feedback").orElse("standard");
-        if (!List.of("standard", "full").contains(feedback)) {
-            throw reader.unfit("feedback is \"%s\"; it must be \"standard\" or \"full\"".formatted(feedback));
-        }
+        List<String> classLists = all.get("classList").isList()
+                ? all.get("classList").list(JsonValue::string)
+                : text(all, "classList").stream().toList();
         return new CourseFile(
                 file,
-                text(reader, all, "title"),
-                text(reader, all, "store")
+                text(all, "title"),
+                text(all, "store")
                         .map(store -> store.matches("(jdbc|postgres|postgresql):.*")
                                 ? store
                                 : file.resolveSibling(store).toString()),
-                reader.zone(),
-                text(reader, all, "courseKey").map(file::resolveSibling),
-                feedback.equals("full"),
-                classLists(reader, all).stream().map(file::resolveSibling).toList(),
-                reader.rules(all, due),
+                zone,
+                text(all, "courseKey").map(file::resolveSibling),
+                all.get("feedback")
+                        .optional()
+                        .map(level -> level.oneOf("standard", "full").equals("full"))
+                        .orElse(false),
+                classLists.stream().map(file::resolveSibling).toList(),
+                PolicyJson.rules(all, due),
                 labs);
     }
 
-    private static Optional<String> text(Policy.Reader reader, JsonObject json, String name) throws Policy.Unfit {
-        return json.has(name) && !json.get(name).isJsonNull()
-                ? Optional.of(reader.text(json.get(name), name))
-                : Optional.empty();
+    private static LabSettings settings(Path file, JsonValue lab) {
+        lab.only("due", "overrides", "groups", "testPoints", "column", "repositoryPrefix");
+        int testPoints = lab.get("testPoints")
+                .ifPresent()
+                .map(points -> points.intValue(0, MAX_TEST_POINTS))
+                .orElse(FULL_POINTS);
+        return new LabSettings(
+                text(lab, "overrides").map(file::resolveSibling),
+                text(lab, "groups").map(file::resolveSibling),
+                testPoints * LabManifest.MAX_POINTS / FULL_POINTS,
+                text(lab, "column"),
+                text(lab, "repositoryPrefix"));
     }
 
-    private static Optional<ZoneId> zone(Policy.Reader reader, JsonObject all) throws Policy.Unfit {
-        Optional<String> name = text(reader, all, "timeZone");
+    private static Optional<String> text(JsonValue object, String name) {
+        return object.get(name).optional().map(JsonValue::string);
+    }
+
+    private static ZoneId zone(JsonValue name) {
         try {
-            return name.map(ZoneId::of);
+            return ZoneId.of(name.string());
         } catch (DateTimeException e) {
-            throw reader.unfit("timeZone is \"%s\"; write a name such as Europe/Berlin".formatted(name.orElseThrow()));
+            name.expected("the name of a time zone, such as Europe/Berlin");
+            return ZoneId.of("UTC");
         }
-    }
-
-    private static List<String> classLists(Policy.Reader reader, JsonObject all) throws Policy.Unfit {
-        if (!all.has("classList") || !all.get("classList").isJsonArray()) {
-            return text(reader, all, "classList").stream().toList();
-        }
-        List<String> files = new ArrayList<>();
-        for (JsonElement file : all.getAsJsonArray("classList")) {
-            files.add(reader.text(file, "classList"));
-        }
-        return files;
     }
 }

@@ -1,65 +1,100 @@
 package dev.assay.grader.course.gradebook;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
-import com.google.gson.Strictness;
-import com.google.gson.stream.JsonReader;
-import java.io.IOException;
-import java.io.StringReader;
-import java.util.HashSet;
+import dev.assay.grader.course.TimeText;
+import dev.assay.grader.io.InvalidJson;
+import dev.assay.grader.io.JsonSyntax;
+import dev.assay.grader.io.JsonValue;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.function.Function;
 
-/** Reads JSON that people have typed: comments are welcome, and no field stands twice. */
+/** Reads what a policy file and a course file have in common. A misspelled field is an error, not a lost rule. */
 final class PolicyJson {
-    private static final Pattern TRAILING_COMMA = Pattern.compile(",\\s*[}\\]]");
+    private static final int MAX_DAYS = 1_000;
 
     private PolicyJson() {}
 
-    /**
-     * Parses a text.
-     *
-     * @throws JsonParseException if it is no JSON, or an object has two fields of one name, of which one would be lost;
-     *     the message names the line
-     */
-    static JsonElement parse(String text) {
+    /** Parses a file that an instructor has typed; the exception has one line for each problem. */
+    static <T> T read(Path file, String text, Function<JsonValue, T> reader) throws Policy.Unfit {
         try {
-            JsonElement all = JsonParser.parseString(text);
-            JsonReader names = new JsonReader(new StringReader(text));
-            names.setStrictness(Strictness.LENIENT);
-            check(names);
-            return all;
-        } catch (JsonParseException | IllegalStateException | IOException e) {
-            Throwable cause = e.getCause() == null ? e : e.getCause();
-            String hint = TRAILING_COMMA.matcher(text).find() ? "; remove the comma before the closing bracket" : "";
-            throw new JsonParseException(String.valueOf(cause.getMessage()).lines().findFirst().orElse("") + hint, e);
+            return JsonValue.read(text, JsonSyntax.LENIENT, reader);
+        } catch (InvalidJson e) {
+            throw new Policy.Unfit(String.join("\n", e.problemsIn(file.toString())));
         }
     }
 
-    private static void check(JsonReader json) throws IOException {
-        switch (json.peek()) {
-            case BEGIN_OBJECT -> {
-                Set<String> names = new HashSet<>();
-                json.beginObject();
-                while (json.hasNext()) {
-                    String name = json.nextName();
-                    if (!names.add(name)) {
-                        throw new JsonParseException("\"%s\" stands twice at %s; keep one".formatted(
-                                name, json.getPath()));
-                    }
-                    check(json);
-                }
-                json.endObject();
-            }
-            case BEGIN_ARRAY -> {
-                json.beginArray();
-                while (json.hasNext()) {
-                    check(json);
-                }
-                json.endArray();
-            }
-            default -> json.skipValue();
+    /** Reads the fields {@code attempts}, {@code late} and {@code students}. */
+    static Policy rules(JsonValue all, Map<String, ZonedDateTime> due) {
+        Optional<JsonValue> late = all.get("late")
+                .ifPresent()
+                .map(json -> json.only("graceMinutes", "freeDays", "mostFreeDaysPerLab", "percentPerDay", "mostDays"));
+        int freeDays = number(late, "freeDays", MAX_DAYS).orElse(0);
+        return new Policy(
+                all.get("attempts")
+                        .ifPresent()
+                        .map(json -> json.oneOf(
+                                Policy.Attempts.values(), one -> one.name().toLowerCase(Locale.ROOT)))
+                        .orElse(Policy.Attempts.BEST),
+                Duration.ofMinutes(number(late, "graceMinutes", 1_440).orElse(0)),
+                freeDays,
+                number(late, "mostFreeDaysPerLab", MAX_DAYS).orElse(freeDays),
+                number(late, "percentPerDay", 100).orElse(0),
+                number(late, "mostDays", Integer.MAX_VALUE).orElse(Integer.MAX_VALUE),
+                due,
+                map(all.get("students"), PolicyJson::exceptions));
+    }
+
+    private static Optional<Integer> number(Optional<JsonValue> object, String name, int max) {
+        return object.flatMap(json -> json.get(name).ifPresent()).map(json -> json.intValue(0, max));
+    }
+
+    private static Policy.Exceptions exceptions(JsonValue student) {
+        student.only("extraDays", "excused", "extraCredit");
+        return new Policy.Exceptions(
+                map(student.get("extraDays"), days -> days.intValue(0, MAX_DAYS)),
+                Set.copyOf(student.get("excused")
+                        .ifPresent()
+                        .map(labs -> labs.list(JsonValue::string))
+                        .orElse(List.of())),
+                map(student.get("extraCredit"), PolicyJson::hundredths));
+    }
+
+    private static int hundredths(JsonValue points) {
+        try {
+            return points.decimal().movePointRight(2).intValueExact();
+        } catch (ArithmeticException e) {
+            points.expected("a number of points with at most two decimal places");
+            return 0;
+        }
+    }
+
+    /** Converts the fields of an object in file order; a missing object has none. */
+    static <T> Map<String, T> map(JsonValue object, Function<JsonValue, T> reader) {
+        Map<String, T> values = new LinkedHashMap<>();
+        object.ifPresent().ifPresent(json -> json.fields().forEach((key, one) -> values.put(key, reader.apply(one))));
+        return values;
+    }
+
+    /** Reads a deadline. In the course's time zone, late days follow the calendar when the clocks change. */
+    static ZonedDateTime deadline(JsonValue json, Optional<ZoneId> zone) {
+        try {
+            ZonedDateTime time = TimeText.read(json.string(), zone);
+            return zone.filter(_ -> time.getZone() instanceof ZoneOffset)
+                    .map(time::withZoneSameInstant)
+                    .orElse(time);
+        } catch (TimeText.Unclear e) {
+            json.expected("a date and time, but " + e.getMessage());
+            return Instant.EPOCH.atZone(ZoneOffset.UTC);
         }
     }
 }

@@ -1,13 +1,11 @@
 package dev.assay.grader.course.handins;
 
 import dev.assay.grader.course.ProcessEnd;
+import dev.assay.grader.io.Folders;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** A folder among the system's temporary files that is gone when it is closed, or when the process is ended. */
 final class TemporaryFolder implements AutoCloseable {
@@ -55,13 +53,7 @@ final class TemporaryFolder implements AutoCloseable {
 
     private synchronized void delete() {
         isClosed = true;
-        path.ifPresent(folder -> {
-            try (Stream<Path> files = Files.walk(folder)) {
-                files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
-            } catch (IOException | UncheckedIOException e) {
-                // It lies among the system's temporary files, which the system tidies up.
-            }
-        });
+        path.ifPresent(Folders::delete); // The system cleans up whatever remains.
         path = Optional.empty();
     }
 

@@ -116,12 +116,12 @@ class GradebookTest {
     @DisplayName("refuses rules that it does not know, and says where they stand")
     void unfit() {
         assertEquals(
-                folder.resolve("policy.json") + ": late has a field \"percentADay\"; there are: graceMinutes, freeDays,"
-                        + " mostFreeDaysPerLab, percentPerDay, mostDays",
+                folder.resolve("policy.json") + ": late.percentADay is not a known field; did you mean"
+                        + " \"percentPerDay\"?",
                 refusal(POLICY.replace("percentPerDay", "percentADay")));
         assertTrue(refusal(POLICY.replace("2026-10-09T12:00:00Z", "9 October")).contains("due.raft is \"9 October\""));
         assertTrue(refusal(POLICY.replace(": 3,", ": 2.5,")).contains("late.freeDays is 2.5"));
-        assertTrue(refusal("{").contains("is no JSON"));
+        assertTrue(refusal("{").contains("the JSON ends too early"));
     }
 
     private String refusal(String text) {

@@ -60,6 +60,6 @@ class PolicyTest {
     void twice() throws Exception {
         Path file = file(TYPED.replace("ben.cole", "ana.berg").getBytes(StandardCharsets.UTF_8));
         String message = assertThrows(Policy.Unfit.class, () -> Policy.read(file)).getMessage();
-        assertTrue(message.contains("\"ana.berg\" stands twice"), message);
+        assertTrue(message.contains("duplicate field \"ana.berg\""), message);
     }
 }

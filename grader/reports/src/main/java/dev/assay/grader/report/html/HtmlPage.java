@@ -1,8 +1,7 @@
 package dev.assay.grader.report.html;
 
+import dev.assay.grader.io.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 
 /**
@@ -30,7 +29,8 @@ public final class HtmlPage {
 
     HtmlPage(String style) {
         this.style = style;
-        this.head = HEAD.formatted(sha256(style));
+        byte[] digest = Sha256.newDigest().digest(style.getBytes(StandardCharsets.UTF_8));
+        this.head = HEAD.formatted(Base64.getEncoder().encodeToString(digest));
     }
 
     /**
@@ -55,14 +55,5 @@ public final class HtmlPage {
         body.appendTo(page);
         page.append("</body>\n</html>\n");
         return page.toString().getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static String sha256(String text) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            return Base64.getEncoder().encodeToString(digest.digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JDK has SHA-256", e);
-        }
     }
 }
