@@ -93,6 +93,15 @@ public final class ClassReport {
 
     /** The page. The same data give the same text. */
     public String html() {
+        return html(latest.values());
+    }
+
+    /**
+     * The same page for a class that works in groups.
+     *
+     * @param compared the attempts among which identical submissions are listed, see {@link Ledger#latestByGroup}
+     */
+    public String html(Collection<Attempt> compared) {
         Map<String, Object> page = new HashMap<>();
         List<Integer> points = marks.stream()
                 .filter(mark -> mark.attempt().map(Attempt::hasPoints).orElse(true))
@@ -110,7 +119,7 @@ public final class ClassReport {
         page.put("tests", tests());
         page.put("rules", rules());
         page.put("clusters", clusters());
-        page.put("copies", copies());
+        page.put("copies", copies(compared));
         page.put("isCompared", similarity.isPresent());
         page.put("pairs", pairs());
         page.put("groups", similarity.stream().flatMap(one -> one.groups().stream()).map(this::namesOf).toList());
@@ -248,8 +257,9 @@ public final class ClassReport {
     }
 
     /** Who has handed in the same sources as somebody else, to the byte: the largest groups first. */
-    private List<Map<String, Object>> copies() {
-        return latest.values().stream()
+    private List<Map<String, Object>> copies(Collection<Attempt> compared) {
+        return compared.stream()
+                .filter(attempt -> attempt.equals(latest.get(attempt.student().id())))
                 .filter(attempt -> !attempt.submission().startsWith(ClassStore.UNREAD))
                 .collect(Collectors.groupingBy(Attempt::submission, TreeMap::new, Collectors.toList()))
                 .values().stream()

@@ -184,6 +184,26 @@ public final class Ledger {
         return attempts.computeIfAbsent(labId, this::readAttempts);
     }
 
+    /**
+     * The attempts to compare for copying: each student's latest readable one, sorted by student id. Of the members of
+     * a group who share a submission, only the first is included.
+     */
+    public List<Attempt> latestByGroup(String labId) {
+        SortedMap<String, Attempt> latest = new TreeMap<>();
+        attempts(labId).stream()
+                .filter(attempt -> !attempt.submission().startsWith(ClassStore.UNREAD))
+                .forEach(attempt -> latest.put(attempt.student().id(), attempt));
+        Set<List<String>> seen = new HashSet<>();
+        List<Attempt> distinct = new ArrayList<>();
+        latest.forEach((id, attempt) -> {
+            Optional<String> group = group(labId, classList.withId(id).orElseThrow());
+            if (group.isEmpty() || seen.add(List.of(group.get(), attempt.submission()))) {
+                distinct.add(attempt);
+            }
+        });
+        return distinct;
+    }
+
     private record Grade(StoredScore score, Attempt.Cost cost) {}
 
     private List<Attempt> readAttempts(String labId) {

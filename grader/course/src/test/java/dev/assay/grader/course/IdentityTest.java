@@ -174,6 +174,24 @@ class IdentityTest {
     }
 
     @Test
+    @DisplayName("is compared with other teams for copying, but not with teammates")
+    void teammatesAreNoCopies() throws Exception {
+        course.project("copy", 100);
+        course.write("roster.csv", "student,path,group\nann,full,Red\nbo,,Red\ncy,partial,Blue\ndi,,Blue\neve,copy,\n");
+        course.grade("roster.csv");
+        Ledger ledger = course.store.ledger();
+        List<Attempt> compared = ledger.latestByGroup(FakeCourse.LAB);
+        ClassReport report = new ClassReport(
+                "KV", ledger.attempts(FakeCourse.LAB), course.term().marks(), Optional.empty(), Optional.empty(), false);
+
+        assertEquals(
+                List.of("ann", "cy", "eve"),
+                compared.stream().map(attempt -> attempt.student().id()).toList());
+        String page = report.html(compared);
+        assertTrue(page.contains("<ul><li>2 students, 100 points: ann, eve</li></ul>"), page);
+    }
+
+    @Test
     @DisplayName("is read from Canvas and Google Forms names with underscores and dots")
     void fileNames() throws Exception {
         for (String name : List.of("team_4_9002_552_ch", "raft_team_9004_554_ch", "berg_9001_551_2026_10_ch")) {

@@ -77,7 +77,8 @@ final class ClassReportCommand extends AssayCommand {
         List<Mark> all = marks.of(store, grades, labId);
         List<Attempt> attempts = grades.ledger().attempts(labId);
         String title = attempts.isEmpty() ? labId : attempts.getFirst().score().labTitle();
-        return new ClassReport(title, attempts, all, matrix(), grades.similarity(labId), isAnonymous).html();
+        return new ClassReport(title, attempts, all, matrix(), grades.similarity(labId), isAnonymous)
+                .html(grades.ledger().latestByGroup(labId));
     }
 
     /** Where somebody has written down which test catches which known mistake. */

@@ -70,7 +70,7 @@ public final class SimilarCommand extends LabCommand {
         Path skeleton = program.checkout(labId).resolve("skeletons").resolve(labId).resolve("src/main/java");
         try (ClassStore grades = store.openExisting()) {
             TreeMap<String, SubmittedSources> latest = new TreeMap<>();
-            for (Attempt attempt : grades.attempts(labId)) {
+            for (Attempt attempt : grades.ledger().latestByGroup(labId)) {
                 grades.submission(attempt.submission())
                         .ifPresent(submission -> latest.put(attempt.student().id(), submission));
             }
