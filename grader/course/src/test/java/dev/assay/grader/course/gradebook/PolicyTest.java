@@ -62,4 +62,29 @@ class PolicyTest {
         String message = assertThrows(Policy.Unfit.class, () -> Policy.read(file)).getMessage();
         assertTrue(message.contains("duplicate field \"ana.berg\""), message);
     }
+
+    @Test
+    @DisplayName("is read from a course file too, which reports all its problems at once")
+    void courseFile() throws Exception {
+        Path file = Path.of("cs1", "course.json");
+        String text = """
+                {"schema": "assay/course/v1", "title": null, "timeZone": "Europe/Berlin", // typed by hand
+                 "classList": ["a.csv", "b.csv"], "feedback": "full", "attempts": "last",
+                 "labs": {"raft": {"due": "2026-10-09 23:59", "testPoints": 80}, "chat": {"due": null}}}""";
+        CourseFile course = CourseFile.parse(file, text);
+        assertEquals(List.of(file.resolveSibling("a.csv"), file.resolveSibling("b.csv")), course.classLists());
+        assertEquals("{raft=2026-10-09T23:59+02:00[Europe/Berlin]}", course.policy().due().toString());
+        assertEquals(Policy.Attempts.LAST, course.policy().attempts());
+        assertEquals(List.of("raft", "chat"), List.copyOf(course.labs().keySet()));
+        assertEquals(80_00, course.labs().get("raft").testPoints());
+        assertTrue(course.isFullFeedback());
+
+        String wrong = text.replace("Europe/Berlin", "Berlin").replace(" 23:59", "");
+        assertEquals(
+                List.of(
+                        file + ": timeZone is \"Berlin\"; it must be the name of a time zone, such as Europe/Berlin",
+                        file + ": labs.raft.due is \"2026-10-09\"; it must be a date and time, but it has no time of"
+                                + " day; write it like 2026-10-09T23:59:00+02:00"),
+                assertThrows(Policy.Unfit.class, () -> CourseFile.parse(file, wrong)).getMessage().lines().toList());
+    }
 }
