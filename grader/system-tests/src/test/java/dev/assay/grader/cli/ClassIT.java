@@ -62,7 +62,7 @@ class ClassIT {
 
         String marks = run("class", "export", "--lab", "raft-election").out();
         assertTrue(marks.contains("ann,ann,,raft-election,100,100,0,0,"), marks);
-        assertTrue(marks.contains("fay,fay,,raft-election,,0,0,0,Nothing was handed in that counts."), marks);
+        assertTrue(marks.contains("fay,fay,,raft-election,,0,0,0,No submission."), marks);
         assertEquals(2, run("class", "export", "--format", "lti").exitCode(), "needs a lab");
 
         Program.Result moodle =
@@ -81,7 +81,7 @@ class ClassIT {
             assertNotNull(evidence.getEntry("score-again.json"));
             String summary = new String(
                     evidence.getInputStream(evidence.getEntry("README.md")).readAllBytes(), StandardCharsets.UTF_8);
-            assertTrue(summary.contains("Both grades are the same to the byte.") && !summary.contains("bob"), summary);
+            assertTrue(summary.contains("The two results are identical") && !summary.contains("bob"), summary);
         }
         Program.Result regrade = run("class", "regrade", "--lab", "raft-election");
         assertEquals("raft-election: 0 scores changed", regrade.out().strip(), regrade.err());
@@ -213,7 +213,7 @@ class ClassIT {
         for (int i = 0; i < 4; i++) {
             assertTrue(second.out().contains("s%d: 94 -> 100, because of the lab".formatted(i)), second.out());
         }
-        assertTrue(second.err().contains("s4: the store has no submission "), second.err());
+        assertTrue(second.err().matches("(?s).*s4: submission \\w+ is not in the grade database.*"), second.err());
         assertEquals(4, second.exitCode(), second.out());
     }
 

@@ -95,7 +95,7 @@ class ExploreIT {
         Files.writeString(server, Files.readString(server) + "}");
         await(() -> text("#verdict").contains("RaftServer.java:"));
         Files.writeString(server, Files.readString(StudentProject.REFERENCE.resolve(folder.relativize(server))));
-        await(() -> text("#drawing").contains("another way from step 6 on"));
+        await(() -> text("#drawing").contains("diverges at step 6"));
         lookAt("new-code", 1440, 900, "dark");
         press("End");
         assertEquals("", text("#verdict"));
