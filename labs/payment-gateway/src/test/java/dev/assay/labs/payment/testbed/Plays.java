@@ -59,7 +59,7 @@ public final class Plays implements Playground<PaymentSolution> {
                         # The gateway must find out what happened, and must not charge again.
                         check charges and books are right
                         """),
-                new PreparedPlay("dies-before-booking", "The process crashes between the charge and the ledger entry", """
+                new PreparedPlay("dies-before-booking", "A crash between the charge and the ledger entry", """
                         # A buyer pays.
                         ask pay c1
                         # The card is charged, but the ledger is in another database.
