@@ -21,7 +21,9 @@ import dev.assay.kit.port.BadMessage;
  * </ul>
  *
  * <p>A message key is deleted once it has decrypted its message. A chain key or root key is deleted once the next one
- * has been derived. <b>Misuse.</b> A {@code null} is an {@link IllegalArgumentException}.
+ * has been derived.
+ *
+ * <p><b>Misuse.</b> A {@code null} is an {@link IllegalArgumentException}.
  */
 public interface Session {
     /**
@@ -49,8 +51,8 @@ public interface Session {
     byte[] decrypt(Envelope envelope, byte[] ad) throws BadMessage;
 
     /**
-     * The whole state, and nothing more. It must not be able to decrypt messages that this session has already
-     * encrypted or decrypted.
+     * The whole state, and nothing more. A session that is restored from it cannot decrypt a message that was already
+     * decrypted.
      */
     byte[] save();
 }

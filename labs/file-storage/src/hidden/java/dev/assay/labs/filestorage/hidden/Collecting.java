@@ -314,7 +314,7 @@ final class Collecting {
     @Test
     @Check(
             id = "E4",
-            title = "Pages have at most 100 entries, three passes suffice, and nothing is deleted twice",
+            title = "Pages have at most 100 entries, the call limit is met, and nothing is deleted twice",
             points = 2,
             hint = "If a page is full, read the next one.")
     void calls(FileStorageSolution solution) {
