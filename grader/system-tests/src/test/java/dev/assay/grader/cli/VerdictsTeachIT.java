@@ -60,7 +60,7 @@ class VerdictsTeachIT {
                         + " code runs while it waits, so nothing can call notify. Return from the handler, and"
                         + " continue when a message arrives or a timer expires.",
                 "for (int i = 0; i < 1_000_000; i++) context.send(1, null);"
-                        + " | FAILED | API | S0 sent null; a message is never null."
+                        + " | FAILED | API | S0 sent null; a message must not be null."
             })
     void theSentenceNamesTheLine(String statement, Scorecard.TestStatus status, String rule, String message)
             throws Exception {
