@@ -132,11 +132,11 @@ final class Rivals {
                 Require.that(
                         "hashes",
                         hasher.callsOf(() -> rendezvous.owner(key)) <= 7,
-                        "More than 7 texts are hashed for the owner of a key among 7 nodes.");
+                        "More than 7 strings are hashed for the owner of a key among 7 nodes.");
                 Require.that(
                         "hashes",
                         hasher.callsOf(() -> rendezvous.top(key, 3)) <= 7,
-                        "More than 7 texts are hashed for the 3 best of 7 nodes.");
+                        "More than 7 strings are hashed for the 3 best of 7 nodes.");
             }
         });
         Require.refused("A count of 0 winners", IllegalArgumentException.class,

@@ -65,14 +65,14 @@ final class ObservedStore implements KeyValues {
                     what + " and is told DONE, but this call has written nothing.");
         }
         if (result == PutResult.REFUSED && isWritten) {
-            throw Violation.of("truth", "A clerk returned REFUSED, but one of its tries had written the value.",
+            throw Violation.of("truth", "A clerk returned REFUSED, but one of its attempts had written the value.",
                     what + " and is told REFUSED, but this call has written the value.");
         }
         if (result == PutResult.MAYBE && !operation.isDoubtful()) {
             throw Violation.of("truth",
-                    "A clerk returned MAYBE although the outcome was known. MAYBE is correct only if one try timed out "
-                            + "and a later one was refused.",
-                    what + " and is told MAYBE, although no try was refused after one without an answer.");
+                    "A clerk returned MAYBE although the outcome was known. MAYBE is correct only if one attempt"
+                            + " timed out and a later one was refused.",
+                    what + " and is told MAYBE, although no attempt was refused after a timeout.");
         }
     }
 }

@@ -57,7 +57,7 @@ final class CoordinatorMonitor {
     private void checkMap(MapTask map) {
         if (map.input() == null || !inputs.contains(map.input())) {
             throw limits.broken("task", "The coordinator handed out a map whose input is not one of the job's inputs.",
-                    "A map is to read " + map.input() + ", which is no input of the job.");
+                    "A map is to read " + map.input() + ", which is not an input of the job.");
         }
         if (map.partitions() != outputs.size()) {
             throw limits.broken("task",
@@ -72,12 +72,12 @@ final class CoordinatorMonitor {
         if (reduce.output() == null || !outputs.contains(reduce.output())) {
             throw limits.broken("task",
                     "The coordinator handed out a reduce whose output is not one of the job's outputs.",
-                    "A reduce is to make " + reduce.output() + ", which is no output of the job.");
+                    "A reduce is to make " + reduce.output() + ", which is not an output of the job.");
         }
         List<String> open = unreported(inputs);
         if (!open.isEmpty()) {
             throw limits.broken("phase", "The coordinator handed out a reduce before all maps had been reported.",
-                    "A reduce is handed out although nobody has reported the map of " + open.getFirst() + ".");
+                    "A reduce is handed out although no worker has reported the map of " + open.getFirst() + ".");
         }
         checkAttempt(reduce.id(), reduce.output());
         checkFiles(reduce.output(), Returned.list("The list of files for a reduce", String.class, reduce.files()));
@@ -158,7 +158,7 @@ final class CoordinatorMonitor {
         List<String> open = openInThisPhase();
         if (!open.isEmpty()) {
             throw limits.broken("exit", "The coordinator answered Exit before all tasks had been reported.",
-                    "The coordinator says Exit although nobody has reported the task for " + open.getFirst() + ".");
+                    "The coordinator says Exit although no worker has reported the task for " + open.getFirst() + ".");
         }
     }
 

@@ -406,7 +406,7 @@ final class Editing {
         Require.that("fair", Math.abs(inOrder - 500) < MOST_OFF,
                 "In a long shuffled list, far more or far fewer than half of the neighbours were in their old order.",
                 "In a shuffled list of 1,000 tracks " + inOrder
-                + " of 999 neighbours stand in the order that they had; it must be about half of them.");
+                + " of 999 neighbours are still in their original order; it must be about half of them.");
         for (int n : new int[] {0, 1, 2, 1_000}) {
             List<Integer> order = new ArrayList<>(shuffle.of(IntStream.range(0, n).boxed().toList(), shuffles(7)));
             order.sort(null);

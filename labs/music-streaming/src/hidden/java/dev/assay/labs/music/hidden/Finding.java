@@ -257,7 +257,7 @@ final class Finding {
                 counter.accept(new PlayEvent.Seeked("p", 1, 200, 0)));
         Require.equal("plays", "A track of 1 ms begins and the clock steps back; the result of a pause",
                 Optional.empty(), counter.accept(new PlayEvent.Paused("p", 2, 90)));
-        Require.equal("plays", "A track of 1 ms has only stood still; the result of going on", Optional.empty(),
+        Require.equal("plays", "A track of 1 ms has only been paused; the result of resuming", Optional.empty(),
                 counter.accept(new PlayEvent.Resumed("p", 3, 300)));
         Require.equal("plays", "After 1 ms of a track of 1 ms, the result of its end",
                 Optional.of(new CountedPlay("p", "u", "s")), counter.accept(new PlayEvent.Ended("p", 4, 301)));

@@ -207,7 +207,7 @@ final class Packaging {
                     "A worker never acknowledged a job, so the job would be delivered forever.",
                     "The worker does not acknowledge " + request.what() + ": it has ended with "
                     + request.state()
-                    + ", and the job would come again for ever.");
+                    + ", and the job would be redelivered forever.");
         }
     }
 
@@ -278,14 +278,14 @@ final class Packaging {
             oneJob(solution, world, now, job);
             if (now[0].song("s").latestRevision() == 2) {
                 song(now[0], 2, SongStatus.READY,
-                        "The song after revision 2 was published while the worker of revision 1 stood still");
+                        "The song after revision 2 was published while the worker of revision 1 was paused");
             }
         });
         explorer.pauseAtEvery("w0", world -> now[0].upload("w1", "s", 2, "la la la", false), 60_000, world -> {
             oneJob(solution, world, now, job);
             if (now[0].song("s").latestRevision() == 2) {
                 song(now[0], now[0].song("s").readyRevision(), SongStatus.PROCESSING,
-                        "The song after revision 2 was uploaded while the worker of revision 1 stood still");
+                        "The song after revision 2 was uploaded while the worker of revision 1 was paused");
                 Request<Boolean> second = now[0].handle("w2", new TranscodeJob("s", 2, "uploads/s/2"));
                 world.runToRest();
                 answered(second);
@@ -301,7 +301,7 @@ final class Packaging {
             world.runToRest();
             answered(second);
             song(now[0], 2, SongStatus.READY,
-                    "The song after the worker of revision 2 stood still while revision 1 was published");
+                    "The song after the worker of revision 2 paused while revision 1 was published");
         });
         World world = new World(setup(solution));
         oneJobLate(solution, world);

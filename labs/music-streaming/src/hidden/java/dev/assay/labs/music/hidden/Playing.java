@@ -336,20 +336,21 @@ final class Playing {
         Device device = device(solution, abr, 4, BandwidthTrace.steady(80), (number, rendition, segment) -> {
             Require.that("abandon", number < 2 || segment > 0,
                     "The fetch that replaced an abandoned one was abandoned too.",
-                    "A fetch was given up, and the one at the lowest"
-                    + " rendition after it is given up too: segment " + segment + " is fetched " + (number + 1)
+                    "A fetch was abandoned, and its replacement at the lowest rendition was abandoned too: segment "
+                            + segment + " is fetched " + (number + 1)
                     + " times.");
             fetched.add(rendition);
             return Optional.empty();
         });
         abr.device = device;
         device.listen(HOUR_MS);
-        Require.equal("abandon", "The sequence of renditions fetched, each at 2 first and given up after a second",
+        Require.equal("abandon", "The sequence of renditions fetched, each at 2 first and abandoned after a second",
                 List.of(2, 0, 2, 0, 2, 0, 2, 0), fetched);
         Require.equal("abandon", "How many fetches onDownload() has heard of", 8, abr.heard);
         Require.that("abandon", abr.asked >= 8,
                 "abandon was not asked every 500 ms of a fetch.",
-                "Of four fetches that were given up after a second, abandon() was asked only " + abr.asked + " times.");
+                "Of four fetches that were abandoned after a second, abandon() was asked only "
+                        + abr.asked + " times.");
     }
 
     /** The listener jumps while the player waits after a failure: the next failure begins a wait of its own. */
@@ -374,8 +375,8 @@ final class Playing {
                 abr.lastElapsedMs = 0;
                 int before = abr.calls;
                 abr.device.later(Listening.ASK_EVERY_MS + TOLERANCE_MS, () -> Require.that("abandon",
-                        abr.calls > before, "A fetch was given up, and then the listener jumped: of the next fetch"
-                                + " abandon() is not asked."));
+                        abr.calls > before, "After an abandoned fetch and a seek, abandon() is not called for the"
+                                + " next fetch."));
             }
             return Optional.empty();
         });

@@ -186,7 +186,7 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
         Require.that(
                 "abandon",
                 !owesReplacement || device.currentFetch() < 0,
-                "A fetch went on although abandon said to give it up.");
+                "A fetch continued although abandon returned true.");
     }
 
     private boolean ends(long fetchId) {

@@ -378,7 +378,7 @@ public final class Device implements PlayerContext {
         if (wait < least || wait > MOST_WAIT_MS) {
             throw Violation.of("retry",
                     "The wait after a failed fetch was too short, too long, or shorter than the wait before.",
-                    "After failure " + failuresInRow + " in a row the player asks again after "
+                    "After failure " + failuresInRow + " in a row the player retries after "
                     + wait + " ms; it must be "
                     + least + " to " + MOST_WAIT_MS + " ms.");
         }

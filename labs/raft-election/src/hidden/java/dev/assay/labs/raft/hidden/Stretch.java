@@ -57,7 +57,7 @@ final class Stretch {
                 throw Violation.of(
                         "quorum",
                         "A leader that had heard from no follower for 2 s still considered itself the leader.",
-                        "S" + leader + " has heard nobody for 2 s and still thinks that it leads.");
+                        "S" + leader + " has received no reply for 2 s and still thinks that it leads.");
             }
         });
     }

@@ -156,7 +156,7 @@ final class RaftElectionTest {
             Bench bench = new Bench(solution, 4, schedule, FRESH).boot();
             long term = bench.awaitCampaign("its boot", 1_200);
             bench.deliver(1, new RequestVoteReply(term, true));
-            bench.requireRole(Role.CANDIDATE, term, "two of four votes are no majority");
+            bench.requireRole(Role.CANDIDATE, term, "two of four votes are not a majority");
             bench.deliver(2, new RequestVoteReply(term, true));
             bench.requireRole(Role.LEADER, term, "three of four votes are a majority");
         });

@@ -32,7 +32,7 @@ public final class ElectionTimeouts {
                     "timeout",
                     FixedText.of("A server's election timeout after ", since, " was not between 150 and 1,000 ms."),
                     "S0 campaigned " + timeouts.first() + " to " + timeouts.last() + " ms after " + since
-                            + "; a timeout lies between 150 and 1000 ms.");
+                            + "; a timeout must be between 150 and 1000 ms.");
         }
         if (timeouts.size() < 5 || timeouts.last() - timeouts.first() < 75) {
             throw Violation.of(

@@ -352,7 +352,8 @@ public final class RaftCluster {
                 throw Violation.of(
                         "API",
                         "A server's status() returned null, no role, or a negative term.",
-                        "S" + id + ".status() gave " + (status == null ? "null" : "no role or a negative term") + ".");
+                        "S" + id + ".status() returned "
+                                + (status == null ? "null" : "no role or a negative term") + ".");
             }
             statuses[id] = status;
             world.show(id, status);

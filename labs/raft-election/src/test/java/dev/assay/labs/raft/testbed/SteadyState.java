@@ -14,7 +14,7 @@ public final class SteadyState {
     public static void require(RaftCluster cluster) {
         cluster.awaitLeader("all servers booted");
         cluster.runFor(2_000);
-        int leader = cluster.awaitLeader("two seconds of peace");
+        int leader = cluster.awaitLeader("two idle seconds");
         int[] followers = cluster.allBut(leader);
         int[] messages = new int[cluster.size()];
         cluster.world().watch(new Monitor<>() {
@@ -33,14 +33,14 @@ public final class SteadyState {
                 cluster.world().crash(followers[1]);
             }
             int[] alive = window == 5 ? cluster.allBut(followers[0], followers[1]) : cluster.everybody();
-            cluster.requireCalm(leader, 10_000, "of a cluster at peace", alive);
+            cluster.requireCalm(leader, 10_000, "of an idle cluster", alive);
             for (int to : followers) {
                 if (messages[to] > 105) {
                     throw Violation.of(
                             "M10",
                             "A leader sent a follower more than 10.5 messages a second while nothing changed.",
                             "S" + leader + " leads and sent " + messages[to] + " messages to S" + to
-                                    + " in 10 s of peace; 105 is the limit.");
+                                    + " in 10 idle seconds; 105 is the limit.");
                 }
             }
         }

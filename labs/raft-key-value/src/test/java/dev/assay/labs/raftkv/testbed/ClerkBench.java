@@ -91,7 +91,7 @@ public final class ClerkBench {
         world.runUntil(() -> clients.stream().noneMatch(one -> one.state() == Request.State.RUNNING), PATIENCE_MILLIS);
         for (Request<?> client : clients) {
             if (client.state() == Request.State.RUNNING) {
-                throw Violation.of("pause", "A clerk sleeps and does not ask again.");
+                throw Violation.of("pause", "A clerk sleeps and does not retry.");
             }
             if (client.failure() != null) {
                 throw Violation.of(
@@ -101,7 +101,7 @@ public final class ClerkBench {
                                 Blame.kind(client.failure()),
                                 " escape. It has to retry until a server replies DONE."),
                         "A clerk lets " + client.failure().getClass().getSimpleName()
-                                + " escape, but has to ask again until a server replies DONE.");
+                                + " escape, but has to retry until a server replies DONE.");
             }
         }
         world.runToRest();

@@ -50,7 +50,7 @@ final class ClerkOperation {
                     "A clerk sends " + sent + ", but its operation is " + command + ".");
         }
         if (answer != null) {
-            throw Violation.of("tries", "A clerk asks again although a server has replied DONE.");
+            throw Violation.of("tries", "A clerk retries although a server has replied DONE.");
         }
         if (tries == 0 && lastLeader != NOBODY && server != lastLeader) {
             throw Violation.of(
@@ -64,9 +64,9 @@ final class ClerkOperation {
             if (tries - lastTry[other] > MOST_TRIES_WITHOUT_A_SERVER) {
                 throw Violation.of(
                         "tries",
-                        "A clerk made more than 200 tries in a row without asking one of the servers.",
+                        "A clerk made more than 200 attempts in a row without asking one of the servers.",
                         "A clerk has made more than " + MOST_TRIES_WITHOUT_A_SERVER
-                                + " tries in a row without asking S" + other + ".");
+                                + " attempts in a row without asking S" + other + ".");
             }
         }
     }
@@ -74,13 +74,13 @@ final class ClerkOperation {
     private void requirePace() {
         long pause = world.nowMillis() - idleSinceMillis;
         if (tries == 0 && pause > 0) {
-            throw Violation.of("pause", "A clerk pauses before its first try.");
+            throw Violation.of("pause", "A clerk pauses before its first attempt.");
         }
         if (pause > LONGEST_PAUSE_MILLIS) {
             throw Violation.of(
                     "pause",
-                    "A clerk paused for more than 1,000 ms between two tries.",
-                    "A clerk pauses for " + pause + " ms between two tries; 1,000 are allowed.");
+                    "A clerk paused for more than 1,000 ms between two attempts.",
+                    "A clerk pauses for " + pause + " ms between two attempts; 1,000 are allowed.");
         }
         pausedMillis += pause;
         if (pausedMillis >= SHORTEST_PAUSE_MILLIS) {
@@ -88,7 +88,7 @@ final class ClerkOperation {
             triesWithoutPause = 0;
         }
         if (++triesWithoutPause > 2 * lastTry.length) {
-            throw Violation.of("pause", "A clerk begins a third round of tries without having paused for 10 ms.");
+            throw Violation.of("pause", "A clerk begins a third round of attempts without having paused for 10 ms.");
         }
     }
 
@@ -114,24 +114,25 @@ final class ClerkOperation {
             throw Violation.of(
                     "truth",
                     "A read returned something other than the version and value in the server's answer.",
-                    "A read gives something other than the server's answer, " + answer.current() + ".");
+                    "A read returned something other than the server's answer, " + answer.current() + ".");
         }
     }
 
     void endsWith(PutResult result) {
         requireAnswered();
         if (result == null) {
-            throw Violation.of("API", "A write gives null.");
+            throw Violation.of("API", "A write returned null.");
         }
         if (result == PutResult.DONE && !hasWritten) {
-            throw Violation.of("truth", "A write gives DONE, but none of its tries has written the value.");
+            throw Violation.of("truth", "A write returned DONE, but none of its attempts has written the value.");
         }
         if (result == PutResult.MAYBE && answer.written()) {
-            throw Violation.of("truth", "A write gives MAYBE, although the server has said that it is written.");
+            throw Violation.of("truth", "A write returned MAYBE, although the server has said that it is written.");
         }
         if (result == PutResult.MAYBE && !isInDoubt) {
             throw Violation.of(
-                    "truth", "A write gives MAYBE, although none of its tries ended with UNKNOWN or without a reply.");
+                    "truth", "A write returned MAYBE, although none of its attempts ended with UNKNOWN or without a"
+                            + " reply.");
         }
         isCalledRefused = result == PutResult.REFUSED;
         requireRefusalHolds();
@@ -140,7 +141,7 @@ final class ClerkOperation {
     /** Also asked when the run is over: a try may arrive after its operation has ended. */
     void requireRefusalHolds() {
         if (isCalledRefused && hasWritten) {
-            throw Violation.of("truth", "A write gives REFUSED, but one of its tries writes the value.");
+            throw Violation.of("truth", "A write returned REFUSED, but one of its attempts writes the value.");
         }
     }
 

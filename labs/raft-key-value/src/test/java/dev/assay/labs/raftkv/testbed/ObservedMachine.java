@@ -44,7 +44,7 @@ final class ObservedMachine<C, A> implements StateMachine<C, A> {
     public void restore(Record snapshot) {
         server.requireAlive();
         if (!(snapshot instanceof CountedState counted)) {
-            throw server.failure("restored its machine from something that is no snapshot of a machine.");
+            throw server.failure("restored its machine from something that is not a snapshot of a machine.");
         }
         machine.restore(server.copyOf(counted.state()));
         commands = counted.commands();

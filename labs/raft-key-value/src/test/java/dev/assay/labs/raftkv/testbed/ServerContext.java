@@ -106,7 +106,7 @@ final class ServerContext extends NodeContext<RaftMessage> implements RaftContex
         } catch (Violation refused) {
             throw misuse(
                     "gave an entry, a snapshot or an answer that is not plain data; see ReplicaContext.",
-                    "gave an entry, a snapshot or an answer that is no plain data: " + refused.sentence());
+                    "gave an entry, a snapshot or an answer that is not plain data: " + refused.sentence());
         }
     }
 }

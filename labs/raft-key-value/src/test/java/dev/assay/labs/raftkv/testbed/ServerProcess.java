@@ -108,8 +108,8 @@ final class ServerProcess<C, A> implements Node<RaftMessage, ServerContext> {
     /** The Raft may be a student's own, and what it throws is not the replica's fault. */
     private <T> T askRaft(Supplier<T> handler) {
         try {
-            T result = Objects.requireNonNull(handler.get(), "submit() gave null");
-            status = Objects.requireNonNull(raft.status(), "status() gave null");
+            T result = Objects.requireNonNull(handler.get(), "submit() returned null");
+            status = Objects.requireNonNull(raft.status(), "status() returned null");
             return result;
         } catch (RuntimeException thrown) {
             throw server.failure(

@@ -50,7 +50,8 @@ final class Replication {
                             "progress",
                             "A command that was submitted to the leader of a healthy cluster had not reached every"
                                     + " state machine after one second.",
-                            "A command that came in peace is not with every state machine after " + IN_PEACE_MILLIS
+                            "A command submitted to a healthy cluster has not reached every state machine after "
+                                    + IN_PEACE_MILLIS
                                     + " ms.");
                 }
             }

@@ -284,7 +284,7 @@ public final class RaftCluster {
                 : Submitted.refused(status(id).term());
         Submitted answer = world.request(id, "submit " + shortened(command), node -> node.submit(command));
         if (answer == null && world.isAlive(id)) {
-            throw Violation.of("API", "A server's submit() returned null.", "S" + id + ".submit() gave null.");
+            throw Violation.of("API", "A server's submit() returned null.", "S" + id + ".submit() returned null.");
         }
         if (answer != null && checksEachServer) {
             if (expected.accepted()) {
@@ -492,7 +492,7 @@ public final class RaftCluster {
                 throw Violation.of(
                         "API",
                         "A server's status() returned null, no role, or a negative term or commitIndex.",
-                        "S" + id + ".status() gave "
+                        "S" + id + ".status() returned "
                                 + (status == null ? "null" : "no role, or a negative term or commitIndex") + ".");
             }
             statuses[id] = status;

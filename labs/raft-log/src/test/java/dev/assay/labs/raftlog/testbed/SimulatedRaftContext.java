@@ -71,7 +71,7 @@ final class SimulatedRaftContext extends NodeContext<RaftMessage> implements Raf
             if (state.term() < 0 || state.votedFor() < RaftNode.NONE || state.votedFor() >= clusterSize()) {
                 throw misuse(
                         "saved a negative term, or a vote for a server that does not exist.",
-                        "saved " + state + ", which is no term and server of this cluster.");
+                        "saved " + state + ", which is not a valid term and server of this cluster.");
             }
             effect(state, () -> disk.write(state));
         }

@@ -84,7 +84,7 @@ public final class Traffic {
         reset();
         int writes = writes();
         cluster.runFor(10_000);
-        requireMessages(2L * 105 * (cluster.size() - 1), "ten seconds of peace");
+        requireMessages(2L * 105 * (cluster.size() - 1), "ten idle seconds");
         Require.that("M10", writes == writes(), "A server wrote to its disk while nothing changed.");
     }
 

@@ -289,8 +289,8 @@ final class Shared {
                         .answer()
                         .orElseThrow(() -> Violation.of(
                                 "answer",
-                                "A client has no verdict after three tries, of which one at most met a dying"
-                                        + " machine."));
+                                "A client has no verdict after three attempts, at most one of which reached a"
+                                        + " crashing machine."));
                 Require.that(
                         "justified",
                         verdict.allowed(),

@@ -188,9 +188,9 @@ final class RateLimiterTest {
                 long delay = policy.nextDelayMs(attempt, OptionalLong.of(50), random).orElse(-1);
                 Require.that("retry", delay >= 50 && delay <= 50 + Math.min(1_000, 100L << attempt),
                         "A delay was missing or outside its range.",
-                        "The delay after " + attempt + " failed tries is " + delay + " ms.");
+                        "The delay after " + attempt + " failed attempts is " + delay + " ms.");
             }
-            Require.equal("retry", "The delay after the fourth failed try", OptionalLong.empty(),
+            Require.equal("retry", "The delay after the fourth failed attempt", OptionalLong.empty(),
                     policy.nextDelayMs(4, OptionalLong.empty(), random));
         });
     }

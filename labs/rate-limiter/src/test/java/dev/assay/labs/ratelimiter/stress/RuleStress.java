@@ -289,7 +289,7 @@ final class RuleStress {
                 OptionalLong asked = Draw.oneOf(random, OptionalLong.empty(), OptionalLong.of(10));
                 Require.equal(
                         "retry",
-                        "Whether there is another try",
+                        "Whether there is another attempt",
                         "With maxAttempts " + maxAttempts + ", whether attempt " + tried + " gets a delay",
                         tried < maxAttempts,
                         policy.nextDelayMs(tried, asked, random).isPresent());

@@ -19,7 +19,7 @@ public final class Jitter {
                 .shiftLeft(attempt)
                 .min(BigInteger.valueOf(cap))
                 .longValueExact();
-        String what = "After " + attempt + " failed tries, from " + base + " ms up to " + cap + " ms";
+        String what = "After " + attempt + " failed attempts, from " + base + " ms up to " + cap + " ms";
         int tries = attempt == 5 || span < 10 ? 2_000 : 400;
         double sum = 0;
         long least = Long.MAX_VALUE;

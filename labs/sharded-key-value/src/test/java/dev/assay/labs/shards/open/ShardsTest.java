@@ -99,7 +99,7 @@ final class ShardsTest {
             for (Configuration next : List.of(AWAY, BACK)) {
                 controller.change(next);
                 system.requireSettled();
-                Require.equal("query", "What query gives after a change", next, controller.query());
+                Require.equal("query", "What query returns after a change", next, controller.query());
             }
         }));
     }

@@ -50,8 +50,8 @@ final class ConfigurationHistory {
                     "change",
                     "A change returned false, although its number followed the published one and no other change was"
                             + " unfinished.",
-                    "The change to configuration " + proposal.next.number() + " gives false,"
-                            + " although its number follows the published one and no other change is unfinished.");
+                    "The change to configuration " + proposal.next.number() + " returned false, although its number"
+                            + " follows the published one and no other change is unfinished.");
         }
     }
 

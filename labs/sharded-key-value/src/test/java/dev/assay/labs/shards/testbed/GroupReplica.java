@@ -17,7 +17,7 @@ public final class GroupReplica {
     public GroupReplica(ShardsSolution solution) {
         // A replica is a process of its own, even when a controller's request makes the testbed create it.
         machine = Statics.atService(solution::group).get();
-        Require.that("API", machine != null, "The solution's group() gives null.");
+        Require.that("API", machine != null, "The solution's group() returned null.");
     }
 
     /** Executes an operation. */
@@ -28,14 +28,14 @@ public final class GroupReplica {
     /** The same, for an answer that is looked at once and passed on to nobody. */
     GroupAnswer applyWithoutCopy(GroupOperation operation) {
         GroupAnswer answer = machine.apply(operation);
-        Require.that("API", answer != null, "A group's apply gives null.");
+        Require.that("API", answer != null, "A group's apply returned null.");
         return answer;
     }
 
     /** Replaces this replica's state by a snapshot of another one, and gives this replica. */
     public GroupReplica restoreFrom(GroupReplica other) {
         Record snapshot = other.machine.snapshot();
-        Require.that("API", snapshot != null, "A group's snapshot gives null.");
+        Require.that("API", snapshot != null, "A group's snapshot returned null.");
         machine.restore(PlainValues.copy(snapshot, "from one replica to another"));
         return this;
     }

@@ -21,14 +21,14 @@ final class ObservedClerk implements KeyValues {
         name = process.name();
         groups = new GroupConnection(system);
         clerk = solution.clerk(new StoreConnection(system, process.clock()), groups, process.clock());
-        Require.that("API", clerk != null, "The solution's clerk() gives null.");
+        Require.that("API", clerk != null, "The solution's clerk() returned null.");
     }
 
     @Override
     public Versioned<String> get(String key) {
         long began = system.world().nowNanos();
         Versioned<String> read = PlainData.copy(new Found(clerk.get(key))).value();
-        Require.that("API", read != null, "The clerk's get gives null.");
+        Require.that("API", read != null, "The clerk's get returned null.");
         system.history().get(name, key, began, system.world().nowNanos(), read);
         return read;
     }

@@ -16,7 +16,7 @@ final class ObservedController implements Controller {
         history = system.configurations();
         controller = solution.controller(
                 new StoreConnection(system, process.clock()), new GroupConnection(system), process.clock());
-        Require.that("API", controller != null, "The solution's controller() gives null.");
+        Require.that("API", controller != null, "The solution's controller() returned null.");
     }
 
     @Override

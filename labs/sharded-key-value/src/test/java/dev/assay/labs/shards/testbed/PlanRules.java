@@ -46,7 +46,7 @@ public final class PlanRules {
 
     private static Configuration planned(ShardsSolution solution, Configuration now, List<Integer> groups) {
         Configuration next = solution.plan(now, Collections.unmodifiableSet(new LinkedHashSet<>(groups)));
-        Require.that("API", next != null, "The solution's plan gives null.");
+        Require.that("API", next != null, "The solution's plan returned null.");
         return PlainData.copy(next);
     }
 

@@ -29,12 +29,14 @@ final class PutTries {
 
     void requireTrue(PutResult told) {
         switch (told) {
-            case null -> throw Violation.of("API", "The clerk's put gives null.");
-            case DONE -> Require.that("truth", applied == 1, "A put gives DONE, but none of its tries has written.");
+            case null -> throw Violation.of("API", "The clerk's put returned null.");
+            case DONE -> Require.that("truth", applied == 1, "A put returned DONE, but none of its attempts has"
+                    + " written.");
             case REFUSED -> Require.that("truth", applied == 0,
-                    "A put gives REFUSED, but one of its tries has written the value.");
+                    "A put returned REFUSED, but one of its attempts has written the value.");
             case MAYBE -> Require.that("truth", isRefusedAfterSilence,
-                    "A put gives MAYBE, but none of its tries was refused after one that ended with OutcomeUnknown.");
+                    "A put returned MAYBE, but none of its attempts was refused after one that ended with"
+                            + " OutcomeUnknown.");
         }
     }
 }

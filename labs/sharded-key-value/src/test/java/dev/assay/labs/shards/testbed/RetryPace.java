@@ -34,7 +34,7 @@ public final class RetryPace {
             return network.at(call);
         });
         system.world().runFor(WAIT_MILLIS);
-        Require.that("ends", !waiting.isAnswered(), "A controller or a clerk gives up instead of asking again.");
+        Require.that("ends", !waiting.isAnswered(), "A controller or a clerk gives up instead of retrying.");
         pace.requireShortGap();
         system.setNetwork(Faults.none());
     }
@@ -59,7 +59,7 @@ public final class RetryPace {
             throw Violation.of(
                     "pause",
                     "While it waited for a group, a controller or a clerk paused for more than 1,000 ms.",
-                    "For " + gap + " ms there is no new try; a pause lasts at most 1,000 ms.");
+                    "For " + gap + " ms there is no new attempt; a pause lasts at most 1,000 ms.");
         }
     }
 }

@@ -202,7 +202,7 @@ public final class ShardedSystem {
                                 Blame.kind(request.failure()),
                                 " escape instead of retrying."),
                         "A controller or a clerk lets " + request.failure().getClass().getSimpleName()
-                                + " escape instead of asking again."));
+                                + " escape instead of retrying."));
             }
         });
         return request;
