@@ -144,7 +144,7 @@ public final class SolutionExaminer {
     }
 
     private static SolutionResult.Unfit refused(List<Refusal> refusals) {
-        return new SolutionResult.Unfit("is refused\n"
+        return new SolutionResult.Unfit("fails the allow-list check\n"
                 + refusals.stream()
                         .map(one -> "%s:%d: %s".formatted(one.file(), one.line(), one.message()))
                         .collect(Collectors.joining("\n")));

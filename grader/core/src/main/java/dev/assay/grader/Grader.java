@@ -358,7 +358,7 @@ public final class Grader implements AutoCloseable {
                 return review.get();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new IllegalStateException("interrupted while a design was reviewed", e);
+                throw new IllegalStateException("interrupted during the design review", e);
             }
         }
 

@@ -33,12 +33,12 @@ public final class Parallel {
             } catch (InterruptedException e) {
                 threads.shutdownNow();
                 Thread.currentThread().interrupt();
-                throw new IllegalStateException("interrupted at work", e);
+                throw new IllegalStateException("interrupted while waiting for parallel tasks", e);
             } catch (ExecutionException e) {
                 threads.shutdownNow();
                 throw e.getCause() instanceof RuntimeException cause
                         ? cause
-                        : new IllegalStateException("work has failed", e.getCause());
+                        : new IllegalStateException("a parallel task failed", e.getCause());
             }
             return results;
         }

@@ -11,7 +11,8 @@ record BuildFile(Path file) {
         private static final long serialVersionUID = 1;
 
         NoPlace(Path file, String what) {
-            super("%s has no %s to put the lab after; add it by hand, as for the other labs".formatted(file, what));
+            super("%s has no %s after which the lab could be added; add it by hand, like the other labs"
+                    .formatted(file, what));
         }
     }
 

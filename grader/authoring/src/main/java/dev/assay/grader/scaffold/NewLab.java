@@ -73,21 +73,21 @@ public final class NewLab {
      */
     public static NewLab of(Installation program, String id, Optional<String> title, Optional<Path> pack) throws Unfit {
         if (!LabManifest.isId(id) || !SourceVersion.isName(id.replace("-", ""))) {
-            throw new Unfit(("\"%s\" is no id of a lab; it has small letters, digits and single hyphens, like "
-                    + "\"raft-election\", and without hyphens it can be the name of a package").formatted(id));
+            throw new Unfit(("\"%s\" is not a valid lab id. Use lower-case letters, digits and single hyphens, like"
+                    + " \"raft-election\". Without its hyphens, the id must be a valid Java package name").formatted(id));
         }
         String called = title.orElse(Character.toUpperCase(id.charAt(0)) + id.substring(1).replace('-', ' '));
         if (!TITLE.matcher(called).matches()) {
-            throw new Unfit(("the title \"%s\" has characters that would have to be escaped; begin with letters, "
-                    + "digits, spaces and , . : ' ( ) + / -, at most 80, and change lab.json later").formatted(called));
+            throw new Unfit(("the title \"%s\" is too long or has unsupported characters. Use at most 80 letters,"
+                    + " digits, spaces and , . : ' ( ) + / - for now; you can change the title in lab.json later").formatted(called));
         }
         if (pack.isEmpty() && program.project().isEmpty()) {
-            throw new Unfit("there is no checkout to put it into; name a folder of your own with --dir");
+            throw new Unfit("there is no Assay checkout to add the lab to; choose a folder of your own with --dir");
         }
         Path project = pack.orElseGet(program::checkout).toAbsolutePath().normalize();
         for (String place : List.of("labs/" + id, "solutions/" + id, "skeletons/" + id, "handouts/%s.md".formatted(id))) {
             if (Files.exists(project.resolve(place))) {
-                throw new Unfit("%s is there already; choose another id".formatted(project.resolve(place)));
+                throw new Unfit("%s already exists; choose a different id".formatted(project.resolve(place)));
             }
         }
         // Somebody who names the checkout means the checkout.
@@ -102,7 +102,8 @@ public final class NewLab {
         for (String lab : labs == null ? new String[0] : labs) {
             String sources = "labs/%s/src/main/java/%s".formatted(lab, contract.replace('.', '/'));
             if (Files.exists(project.resolve(sources))) {
-                throw new Unfit("the package %s is that of labs/%s already; choose another id".formatted(contract, lab));
+                throw new Unfit("the package %s is already used by labs/%s; choose a different id"
+                        .formatted(contract, lab));
             }
         }
     }
@@ -121,21 +122,21 @@ public final class NewLab {
             put("README.md", template.file("pack/README.md"));
             told.add("pom.xml, .gitignore, README.md");
         } else {
-            told.add("pom.xml: one more module");
+            told.add("pom.xml: added the module");
         }
         new BuildFile(project.resolve("pom.xml")).addModule(id);
         if (isOurs) {
             new BuildFile(project.resolve("solutions/pom.xml")).addContract(id);
-            told.add("solutions/pom.xml: one more dependency");
+            told.add("solutions/pom.xml: added the dependency");
         }
         for (Map.Entry<String, String> file : files().entrySet()) {
             put(file.getKey(), template.file(file.getValue()));
         }
         new Skeleton(new Installation(program.home(), Optional.of(project)), id).write();
         told.add("labs/%s: the contract, a public test, hidden tests, lab.json".formatted(id));
-        told.add("solutions/%s: the reference, two flawed solutions, an unusual one".formatted(id));
-        told.add("skeletons/%s: what students start from".formatted(id));
-        told.add("handouts/%s.md: a page for them".formatted(id));
+        told.add("solutions/%s: the reference solution, two buggy solutions, one alternative solution".formatted(id));
+        told.add("skeletons/%s: the starter project for students".formatted(id));
+        told.add("handouts/%s.md: the handout".formatted(id));
         return told;
     }
 
@@ -143,7 +144,7 @@ public final class NewLab {
         // A new repository has .git, and perhaps a licence, but no build of another kind. Asked by name: a readme.md is
         // a README.md where file systems do not tell them apart.
         if (Stream.of("README.md", ".gitignore", "labs").anyMatch(name -> Files.exists(project.resolve(name)))) {
-            throw new IOException("%s has a README.md, .gitignore or labs/, but no pom.xml; begin in an empty folder"
+            throw new IOException("%s has a README.md, .gitignore or labs/, but no pom.xml; use an empty folder"
                     .formatted(project));
         }
     }

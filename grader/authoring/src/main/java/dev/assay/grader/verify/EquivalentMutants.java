@@ -40,7 +40,8 @@ record EquivalentMutants(String place, Set<String> lines, List<String> problems)
             }
         }
         if (!withoutReason.isEmpty()) {
-            problems.add("%s: says no reason; add a line below, indented, that says why nobody can see a difference\n%s"
+            problems.add(("%s: these mutants have no reason; add an indented line below them that explains why they are"
+                    + " equivalent to the reference solution\n%s")
                     .formatted(place, String.join("\n", withoutReason)));
         }
         return new EquivalentMutants(place, all, problems);

@@ -49,7 +49,7 @@ public final class ManifestCheck {
             manifest.test(test.id()).ifPresentOrElse(
                     stated -> FIELDS.forEach((name, field) -> {
                         if (!field.apply(stated).equals(field.apply(test))) {
-                            differences.add("%s: test \"%s\" has %s \"%s\", its annotation says \"%s\"".formatted(
+                            differences.add("%s: test \"%s\" has %s \"%s\", but its annotation says \"%s\"".formatted(
                                     place, test.id(), name, field.apply(stated), field.apply(test)));
                         }
                     }),
@@ -61,20 +61,23 @@ public final class ManifestCheck {
                 .toList();
         for (LabManifest.Test test : manifest.declaredTests()) {
             if (!ids.contains(test.id())) {
-                differences.add("%s: there is no test \"%s\" (%s)".formatted(place, test.id(), test.method()));
+                differences.add("%s: test \"%s\" (%s) is listed, but does not exist in the test classes"
+                        .formatted(place, test.id(), test.method()));
             }
         }
         List<String> stated = manifest.declaredTests().stream().map(LabManifest.Test::id).toList();
         if (differences.isEmpty() && !stated.equals(ids)) {
-            differences.add("%s: its tests stand in another order than they run in, %s".formatted(place, ids));
+            differences.add("%s: the tests are not listed in the order in which they run, which is %s"
+                    .formatted(place, ids));
         }
         if (!differences.isEmpty()) {
-            differences.add("`assay verify %s --write-manifest` writes %s anew".formatted(manifest.id(), place));
+            differences.add("run `assay verify %s --write-manifest` to regenerate %s".formatted(manifest.id(), place));
         }
         for (LabManifest.Part part : manifest.parts()) {
             String title = discovery.partTitles().get(part.id());
             if (title != null && !title.equals(part.title())) {
-                differences.add("%s: part \"%s\" is called \"%s\", and \"%s\" where its tests are; choose one"
+                differences.add(
+                        "%s: part \"%s\" has the title \"%s\" here, but \"%s\" in its @Part annotation; make them equal"
                         .formatted(place, part.id(), part.title(), title));
             }
         }

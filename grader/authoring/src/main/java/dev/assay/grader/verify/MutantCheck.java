@@ -74,8 +74,8 @@ final class MutantCheck {
                 .toList();
         if (!news.isEmpty()) {
             findings.problems.add("""
-                    solutions/%s/reference: passes all tests with any of these changes; add a test that fails, or say \
-                    in %s why nobody can see a difference
+                    solutions/%s/reference: these mutants pass all tests; add a test that catches them, or explain \
+                    in %s why they are equivalent to the reference solution
                     %s""".formatted(lab.manifest().id(), equivalent.place(), String.join("\n", news)));
         }
         if (unknown == 0 && only.isEmpty()) {
@@ -100,7 +100,7 @@ final class MutantCheck {
         AtomicInteger done = new AtomicInteger();
         return new MutantExamination(lab, examiner, reference).examine(sources, mutants, result -> {
             String end = result.failures().stream().findFirst().map(failure -> "caught by " + failure.testId())
-                    .orElse(result.isUnnoticed() ? "that passes" : "without a verdict");
+                    .orElse(result.isUnnoticed() ? "survived" : "without a result");
             synchronized (done) {
                 progress.examined("mutant %s: %s".formatted(end, EquivalentMutants.line(result.mutant(), sources)),
                         done.incrementAndGet(), mutants.size());
@@ -115,7 +115,7 @@ final class MutantCheck {
         for (String text : only) {
             if (chosen.stream().noneMatch(one -> EquivalentMutants.line(one, sources).contains(text))) {
                 findings.problems.add(
-                        "no mutant has \"%s\" in its line; name a file or a line, as in Server.java:57:".formatted(text));
+                        "no mutant matches \"%s\"; give a file or a line, as in Server.java:57:".formatted(text));
             }
         }
         return chosen;
@@ -128,7 +128,7 @@ final class MutantCheck {
         List<String> stale = stated.lines().stream().filter(line -> !current.contains(line)).toList();
         if (!stale.isEmpty()) {
             findings.problems.add(
-                    "%s: these changes are caught by a test now, or cannot be made any more; take them out\n%s"
+                    "%s: these mutants are now caught by a test or no longer exist; remove them from the file\n%s"
                             .formatted(stated.place(), String.join("\n", stale)));
         }
     }

@@ -54,7 +54,7 @@ final class OutcomeCheck {
                         || candidate.role() == Role.REFERENCE && !test(outcome).isHidden())
                 .toList();
         if (!failed.isEmpty()) {
-            problems.add("%s: is correct, yet does not pass\n%s".formatted(
+            problems.add("%s: should pass every test, but fails\n%s".formatted(
                     candidate.place(), failed.stream().map(OutcomeCheck::line).collect(Collectors.joining("\n"))));
         }
         return failed.isEmpty();
@@ -66,7 +66,7 @@ final class OutcomeCheck {
 
     private static String line(Outcome outcome) {
         return outcome.status() == Outcome.Status.SKIPPED
-                ? "%s: skipped, for it needs %s".formatted(outcome.testId(), outcome.unmetNeed())
+                ? "%s: skipped, because it needs %s".formatted(outcome.testId(), outcome.unmetNeed())
                 : "%s (schedule %d): %s %s".formatted(
                         outcome.testId(), outcome.schedule(), outcome.rule(), outcome.message());
     }
@@ -76,7 +76,7 @@ final class OutcomeCheck {
             return true; // the floor is stated in the lab's own points
         }
         if (score != manifest.skeletonFloor()) {
-            problems.add("%s: scores %s points, lab.json states a skeletonFloor of %s; change one of them".formatted(
+            problems.add("%s: scores %s points, but skeletonFloor in lab.json is %s; change one of them".formatted(
                     candidate.place(), VerifyReport.points(score), VerifyReport.points(manifest.skeletonFloor())));
         }
         return score == manifest.skeletonFloor();
@@ -90,8 +90,8 @@ final class OutcomeCheck {
         }
         String others = isMatrix
                 ? "it is caught by " + (caughtBy.isEmpty() ? "none" : String.join(", ", new TreeSet<>(caughtBy)))
-                : "`assay verify %s --matrix` shows which tests do catch it".formatted(manifest.id());
-        problems.add("%s: passes %s, which it names as the test that catches it; %s".formatted(
+                : "`assay verify %s --matrix` shows which tests catch it".formatted(manifest.id());
+        problems.add("%s: passes %s, although its `caught by` line names that test; %s".formatted(
                 candidate.place(), killer, others));
         return false;
     }

@@ -83,7 +83,7 @@ public record Overlay(String name, String place, String about, List<String> caug
         Path entry = Files.exists(edits) ? edits : folder.resolve(name);
         String place = "%s/%s/%s".formatted(solutions, Kind.FLAWED.folder, entry.getFileName());
         if (!Files.exists(entry)) {
-            throw new Invalid(place, "is not there; name a flawed solution as its file is named");
+            throw new Invalid(place, "does not exist; use the file name of a buggy solution");
         }
         try {
             SubmittedSources reference =
@@ -132,7 +132,7 @@ public record Overlay(String name, String place, String about, List<String> caug
         String name = entry.getFileName().toString();
         if (Files.isDirectory(entry)) {
             if (!Files.isRegularFile(entry.resolve(ABOUT))) {
-                throw new Invalid(place, "has no file ABOUT; describe in it what the solution does");
+                throw new Invalid(place, "has no ABOUT file; add one that describes what the solution does");
             }
             header = lines(entry.resolve(ABOUT));
             replaceFiles(entry, files);
@@ -143,13 +143,13 @@ public record Overlay(String name, String place, String about, List<String> caug
             new Edits(place, lines, body, files).apply();
             name = name.substring(0, name.length() - SUFFIX.length());
         } else {
-            throw new Invalid(place, "is neither a .edit nor a folder with a file ABOUT; rename or move it");
+            throw new Invalid(place, "is neither a .edit file nor a folder with an ABOUT file; rename or move it");
         }
         List<SourceFile> sources = new ArrayList<>();
         files.forEach((path, text) -> sources.add(SourceFile.of(path, text)));
         SubmittedSources submission = SubmittedSources.of(sources, List.of());
         if (submission.digest().equals(reference.digest())) {
-            throw new Invalid(place, "changes nothing; take it away, or let it change something");
+            throw new Invalid(place, "is identical to the reference solution; add a change or delete it");
         }
         return new Overlay(name, place, about(place, header), caughtBy(place, kind, header), submission);
     }
@@ -182,7 +182,8 @@ public record Overlay(String name, String place, String about, List<String> caug
                         .toList())
                 .strip();
         if (about.isEmpty()) {
-            throw new Invalid(place, "begins without a description; say in a sentence what the solution does");
+            throw new Invalid(place,
+                    "has no description; start the file with a sentence that says what the solution does");
         }
         return about;
     }
@@ -191,7 +192,8 @@ public record Overlay(String name, String place, String about, List<String> caug
         List<String> stated = header.stream().filter(line -> line.startsWith(CAUGHT_BY)).toList();
         if (kind == Kind.UNUSUAL) {
             if (!stated.isEmpty()) {
-                throw new Invalid(place, "says \"caught by\", yet unusual solutions are correct; move it to flawed");
+                throw new Invalid(place,
+                        "has a \"caught by\" line, but solutions in unusual/ must be correct; move it to flawed/");
             }
             return List.of();
         }
@@ -228,7 +230,8 @@ public record Overlay(String name, String place, String about, List<String> caug
                 if (line.startsWith(SECTION)) {
                     path = line.substring(SECTION.length()).strip();
                     if (!files.containsKey(path)) {
-                        throw new Invalid(place, "changes %s, which is not in the reference; it has %s".formatted(
+                        throw new Invalid(place, "changes %s, which is not in the reference solution; its files are %s"
+                                .formatted(
                                 path, files.keySet()));
                     }
                 } else if (line.equals(OLD)) {
@@ -237,7 +240,7 @@ public record Overlay(String name, String place, String about, List<String> caug
                     String replacement = textUntil(END);
                     replace(old, replacement);
                 } else if (!line.isBlank()) {
-                    throw new Invalid(place, "line %d is outside of any edit; it must be %s, %sFILE or empty: %s"
+                    throw new Invalid(place, "line %d is outside any edit; it must be %s, %sFILE or empty: %s"
                             .formatted(at, OLD, SECTION, line));
                 }
             }
@@ -267,14 +270,17 @@ public record Overlay(String name, String place, String about, List<String> caug
             String text = files.get(path);
             int first = text.indexOf(old);
             if (old.isEmpty()) {
-                throw new Invalid(place, "edit %d replaces nothing; put the old text after %s".formatted(number, OLD));
+                throw new Invalid(place, "edit %d has no text to replace; put the old text after %s"
+                        .formatted(number, OLD));
             }
             if (first < 0) {
-                throw new Invalid(place, "edit %d: this text is not in %s; has the reference changed?\n%s".formatted(
+                throw new Invalid(place,
+                        "edit %d: this text was not found in %s; has the reference solution changed?\n%s".formatted(
                         number, path, indented(old)));
             }
             if (text.indexOf(old, first + 1) >= 0) {
-                throw new Invalid(place, "edit %d: this text stands more than once in %s; add lines around it\n%s"
+                throw new Invalid(place,
+                        "edit %d: this text occurs more than once in %s; add surrounding lines to make it unique\n%s"
                         .formatted(number, path, indented(old)));
             }
             files.put(path, text.substring(0, first) + replacement + text.substring(first + old.length()));

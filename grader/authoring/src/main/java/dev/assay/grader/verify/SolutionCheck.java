@@ -116,7 +116,8 @@ final class SolutionCheck {
                             .filter(this::lacksStatement)
                             .findFirst()
                             .ifPresent(one -> findings.advice.add(
-                                    "%s: fails %s without a statement for students; use Violation.of or Require for: %s"
+                                    ("%s: fails %s without a statement that students may see; use Violation.of or"
+                                            + " Require to add one to this failure: %s")
                                             .formatted(candidate.place(), one.testId(), one.message())));
                     Set<String> failed = KnownSolution.notPassed(marked.outcomes());
                     killers.computeIfAbsent(candidate.name(), name -> new TreeSet<>(failed)).retainAll(failed);

@@ -58,9 +58,9 @@ final class SolutionReader {
     private Optional<SubmittedSources> readAll() throws IOException {
         Path folder = checkout.resolve(solutions);
         Optional<SubmittedSources> reference = read(Role.REFERENCE, folder.resolve("reference"),
-                solutions + "/reference", "write it; nothing can be verified without it");
+                solutions + "/reference", "write the reference solution first, because verification needs it");
         read(Role.SKELETON, checkout.resolve("skeletons").resolve(manifest.id()), "skeletons/" + manifest.id(),
-                "`assay skeleton %s` makes it".formatted(manifest.id()));
+                "run `assay skeleton %s` to generate it".formatted(manifest.id()));
         if (reference.isEmpty()) {
             return reference;
         }
@@ -81,7 +81,7 @@ final class SolutionReader {
 
     private Optional<SubmittedSources> read(Role role, Path folder, String place, String remedy) {
         if (!Files.isDirectory(folder)) {
-            findings.problems.add("%s: is not there; %s".formatted(place, remedy));
+            findings.problems.add("%s: does not exist; %s".formatted(place, remedy));
             return Optional.empty();
         }
         try {
@@ -104,14 +104,16 @@ final class SolutionReader {
         for (String id : one.caughtBy()) {
             manifest.test(id).ifPresentOrElse(
                     named::add,
-                    () -> findings.problems.add("%s: is caught by \"%s\"; the lab has no such test".formatted(
+                    () -> findings.problems.add("%s: its `caught by` line names \"%s\", but the lab has no such test"
+                            .formatted(
                             one.place(), id)));
         }
         if (named.size() < one.caughtBy().size()) {
             return;
         }
         if (named.getFirst().points() == 0) {
-            findings.problems.add("%s: is caught by \"%s\", which has no points; name a test that it loses points in"
+            findings.problems.add(("%s: its `caught by` line names \"%s\", which is worth no points; name a test in"
+                    + " which the solution loses points")
                     .formatted(one.place(), named.getFirst().id()));
             return;
         }
@@ -129,7 +131,7 @@ final class SolutionReader {
         }
         for (String name : options.only()) {
             if (candidates.stream().noneMatch(one -> one.name().equals(name))) {
-                findings.problems.add("%s: has no solution \"%s\" in it; name one as its file is named, or `reference`"
+                findings.problems.add("%s: has no solution \"%s\"; use the file name of a solution, or `reference`"
                         .formatted(solutions, name));
             }
         }

@@ -38,8 +38,8 @@ final class StressCheck {
         static final Found NOTHING = new Found(Optional.empty(), Optional.empty());
     }
 
-    /** Examines the solutions, adds what does not hold to the findings, and returns the line for the report. */
-    String check(List<KnownSolution> solutions, VerifyFindings findings, VerifyProgress progress) {
+    /** Examines the solutions, adds what does not hold to the findings, and returns the line about flawed ones, if any. */
+    Optional<String> check(List<KnownSolution> solutions, VerifyFindings findings, VerifyProgress progress) {
         List<KnownSolution> searched =
                 solutions.stream().filter(one -> one.role() != Role.SKELETON).toList();
         int runsAtOnce = Math.max(1, options.atOnce() / Math.max(1, searched.size()));
@@ -47,7 +47,7 @@ final class StressCheck {
         List<Found> results = Parallel.map(searched, options.atOnce(), one -> {
             Found found = search(one, runsAtOnce);
             synchronized (done) {
-                progress.examined("stress of " + one.shown(), done.incrementAndGet(), searched.size());
+                progress.examined("stress tests of " + one.shown(), done.incrementAndGet(), searched.size());
             }
             return found;
         });
@@ -59,7 +59,8 @@ final class StressCheck {
             found.trouble().ifPresent(why -> findings.troubles.add(one.place() + ": " + why));
             if (one.role() != Role.FLAWED) {
                 found.failure()
-                        .ifPresent(what -> findings.problems.add(one.place() + ": is correct, yet fails " + what));
+                        .ifPresent(what -> findings.problems.add(one.place() + ": should pass every test,"
+                                + " but fails " + what));
                 continue;
             }
             flawed++;
@@ -67,14 +68,17 @@ final class StressCheck {
                 missed.add(one.name());
             }
         }
+        if (flawed == 0) {
+            return Optional.empty();
+        }
         int exposed = flawed - missed.size();
-        return "%d of %d flawed solutions (%d %%) fail a public test or one of %d stress runs%s"
+        return Optional.of("%d of %d buggy solutions (%d %%) fail a public test or one of %d stress runs%s"
                 .formatted(
                         exposed,
                         flawed,
-                        100 * exposed / Math.max(1, flawed),
+                        100 * exposed / flawed,
                         options.stressRuns(),
-                        missed.isEmpty() ? "" : "; not exposed: " + String.join(", ", missed));
+                        missed.isEmpty() ? "" : "; not caught: " + String.join(", ", missed)));
     }
 
     private Found search(KnownSolution solution, int runsAtOnce) {

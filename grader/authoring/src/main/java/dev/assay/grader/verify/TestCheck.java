@@ -53,7 +53,7 @@ final class TestCheck {
                     .filter(id -> killers.containsKey(one.name()) && !killers.get(one.name()).contains(id))
                     .toList();
             if (!wrong.isEmpty()) {
-                problems.add("%s: passes %s, which it names; take that out of its `caught by`".formatted(
+                problems.add("%s: passes %s; remove that from its `caught by` line".formatted(
                         one.place(), String.join(", ", wrong)));
             }
         }
@@ -73,9 +73,10 @@ final class TestCheck {
                             .orElse(!namedFirst.contains(test.id()));
             if (isIdle && keeps.getOrDefault(test.id(), "").isBlank()) {
                 String why = matrix.isPresent()
-                        ? "catches no flawed solution that no other test catches"
-                        : "is named first by no flawed solution";
-                problems.add("test %s %s; write one, or say in keeps of its @Check why it stays".formatted(
+                        ? "is not the only test to catch any buggy solution"
+                        : "is not the first `caught by` test of any buggy solution";
+                problems.add(("test %s %s; write such a solution, or explain in `keeps` of its @Check why the test is"
+                        + " needed").formatted(
                         test.id(), why));
             }
         }

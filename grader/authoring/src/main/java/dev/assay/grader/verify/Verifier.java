@@ -86,10 +86,11 @@ public final class Verifier {
         Solutions solutions = read(checkout, lab, options, findings);
         SolutionExaminer examiner = new SolutionExaminer(installation, lab, compiler, exam::examine).refusingTraps();
         if (options.stressRuns() > 0) {
-            String line = new StressCheck(lab, examiner, exam, options).check(solutions.chosen(), findings, progress);
+            Optional<String> line =
+                    new StressCheck(lab, examiner, exam, options).check(solutions.chosen(), findings, progress);
             return new VerifyReport(
                     manifest.id(), manifest.title(), List.of(), Optional.empty(), Optional.empty(), findings.uncaught,
-                    findings.problems, findings.troubles, (System.nanoTime() - begin) / 1_000_000, Optional.of(line),
+                    findings.problems, findings.troubles, (System.nanoTime() - begin) / 1_000_000, line,
                     findings.advice);
         }
         SortedMap<String, byte[]> reference = solutions.reference().map(examiner::classes).orElseGet(TreeMap::new);

@@ -104,22 +104,30 @@ public record VerifyReport(
         for (Role role : Role.values()) {
             List<Result> of = results.stream().filter(result -> result.role() == role).toList();
             if (!of.isEmpty()) {
-                text.append("  %-10s %s\n".formatted(role.word(), summary(role, of)));
+                text.append("  %-12s %s\n".formatted(label(role), summary(role, of)));
             }
         }
-        mutants.ifPresent(counts -> text.append("  %-10s %s\n".formatted("mutants", summary(counts))));
-        stress.ifPresent(line -> text.append("  %-10s %s\n".formatted("stress", line)));
+        mutants.ifPresent(counts -> text.append("  %-12s %s\n".formatted("mutants", summary(counts))));
+        stress.ifPresent(line -> text.append("  %-12s %s\n".formatted("stress", line)));
         if (!uncaught.isEmpty()) {
-            text.append("  %-10s %d by no test that is left: %s\n".formatted(
+            text.append("  %-12s %d that no enabled test catches: %s\n".formatted(
                     "not caught", uncaught.size(), String.join(", ", uncaught)));
         }
         matrix.ifPresent(table -> text.append('\n').append(table.text().indent(2)));
         list(text, "advice:", advice);
-        list(text, "does not hold:", problems);
-        list(text, "could not be found out:", troubles);
+        list(text, "problems:", problems);
+        list(text, "internal errors:", troubles);
         text.append("  %s in %s s\n".formatted(
-                holds() ? "everything holds" : "not everything holds", BigDecimal.valueOf(wallMillis / 100, 1)));
+                holds() ? "all checks passed" : "verification failed", BigDecimal.valueOf(wallMillis / 100, 1)));
         return text.toString();
+    }
+
+    private static String label(Role role) {
+        return switch (role) {
+            case REFERENCE, SKELETON -> role.word();
+            case UNUSUAL -> "alternative";
+            case FLAWED -> "buggy";
+        };
     }
 
     private static String summary(Role role, List<Result> of) {
@@ -127,16 +135,16 @@ public record VerifyReport(
         return switch (role) {
             case REFERENCE, SKELETON -> "%s points".formatted(
                     of.getFirst().score().map(VerifyReport::points).orElse("no"));
-            case UNUSUAL -> "%d of %d score everything".formatted(hold, of.size());
-            case FLAWED -> "%d of %d are caught by the test that they name".formatted(hold, of.size());
+            case UNUSUAL -> "%d of %d solutions get full points".formatted(hold, of.size());
+            case FLAWED -> "%d of %d solutions fail their expected test".formatted(hold, of.size());
         };
     }
 
     private static String summary(MutantCounts mutants) {
         int all = mutants.caught() + mutants.equivalent() + mutants.unnoticed();
-        return "%d of %d are caught, %d are known to change nothing that anybody can see%s".formatted(
+        return "%d of %d caught, %d listed as equivalent%s".formatted(
                 mutants.caught(), all, mutants.equivalent(),
-                mutants.unnoticed() == 0 ? "" : ", %d pass all tests".formatted(mutants.unnoticed()));
+                mutants.unnoticed() == 0 ? "" : ", %d survived".formatted(mutants.unnoticed()));
     }
 
     private static void list(StringBuilder text, String title, List<String> sentences) {

@@ -74,7 +74,7 @@ class NewLabTest {
         begin("two", Optional.of(pack));
         assertTrue(Files.readString(pack.resolve("pom.xml")).contains(
                 "  <modules>\n    <module>labs/one</module>\n    <module>labs/two</module>\n  </modules>\n"));
-        assertTrue(refusal("two", "Two").endsWith("is there already; choose another id"));
+        assertTrue(refusal("two", "Two").endsWith("already exists; choose a different id"));
     }
 
     @Test
@@ -98,7 +98,7 @@ class NewLabTest {
             assertTrue(refusal(id, "Title").contains("like \"raft-election\""), id);
         }
         for (String title : List.of("", "Ask & tell", "a \"b\"", "a -- b", "<b>", "@lab.id@")) {
-            assertTrue(refusal("one", title).contains("begin with letters, digits"), title);
+            assertTrue(refusal("one", title).contains("Use at most 80 letters, digits"), title);
         }
     }
 
@@ -106,7 +106,7 @@ class NewLabTest {
     void a_package_has_one_lab_whatever_the_labs_are_called() throws Exception {
         begin("two-clocks", Optional.of(temp.resolve("pack")));
         assertEquals(
-                "the package labs.twoclocks is that of labs/two-clocks already; choose another id",
+                "the package labs.twoclocks is already used by labs/two-clocks; choose a different id",
                 refusal("twoclocks", "Two clocks"));
     }
 

@@ -111,8 +111,8 @@ class MutantCheckTest {
         VerifyReport.MutantCounts counts = check();
         assertEquals(
                 List.of("""
-                        solutions/tiny/reference: passes all tests with any of these changes; add a test that fails, \
-                        or say in solutions/tiny/mutants.txt why nobody can see a difference
+                        solutions/tiny/reference: these mutants pass all tests; add a test that catches them, \
+                        or explain in solutions/tiny/mutants.txt why they are equivalent to the reference solution
                         tiny/Solution.java:8: Math.abs(number); | left out
                         tiny/Solution.java:9: if (number <= 0) { | left out
                         tiny/Solution.java:9: if (number <= 0) { | number <= 0 -> number > 0
@@ -145,13 +145,13 @@ class MutantCheckTest {
         assertEquals(
                 List.of(
                         """
-                        solutions/tiny/mutants.txt: says no reason; add a line below, indented, that says why nobody \
-                        can see a difference
+                        solutions/tiny/mutants.txt: these mutants have no reason; add an indented line below them that \
+                        explains why they are equivalent to the reference solution
                         tiny/Solution.java: return 2 * number; | 2 -> 3
                         tiny/Gone.java: x++; | left out""",
                         """
-                        solutions/tiny/mutants.txt: these changes are caught by a test now, or cannot be made any \
-                        more; take them out
+                        solutions/tiny/mutants.txt: these mutants are now caught by a test or no longer exist; \
+                        remove them from the file
                         tiny/Solution.java: return 2 * number; | 2 -> 3
                         tiny/Gone.java: x++; | left out"""),
                 findings.problems);
@@ -168,7 +168,7 @@ class MutantCheckTest {
     void a_line_that_has_no_mutant_is_a_problem() {
         check("Gone.java");
         assertEquals(
-                List.of("no mutant has \"Gone.java\" in its line; name a file or a line, as in Server.java:57:"),
+                List.of("no mutant matches \"Gone.java\"; give a file or a line, as in Server.java:57:"),
                 findings.problems);
     }
 

@@ -105,14 +105,14 @@ class OverlayTest {
     void text_that_is_missing_or_ambiguous_is_named_with_its_edit() {
         assertEquals(
                 """
-                solutions/x/Name.edit: edit 2: this text is not in raft/A.java; has the reference changed?
+                solutions/x/Name.edit: edit 2: this text was not found in raft/A.java; has the reference solution changed?
                     four
                     five""",
                 invalid("X.\ncaught by: A1\n=== raft/A.java\n<<<<\none\n====\n1\n>>>>\n"
                         + "<<<<\nfour\nfive\n====\n>>>>\n"));
         assertEquals(
                 """
-                solutions/x/Name.edit: edit 1: this text stands more than once in raft/A.java; add lines around it
+                solutions/x/Name.edit: edit 1: this text occurs more than once in raft/A.java; add surrounding lines to make it unique
                     two""",
                 invalid("X.\ncaught by: A1\n=== raft/A.java\n<<<<\ntwo\n====\n2\n>>>>\n"));
     }
@@ -126,26 +126,27 @@ class OverlayTest {
                 invalid(head + "<<<<\none\n====\n1\n"));
         assertEquals("solutions/x/Name.edit: edit 1 is not closed; a line >>>> is missing after line 6",
                 invalid(head + "<<<<\none\n====\n1\n<<<<\ntwo\n====\n2\n>>>>\n"));
-        assertEquals("solutions/x/Name.edit: line 4 is outside of any edit; it must be <<<<, === FILE or empty: one",
+        assertEquals("solutions/x/Name.edit: line 4 is outside any edit; it must be <<<<, === FILE or empty: one",
                 invalid(head + "one\n"));
-        assertEquals("solutions/x/Name.edit: edit 1 replaces nothing; put the old text after <<<<",
+        assertEquals("solutions/x/Name.edit: edit 1 has no text to replace; put the old text after <<<<",
                 invalid(head + "<<<<\n====\n1\n>>>>\n"));
         assertTrue(invalid("X.\ncaught by: A1\n=== raft/Z.java\n").endsWith(
-                "changes raft/Z.java, which is not in the reference; it has [raft/A.java, raft/B.java]"));
+                "changes raft/Z.java, which is not in the reference solution; its files"
+                        + " are [raft/A.java, raft/B.java]"));
         assertTrue(invalid("X.\ncaught by: A1\n").contains("has no edits"));
-        assertTrue(invalid(head + "<<<<\none\n====\none\n>>>>\n").contains("changes nothing"));
+        assertTrue(invalid(head + "<<<<\none\n====\none\n>>>>\n").contains("is identical to the reference"));
     }
 
     @Test
     void a_header_says_what_it_does_and_who_catches_it() {
         String edit = "=== raft/A.java\n<<<<\none\n====\n1\n>>>>\n";
-        assertTrue(invalid("caught by: A1\n" + edit).contains("begins without a description"));
+        assertTrue(invalid("caught by: A1\n" + edit).contains("has no description"));
         assertTrue(invalid("X.\n" + edit).contains("does not say which test catches it"));
         assertTrue(invalid("X.\ncaught by: \n" + edit).contains("does not say which test catches it"));
         String message = assertThrows(
                         Overlay.Invalid.class, () -> read("X.\ncaught by: A1\n" + edit, Overlay.Kind.UNUSUAL))
                 .getMessage();
-        assertTrue(message.contains("unusual solutions are correct"), message);
+        assertTrue(message.contains("solutions in unusual/ must be correct"), message);
     }
 
     @Test
@@ -164,7 +165,7 @@ class OverlayTest {
         assertEquals("solutions/x/flawed/Alpha.edit", all.getFirst().place());
         assertEquals(3, problems.size(), problems.toString());
         assertTrue(problems.get(0).startsWith("solutions/x/flawed/Broken.edit: edit 1: "), problems.toString());
-        assertTrue(problems.get(1).startsWith("solutions/x/flawed/NoAbout: has no file ABOUT"), problems.toString());
+        assertTrue(problems.get(1).startsWith("solutions/x/flawed/NoAbout: has no ABOUT file"), problems.toString());
         assertTrue(problems.get(2).startsWith("solutions/x/flawed/notes.txt: is neither"), problems.toString());
         assertEquals(List.of(), Overlay.all(temp, "solutions/x", Overlay.Kind.UNUSUAL, REFERENCE, problems));
     }

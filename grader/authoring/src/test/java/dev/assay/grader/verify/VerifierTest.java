@@ -169,11 +169,11 @@ class VerifierTest {
         assertEquals(
                 """
                 tiny: Tiny
-                  reference  100 points
-                  skeleton   0 points
-                  unusual    1 of 1 score everything
-                  flawed     2 of 2 are caught by the test that they name
-                  everything holds in T s
+                  reference    100 points
+                  skeleton     0 points
+                  alternative  1 of 1 solutions get full points
+                  buggy        2 of 2 solutions fail their expected test
+                  all checks passed in T s
                 """,
                 report.text().replaceFirst("in [0-9.]+ s", "in T s"));
     }
@@ -192,10 +192,10 @@ class VerifierTest {
         VerifyReport report = verify(VerifyOptions.QUICK);
         assertTrue(report.problems().contains(
                 """
-                solutions/tiny/reference: is correct, yet does not pass
+                solutions/tiny/reference: should pass every test, but fails
                 A1 (schedule 7): M1 It broke.
-                A2: skipped, for it needs A1"""), report.problems().toString());
-        assertTrue(report.text().contains("reference  0 points"), report.text());
+                A2: skipped, because it needs A1"""), report.problems().toString());
+        assertTrue(report.text().contains("reference    0 points"), report.text());
         assertFalse(report.holds());
     }
 
@@ -205,9 +205,9 @@ class VerifierTest {
         unusual("Odd", "A2");
         List<String> problems = problems();
         assertTrue(problems.contains(
-                "solutions/tiny/reference: is correct, yet does not pass\nP1 (schedule 7): M1 It broke."));
+                "solutions/tiny/reference: should pass every test, but fails\nP1 (schedule 7): M1 It broke."));
         assertTrue(problems.contains(
-                "solutions/tiny/unusual/Odd.edit: is correct, yet does not pass\nA2 (schedule 7): M1 It broke."));
+                "solutions/tiny/unusual/Odd.edit: should pass every test, but fails\nA2 (schedule 7): M1 It broke."));
         assertEquals(2, problems.size(), problems.toString());
     }
 
@@ -215,28 +215,29 @@ class VerifierTest {
     void a_skeleton_scores_what_the_lab_states() throws IOException {
         write("skeletons/tiny/src/main/java/tiny/Solution.java", fails("A2"));
         assertEquals(
-                List.of("skeletons/tiny: scores 60 points, lab.json states a skeletonFloor of 0; change one of them"),
+                List.of("skeletons/tiny: scores 60 points, but skeletonFloor in lab.json is 0; change one of them"),
                 problems());
     }
 
     @Test
     void a_skeleton_or_reference_that_is_not_there_says_what_to_do() throws IOException {
         Files.delete(temp.resolve("checkout/skeletons/tiny/src/main/java/tiny/Solution.java"));
-        assertTrue(problems().getFirst().startsWith("skeletons/tiny: the submission has no Java sources in it"));
+        assertTrue(problems().getFirst().startsWith("skeletons/tiny: the submission contains no Java source files"));
         stage = new Installation(stage.home(), Optional.of(Files.createDirectories(temp.resolve("empty"))));
         List<String> problems = problems();
         assertEquals(
-                "solutions/tiny/reference: is not there; write it; nothing can be verified without it",
+                "solutions/tiny/reference: does not exist; write the reference solution first, because verification needs"
+                        + " it",
                 problems.get(0));
-        assertEquals("skeletons/tiny: is not there; `assay skeleton tiny` makes it", problems.get(1));
+        assertEquals("skeletons/tiny: is not there; run `assay skeleton tiny` to generate it", problems.get(1));
     }
 
     @Test
     void a_flawed_solution_that_passes_its_test_is_named() throws IOException {
         flawed("Second", "A2", "A1");
         assertEquals(
-                List.of("solutions/tiny/flawed/Second.edit: passes A2, which it names as the test that catches it; "
-                        + "`assay verify tiny --matrix` shows which tests do catch it"),
+                List.of("solutions/tiny/flawed/Second.edit: passes A2, although its `caught by` line names that test;"
+                        + " `assay verify tiny --matrix` shows which tests catch it"),
                 problems());
         assertTrue(verify(VerifyOptions.QUICK.withMatrix()).problems().getFirst().endsWith("it is caught by A1"));
     }
@@ -248,9 +249,10 @@ class VerifierTest {
         List<String> problems = problems();
         assertEquals(
                 List.of(
-                        "solutions/tiny/flawed/Fourth.edit: is caught by \"P1\", which has no points; name a test that "
-                                + "it loses points in",
-                        "solutions/tiny/flawed/Third.edit: is caught by \"Z9\"; the lab has no such test"),
+                        "solutions/tiny/flawed/Fourth.edit: its `caught by` line names \"P1\", which is worth no"
+                                + " points; name a test in which the solution loses points",
+                        "solutions/tiny/flawed/Third.edit: its `caught by` line names \"Z9\", but the lab has no such"
+                                + " test"),
                 problems);
     }
 
@@ -264,7 +266,7 @@ class VerifierTest {
                 "solutions/tiny/unusual/Broken.edit: does not compile\ntiny/Solution.java:8: cannot find symbol"),
                 problems.toString());
         assertEquals(
-                "solutions/tiny/unusual/Sly.edit: is refused\n"
+                "solutions/tiny/unusual/Sly.edit: fails the allow-list check\n"
                         + "tiny/Solution.java:8: java.lang.System.nanoTime may not be used: it reads the real clock, "
                         + "and would differ from run to run",
                 problems.get(1));
@@ -274,8 +276,8 @@ class VerifierTest {
     void a_test_that_nobody_names_first_says_why_it_stays() throws IOException {
         flawed("Second", "A1, A2", "A1", "A2");
         assertEquals(
-                List.of("test A2 is named first by no flawed solution; write one, or say in keeps of its @Check why it "
-                        + "stays"),
+                List.of("test A2 is not the first `caught by` test of any buggy solution; write such a solution, or"
+                        + " explain in `keeps` of its @Check why the test is needed"),
                 problems());
         discovery = new DiscoveredTests(manifest.tests(), Map.of("A", "All"), Map.of("A2", "It teaches."), List.of());
         assertEquals(List.of(), problems());
@@ -288,9 +290,9 @@ class VerifierTest {
         VerifyReport report = verify(VerifyOptions.QUICK.withMatrix());
         assertEquals(
                 List.of(
-                        "solutions/tiny/flawed/First.edit: passes A2, which it names; take that out of its `caught by`",
-                        "test A2 catches no flawed solution that no other test catches; write one, or say in keeps of "
-                                + "its @Check why it stays"),
+                        "solutions/tiny/flawed/First.edit: passes A2; remove that from its `caught by` line",
+                        "test A2 is not the only test to catch any buggy solution; write such a solution, or explain in"
+                                + " `keeps` of its @Check why the test is needed"),
                 report.problems());
         assertEquals(
                 """
@@ -328,7 +330,7 @@ class VerifierTest {
         assertEquals(List.of("solutions/tiny/unusual/Odd.edit: the child process has died, twice"), report.troubles());
         assertFalse(report.holds());
         assertTrue(
-                report.text().contains("could not be found out:\n    - solutions/tiny/unusual/Odd.edit"),
+                report.text().contains("internal errors:\n    - solutions/tiny/unusual/Odd.edit"),
                 report.text());
     }
 
@@ -341,19 +343,20 @@ class VerifierTest {
         assertEquals(
                 List.of(
                         "T#x: is no test",
-                        "labs/tiny/lab.json: test \"A1\" has points \"60\", its annotation says \"50\"",
+                        "labs/tiny/lab.json: test \"A1\" has points \"60\", but its annotation says \"50\"",
                         "labs/tiny/lab.json: test \"A3\" (dev.assay.labs.tiny.T#a3) is missing",
-                        "labs/tiny/lab.json: there is no test \"A2\" (dev.assay.labs.tiny.T#a2)",
-                        "`assay verify tiny --write-manifest` writes labs/tiny/lab.json anew",
-                        "labs/tiny/lab.json: part \"A\" is called \"All\", and \"Everything\" where its tests are; "
-                                + "choose one"),
+                        "labs/tiny/lab.json: test \"A2\" (dev.assay.labs.tiny.T#a2) is listed, but does not exist in"
+                                + " the test classes",
+                        "run `assay verify tiny --write-manifest` to regenerate labs/tiny/lab.json",
+                        "labs/tiny/lab.json: part \"A\" has the title \"All\" here, but \"Everything\" in its @Part"
+                                + " annotation; make them equal"),
                 problems());
     }
 
     @Test
     void a_manifest_in_another_order_is_held_against_the_tests() {
         discovery = new DiscoveredTests(manifest.tests().reversed(), Map.of(), Map.of(), List.of());
-        assertTrue(problems().getFirst().contains("stand in another order than they run in, [A2, A1, P1]"));
+        assertTrue(problems().getFirst().contains("are not listed in the order in which they run, which is [A2, A1, P1]"));
     }
 
     @Test
@@ -361,8 +364,7 @@ class VerifierTest {
         flawed("Second", "A1", "A1");
         VerifyReport report = verify(VerifyOptions.QUICK.withOnly(List.of("First", "Nowhere")));
         assertEquals(
-                List.of("solutions/tiny: has no solution \"Nowhere\" in it; name one as its file is named, "
-                        + "or `reference`"),
+                List.of("solutions/tiny: has no solution \"Nowhere\"; use the file name of a solution, or `reference`"),
                 report.problems());
         assertEquals(List.of("[A1] x1"), papers);
     }
@@ -389,10 +391,10 @@ class VerifierTest {
         VerifyReport report = verify(VerifyOptions.QUICK.withSeeds(List.of(1L, 2L, 3L), 1));
         assertEquals(
                 List.of("""
-                        root seed 2: solutions/tiny/unusual/Unlucky.edit: is correct, yet does not pass
+                        root seed 2: solutions/tiny/unusual/Unlucky.edit: should pass every test, but fails
                         A2 (schedule 7): M1 It broke."""),
                 report.problems());
-        assertTrue(report.text().contains("1 of 2 score everything"), report.text());
+        assertTrue(report.text().contains("1 of 2 solutions get full points"), report.text());
     }
 
     @Test
@@ -411,7 +413,8 @@ class VerifierTest {
         discovery = new DiscoveredTests(manifest.tests().subList(0, 2), Map.of(), Map.of(), List.of());
         InvalidLab e = assertThrows(InvalidLab.class, () -> ManifestCheck.write(stage, exam(), "tiny"));
         assertEquals(
-                List.of("labs/tiny/lab.json: part \"A\" has 100 points, its tests sum up to 60; change one of them"),
+                List.of("labs/tiny/lab.json: part \"A\" has 100 points, but its tests add up to 60; change"
+                        + " one of them"),
                 e.problems());
         discovery = new DiscoveredTests(manifest.tests(), Map.of(), Map.of(), List.of("T#x: is no test"));
         assertThrows(InvalidLab.class, () -> ManifestCheck.write(stage, exam(), "tiny"));

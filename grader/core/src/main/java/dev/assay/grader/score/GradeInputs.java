@@ -101,7 +101,7 @@ public record GradeInputs(String labDigest, String graderVersion, String jdk, Op
                 }
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("a jar of the grader cannot be read; build again", e);
+            throw new UncheckedIOException("a jar of the grader cannot be read; rebuild Assay", e);
         }
         return release + "+" + HexFormat.of().formatHex(digest.digest()).substring(0, VERSION_DIGITS);
     }

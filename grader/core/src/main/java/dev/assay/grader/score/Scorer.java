@@ -163,7 +163,7 @@ public final class Scorer {
                 outcome.schedule() < 0 ? OptionalInt.empty() : OptionalInt.of(outcome.schedule()),
                 present(outcome.rule()),
                 outcome.status() == Outcome.Status.SKIPPED
-                        ? Optional.of("It needs %s, which has not passed.".formatted(outcome.unmetNeed()))
+                        ? Optional.of("This test needs %s, which did not pass.".formatted(outcome.unmetNeed()))
                         : present(outcome.message()),
                 present(outcome.file()),
                 outcome.line() == 0 ? OptionalInt.empty() : OptionalInt.of(outcome.line()),

@@ -71,7 +71,7 @@ class ScorerTest {
                 test(card, "A1"));
         TestScore skipped = test(card, "A2");
         assertEquals(TestStatus.SKIPPED, skipped.status());
-        assertEquals(Optional.of("It needs A1, which has not passed."), skipped.message());
+        assertEquals(Optional.of("This test needs A1, which did not pass."), skipped.message());
         assertEquals(Optional.empty(), skipped.hint());
         assertEquals(TestStatus.SPENT, test(card, "B1").status());
         TestScore passed = test(card, "P1");

@@ -30,7 +30,8 @@ final class ArchiveListing {
         budget.list(name);
         if (SubmissionPaths.leadsOut(name)) {
             throw Rejected.ungradable(
-                    "the archive has an entry that leads out of it, %s; pack the project folder itself".formatted(
+                    ("the archive has an entry that points outside the archive: %s; create the archive from the project"
+                            + " folder itself").formatted(
                     SubmissionPaths.shown(name)));
         }
         String path = plain(name);
@@ -44,7 +45,7 @@ final class ArchiveListing {
         }
         boolean isNeeded = SubmissionPaths.isSource(path) || Archives.isNamedLikeOne(path);
         if (entries.put(path, new FileTree.Entry(path, kind)) != null && isNeeded) {
-            throw Rejected.ungradable("the archive has two entries named %s; pack it anew"
+            throw Rejected.ungradable("the archive has two entries named %s; create the archive again"
                     .formatted(SubmissionPaths.shown(path)));
         }
         return isNeeded ? Optional.of(path) : Optional.empty();

@@ -67,14 +67,14 @@ public final class Archives {
         Optional<String> other =
                 otherKind(bytes, new ChannelRange(archive, archive.size() - BLOCK_BYTES, BLOCK_BYTES).readAllBytes());
         if (other.isPresent()) {
-            throw Rejected.ungradable("the archive is of the kind %s, which cannot be read here; pack the project "
+            throw Rejected.ungradable("the archive format %s is not supported; submit the project "
                     .formatted(other.get()) + "folder as a .zip");
         }
         try {
             return withLibraries(archive, bytes, limits, budget);
         } catch (NoClassDefFoundError e) {
-            throw Rejected.ungradable("this edition of Assay reads no archives but zips; pack the project folder as a "
-                    + ".zip");
+            throw Rejected.ungradable(
+                    "this edition of Assay reads only zip archives; submit the project folder as a .zip");
         }
     }
 

@@ -26,15 +26,16 @@ record GitLocation(String folder, String ref, Path top, List<String> below) {
             if (Files.isDirectory(Path.of(folder))) {
                 if (ref.isEmpty() || ref.startsWith("-") || ref.chars().anyMatch(Character::isISOControl)) {
                     throw Rejected.usage(
-                            "%s names no revision; write git:DIR@REF, like git:%s@HEAD".formatted(name, folder));
+                            "%s does not specify a revision; use git:DIR@REF, like git:%s@HEAD"
+                                    .formatted(name, folder));
                 }
                 return inRepository(folder, ref);
             }
         }
         throw Rejected.usage(
                 text.indexOf('@') < 0
-                        ? "%s names no revision; write git:DIR@REF, like git:%s@HEAD".formatted(name, text)
-                        : "%s names a folder that is not there; write git:DIR@REF".formatted(name));
+                        ? "%s does not specify a revision; use git:DIR@REF, like git:%s@HEAD".formatted(name, text)
+                        : "%s refers to a folder that does not exist; use git:DIR@REF".formatted(name));
     }
 
     private static GitLocation inRepository(String folder, String ref) {
@@ -68,7 +69,8 @@ record GitLocation(String folder, String ref, Path top, List<String> below) {
     }
 
     Rejected notInRevision() {
-        return Rejected.usage("%s: the repository %s has no folder %s in this revision; commit it, or name a clone"
+        return Rejected.usage(("%s: the repository %s has no folder %s in this revision; commit the folder, or give the"
+                + " path of a clone")
                 .formatted(at(ref), top, String.join("/", below)));
     }
 }

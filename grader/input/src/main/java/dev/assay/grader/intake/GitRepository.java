@@ -69,12 +69,14 @@ final class GitRepository implements AutoCloseable {
         this.maxTime = maxTime;
         this.deadlineNanos = System.nanoTime() + maxTime.toNanos();
         if (!Files.isDirectory(gitDir.resolve("objects"), LinkOption.NOFOLLOW_LINKS)) {
-            throw Rejected.usage("%s: %s is not the top folder of a git repository; name that".formatted(name, folder));
+            throw Rejected.usage("%s: %s is not the top folder of a git repository; give the repository's top folder"
+                    .formatted(name, folder));
         }
         for (String elsewhere : List.of("commondir", "objects/info/alternates", "objects/info/http-alternates")) {
             if (Files.exists(gitDir.resolve(elsewhere), LinkOption.NOFOLLOW_LINKS)) {
                 throw Rejected.ungradable(
-                        "the repository takes its objects from another one (%s); clone it again".formatted(elsewhere));
+                        "the repository borrows objects from another repository (%s); clone it again"
+                                .formatted(elsewhere));
             }
         }
         if (Files.isSymbolicLink(gitDir)) {
@@ -246,7 +248,8 @@ final class GitRepository implements AutoCloseable {
         try {
             process = git.start();
         } catch (IOException e) {
-            throw Rejected.usage("%s: git cannot be run here; install it, or name a folder".formatted(name));
+            throw Rejected.usage(("%s: git cannot be run on this machine; install git, or give the path of a folder"
+                    + " instead").formatted(name));
         }
         answers = new BufferedInputStream(process.getInputStream());
         Process started = process;

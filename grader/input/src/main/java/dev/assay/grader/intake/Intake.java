@@ -77,7 +77,7 @@ public final class Intake {
      */
     public SourceHistory history(String path) throws Rejected {
         if (!path.startsWith(GitLocation.PREFIX)) {
-            throw Rejected.usage("%s has no history; write git:DIR@REF".formatted(SubmissionPaths.shown(path)));
+            throw Rejected.usage("%s has no git history; use git:DIR@REF".formatted(SubmissionPaths.shown(path)));
         }
         return contained(path, () -> {
             GitLocation location = GitLocation.of(path);
@@ -157,7 +157,8 @@ public final class Intake {
             throw Rejected.usage("%s cannot be unpacked, because a temporary file cannot be written (%s); free space in %s"
                     .formatted(SubmissionPaths.shown(path), e.getCause().getMessage(), System.getProperty("java.io.tmpdir")));
         } catch (IOException e) {
-            throw Rejected.ungradable("the submission cannot be read (%s); can this account read all of it?"
+            throw Rejected.ungradable(
+                    "the submission cannot be read (%s); check that this user has permission to read all of its files"
                     .formatted(e.getClass().getSimpleName()));
         } catch (RuntimeException | Error e) {
             throw Rejected.ungradable("the submission cannot be unpacked (%s); submit the project folder as a plain .zip"
@@ -202,13 +203,13 @@ public final class Intake {
         if (SubmissionPaths.isSource(path)) {
             return new SingleFile(file);
         }
-        throw Rejected.usage("%s is neither a folder nor an archive nor a Java source; name the project folder"
+        throw Rejected.usage("%s is not a folder, an archive or a Java source file; give the path of the project folder"
                 .formatted(path));
     }
 
     private static Rejected notThere(String path) {
         return Rejected.usage(
-                "there is no %s; name a folder, a .zip or git:DIR@REF".formatted(SubmissionPaths.shown(path)));
+                "%s does not exist; give a folder, an archive or git:DIR@REF".formatted(SubmissionPaths.shown(path)));
     }
 
     /** A source that was handed in alone. */
@@ -235,7 +236,7 @@ public final class Intake {
     private SubmittedSources read(FileTree tree, SourceSearch search) throws IOException, Rejected {
         SourceSearch.Found found = search.in(tree);
         if (found.sources().size() > limits.sources()) {
-            throw Rejected.ungradable("the submission has %d Java sources; %d are the limit"
+            throw Rejected.ungradable("the submission has %d Java source files; the limit is %d"
                     .formatted(found.sources().size(), limits.sources()));
         }
         return SubmittedSources.of(texts(found.tree(), paths(found.root(), found.sources())), found.ignored())
@@ -256,7 +257,7 @@ public final class Intake {
                 continue;
             }
             if (raw.chars().filter(c -> c == '/').count() > limits.depth()) {
-                flaws.add(Diagnostic.error(shown, "lies more than %d folders deep; move it up"
+                flaws.add(Diagnostic.error(shown, "is nested more than %d folders deep; move it up"
                         .formatted(limits.depth())));
                 continue;
             }
@@ -268,7 +269,8 @@ public final class Intake {
             String path = SubmissionPaths.canonical(raw);
             String twin = byFolded.putIfAbsent(SubmissionPaths.folded(path), path);
             if (twin != null) {
-                flaws.add(Diagnostic.error(shown, "has a name that other systems cannot tell from %s; rename one"
+                flaws.add(Diagnostic.error(shown, ("has the same name as %s on some file systems, such as those that"
+                        + " ignore case; rename one of them")
                         .formatted(SubmissionPaths.shown(twin))));
                 continue;
             }
@@ -287,11 +289,12 @@ public final class Intake {
             Optional<byte[]> bytes = tree.read(source.getValue(), limits.sourceBytes());
             total += bytes.map(some -> some.length).orElse(0);
             if (total > limits.totalBytes() + 1L) {
-                throw Rejected.ungradable("the sources have more than %d KB together; hand in less"
+                throw Rejected.ungradable(
+                        "the source files are larger than %d KB in total; remove the ones that are not needed"
                         .formatted(limits.totalBytes() >> 10));
             }
             if (bytes.isEmpty()) {
-                flaws.add(Diagnostic.error(source.getKey(), "has more than %d KB; divide it"
+                flaws.add(Diagnostic.error(source.getKey(), "is larger than %d KB; split it into several files"
                         .formatted(limits.sourceBytes() >> 10)));
                 if (flaws.size() > 20) {
                     break;
@@ -308,7 +311,7 @@ public final class Intake {
     private static Optional<String> text(String path, byte[] bytes, List<Diagnostic> flaws) {
         if (bytes.length >= 2 && (bytes[0] == (byte) 0xFE && bytes[1] == (byte) 0xFF
                 || bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xFE)) {
-            flaws.add(Diagnostic.error(path, "is written in UTF-16; save it as UTF-8"));
+            flaws.add(Diagnostic.error(path, "is encoded in UTF-16; save it as UTF-8"));
             return Optional.empty();
         }
         CharsetDecoder utf8 = StandardCharsets.UTF_8
@@ -321,7 +324,7 @@ public final class Intake {
         String text = normalized(out.flip().toString());
         if (result.isError()) {
             int line = 1 + (int) text.chars().filter(c -> c == '\n').count();
-            flaws.add(Diagnostic.error(path, line, "is not UTF-8: byte 0x%02X in this line; save it as UTF-8"
+            flaws.add(Diagnostic.error(path, line, "is not valid UTF-8 (byte 0x%02X in this line); save it as UTF-8"
                     .formatted(in.get(in.position()))));
             return Optional.empty();
         }

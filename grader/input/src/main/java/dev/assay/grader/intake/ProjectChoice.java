@@ -45,21 +45,23 @@ final class ProjectChoice {
             boolean isRival = haveEqualClaim(chosen, other) && !chosen.continues(other);
             if (isRival && !hasLab) {
                 throw Rejected.ungradable(
-                        "the submission has no sources in package %s, only other projects (%s, %s); add this lab's"
+                        ("the submission has no sources in package %s, only other projects (%s, %s); add the project"
+                                + " for this lab")
                                 .formatted(studentPackage, chosen.shown(), other.shown()));
             }
             if (!hasLab || haveSameSources(chosen, other, limits)) {
                 continue;
             }
             if (isRival) {
-                throw Rejected.ungradable("the submission has several projects in it (%s, %s); submit one of them"
+                throw Rejected.ungradable("the submission contains several projects (%s, %s); submit only one of them"
                         .formatted(chosen.shown(), other.shown()));
             }
             // Without a lab, any stray source would count as a project.
             if (!studentPackage.isEmpty() || !other.root().isEmpty()) {
                 notes.add(Diagnostic.warning(
                         "",
-                        "the sources in %s were graded, and those in %s were left out; delete the ones you do not mean"
+                        ("the sources in %s were graded, and those in %s were ignored; delete the copy that should not"
+                                + " be graded")
                                 .formatted(chosen.shown(), other.shown())));
             }
         }

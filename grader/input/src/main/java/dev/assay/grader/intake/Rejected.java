@@ -51,7 +51,7 @@ public final class Rejected extends Exception {
     }
 
     static Rejected archiveTooLarge(IntakeLimits limits) {
-        return ungradable("the archive is larger than %d MB; pack the sources of the project alone"
+        return ungradable("the archive is larger than %d MB; include only the project's source files"
                 .formatted(limits.archiveBytes() >> 20));
     }
 

@@ -20,7 +20,8 @@ final class SevenZUnpacker {
             throws IOException, Rejected {
         return UnpackedTree.of("a 7z", limits, budget, into -> {
             if (Long.compareUnsigned(SevenZHeader.unpackedBytes(archive), MAX_HEADER_BYTES) > 0) {
-                throw Rejected.ungradable("the archive's list of files has more than %d MB; pack the project folder alone"
+                throw Rejected.ungradable(
+                        "the archive's file list is larger than %d MB; include only the project folder"
                         .formatted(MAX_HEADER_BYTES >> 20));
             }
             try (SevenZFile file = SevenZFile.builder()
@@ -38,13 +39,13 @@ final class SevenZUnpacker {
                             () -> entry.getSize() == 0 ? InputStream.nullInputStream() : file.getInputStream(entry));
                 }
             } catch (PasswordRequiredException e) {
-                throw Rejected.ungradable("the archive is locked with a password; pack it without one");
+                throw Rejected.ungradable("the archive is password-protected; create it without a password");
             } catch (IOException e) {
                 // The library has no exception type for this.
                 String message = String.valueOf(e.getMessage());
                 if (message.startsWith("Unsupported compression method") || message.startsWith("Multi input/output")) {
-                    throw Rejected.ungradable("the archive is a 7z with a compression method that cannot be read here,"
-                            + " such as PPMd; pack it with LZMA2, or as a .zip");
+                    throw Rejected.ungradable("the 7z archive uses an unsupported compression method, such as PPMd; use"
+                            + " LZMA2, or submit a .zip");
                 }
                 throw e;
             }

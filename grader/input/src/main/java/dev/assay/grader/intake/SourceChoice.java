@@ -66,7 +66,7 @@ final class SourceChoice {
                     && (SubmissionPaths.isSource(path) || path.lastIndexOf('.') <= path.lastIndexOf('/'))) {
                 errors.add(Diagnostic.error(
                         SubmissionPaths.shown(path),
-                        "is a symbolic link; hand in the file itself, or delete the link"));
+                        "is a symbolic link; submit the file itself, or delete the link"));
             }
         }
         Rejected.ifAny(errors);
@@ -108,9 +108,10 @@ final class SourceChoice {
         }
         unusedByFolder.forEach((folder, sources) -> notes.add(Diagnostic.warning(
                 SubmissionPaths.shown(sources.getFirst().path()),
-                "was left out%s: only package %s is graded"
+                "was ignored%s: only package %s is graded"
                         .formatted(
-                                sources.size() == 1 ? "" : " with %d more in its folder".formatted(sources.size() - 1),
+                                sources.size() == 1 ? "" : " along with %d more in its folder"
+                                        .formatted(sources.size() - 1),
                                 studentPackage))));
         return kept;
     }
@@ -148,7 +149,7 @@ final class SourceChoice {
             } else {
                 notes.add(Diagnostic.warning(
                         SubmissionPaths.shown(source.path()),
-                        "was left out: it declares the same class as %s, which was graded; keep only one of them"
+                        "was ignored: it declares the same class as %s, which was graded; keep only one of them"
                                 .formatted(SubmissionPaths.shown(original.path()))));
             }
         }

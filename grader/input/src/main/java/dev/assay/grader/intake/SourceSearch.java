@@ -77,7 +77,7 @@ final class SourceSearch implements AutoCloseable {
         List<FileTree.Entry> sources = SourceChoice.of(project, studentPackage, limits, notes).stream()
                 .map(Project.Source::entry)
                 .toList();
-        unreadable.forEach(one -> notes.add(Diagnostic.warning(one.file(), "was left out: " + one.message())));
+        unreadable.forEach(one -> notes.add(Diagnostic.warning(one.file(), "was ignored: " + one.message())));
         Set<FileTree.Entry> graded = new HashSet<>(sources);
         List<String> ignored = project.entries().stream()
                 .filter(entry -> !graded.contains(entry))
@@ -186,7 +186,7 @@ final class SourceSearch implements AutoCloseable {
         try {
             if (depth > MOST_ARCHIVES_DEEP || ++archives > MOST_ARCHIVES) {
                 throw Rejected.ungradable(
-                        "the submission has too many archives within archives; hand in the project folder itself");
+                        "the submission has too many nested archives; submit the project folder itself");
             }
             SeekableByteChannel channel = tree.open(
                             file, isOptional ? MAX_OPTIONAL_ARCHIVE_BYTES : limits.archiveBytes(), budget)
@@ -216,15 +216,15 @@ final class SourceSearch implements AutoCloseable {
 
     /** Says what was found instead, where that tells what has gone wrong. */
     private String noSources() {
-        String nothing = "the submission has no Java sources in it; ";
+        String nothing = "the submission contains no Java source files; ";
         for (String path : seen) {
             Optional<String> source = SubmissionPaths.sourceWithEnding(path);
             if (source.isPresent()) {
-                return nothing + "%s has one ending too many: rename it to %s".formatted(
+                return nothing + "%s has an extra file extension: rename it to %s".formatted(
                         SubmissionPaths.shown(path), SubmissionPaths.shown(source.get()));
             }
         }
-        String project = "hand in the project folder, the one with src/main/java";
+        String project = "submit the project folder, which contains src/main/java";
         return seen.stream().anyMatch(path -> path.endsWith(".class"))
                 ? nothing + "class files cannot be graded: " + project
                 : nothing + project;

@@ -78,17 +78,17 @@ final class SubmissionPaths {
      */
     static Optional<String> flaw(String path) {
         if (path.indexOf('\uFFFD') >= 0) {
-            return Optional.of("has a name that is not UTF-8; rename it with plain letters");
+            return Optional.of("has a name that is not valid UTF-8; rename it using ASCII letters");
         }
         if (path.indexOf('\\') >= 0) {
-            return Optional.of("has a backslash in its name; rename it, or pack the archive with another tool");
+            return Optional.of("has a backslash in its name; rename it, or create the archive with a different tool");
         }
         if (path.codePoints().anyMatch(PrintableText::isInvisible)) {
             return Optional.of("has an invisible character in its name; rename it");
         }
         for (String name : path.split("/", -1)) {
             if (name.isEmpty() || name.equals(".") || name.equals("..")) {
-                return Optional.of("has a path that is not plain; pack the archive with another tool");
+                return Optional.of("has a malformed path; create the archive with a different tool");
             }
         }
         return Optional.empty();

@@ -63,13 +63,13 @@ final class TarUnpacker {
 
     static FileTree unpack(Packing packing, SeekableByteChannel archive, IntakeLimits limits, UnpackBudget budget)
             throws IOException, Rejected {
-        String format = packing == Packing.NONE ? "a tar" : "a tar packed with " + packing.word();
+        String format = packing == Packing.NONE ? "a tar file" : "a tar file compressed with " + packing.word();
         return UnpackedTree.of(format, limits, budget, into -> {
             InputStream packed = new BufferedInputStream(budget.timing(new ChannelRange(archive, 0, archive.size())));
             try (InputStream plain = new BufferedInputStream(packing.decompressor.of(packed), BLOCK_BYTES)) {
                 if (packing != Packing.NONE && isSomethingElse(plain)) {
                     throw Rejected.ungradable(
-                            "the archive is a single file packed with %s; pack the project folder as a .zip"
+                            "the archive is a single file compressed with %s; submit the project folder as a .zip"
                                     .formatted(packing.word()));
                 }
                 addEntries(new Metered(plain, budget), into, budget);
@@ -137,7 +137,7 @@ final class TarUnpacker {
             remainingBytes -= bytes;
             if (remainingBytes < 0) {
                 throw new UnpackBudget.Exhausted(
-                        "the archive has an entry whose header has more than %d KB; pack the project folder as a .zip"
+                        "the archive has an entry with a header larger than %d KB; submit the project folder as a .zip"
                                 .formatted(MAX_HEADER_BYTES >> 10));
             }
         }

@@ -51,16 +51,16 @@ final class UnpackBudget {
         listedChars += path.length();
         if (++listed > limits.listed() || listedChars > (long) limits.listed() * AVERAGE_PATH_CHARS) {
             throw Rejected.ungradable(
-                    "the submission has more than %d files and folders, or their names are too long; submit the"
+                    "the submission has more than %d files and folders, or their names are too long; submit only the"
                                     .formatted(limits.listed())
-                            + " project folder alone");
+                            + " project folder");
         }
     }
 
     /** Counts what is unpacked. */
     void count(long bytes) throws Exhausted {
         if (bytes < 0 || bytes > limits.unpackedBytes() - unpackedBytes) {
-            throw new Exhausted("the archive has more than %d MB unpacked; pack the sources of the project alone"
+            throw new Exhausted("the archive unpacks to more than %d MB; include only the project's source files"
                     .formatted(limits.unpackedBytes() >> 20));
         }
         unpackedBytes += bytes;
@@ -73,7 +73,7 @@ final class UnpackBudget {
             cpuStartNanos = now;
         }
         if (now - cpuStartNanos > maxCpuTime.toNanos()) {
-            throw new Exhausted("unpacking the archive takes more than %d s of CPU time; pack the sources as a .zip"
+            throw new Exhausted("unpacking the archive takes more than %d s of CPU time; submit the sources as a .zip"
                     .formatted(maxCpuTime.toSeconds()));
         }
     }

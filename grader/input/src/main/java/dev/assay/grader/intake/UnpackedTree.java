@@ -73,12 +73,13 @@ final class UnpackedTree implements FileTree {
             }
             if (cause instanceof MemoryLimitException) {
                 return Rejected.ungradable(
-                        "unpacking the archive needs more than %d MB of memory; pack the project folder as a .zip"
+                        "unpacking the archive needs more than %d MB of memory; submit the project folder as a .zip"
                                 .formatted(UnpackBudget.DECOMPRESSOR_KIB >> 10));
             }
         }
         // Libraries answer to nonsense with exceptions of all kinds.
-        return Rejected.ungradable("the archive cannot be read as %s: it is damaged, or not complete; pack it anew"
+        return Rejected.ungradable(
+                "the archive cannot be read as %s: it is damaged or incomplete; create the archive again"
                 .formatted(format));
     }
 

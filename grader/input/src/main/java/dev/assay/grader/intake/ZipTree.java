@@ -70,7 +70,7 @@ final class ZipTree implements FileTree {
         try {
             return list(directory());
         } catch (EOFException | BufferUnderflowException e) {
-            throw damaged("its directory points outside of it");
+            throw damaged("its directory points outside the file");
         }
     }
 
@@ -140,7 +140,7 @@ final class ZipTree implements FileTree {
                         Short.toUnsignedInt(tail.getShort(at + 10)), Integer.toUnsignedLong(tail.getInt(at + 16)));
             }
         }
-        throw damaged("it has no directory at its end");
+        throw damaged("the directory at its end is missing");
     }
 
     @Override
@@ -148,7 +148,7 @@ final class ZipTree implements FileTree {
         Header header = headers.get(entry.path());
         String path = SubmissionPaths.shown(entry.path());
         if ((header.flags() & ENCRYPTED) != 0) {
-            throw Rejected.ungradable(path + " is locked with a password; pack the archive without one");
+            throw Rejected.ungradable(path + " is password-protected; create the archive without a password");
         }
         if (Long.compareUnsigned(header.bytes(), maxBytes) > 0) {
             return false;
@@ -158,7 +158,7 @@ final class ZipTree implements FileTree {
             int nameBytes = Short.toUnsignedInt(local.getShort(26));
             if (local.getInt(0) != LOCAL
                     || !Arrays.equals(at(header.offset() + LOCAL_BYTES, nameBytes).array(), header.name())) {
-                throw damaged("%s has another name in front of its contents".formatted(path));
+                throw damaged("%s has a different name in its local header".formatted(path));
             }
             long start = header.offset() + LOCAL_BYTES + nameBytes + Short.toUnsignedInt(local.getShort(28));
             // No packer makes data twice as long. Without this bound, empty blocks would be work that nothing counts.
@@ -166,13 +166,14 @@ final class ZipTree implements FileTree {
             InputStream contents = switch (header.method()) {
                 case STORED -> packed;
                 case DEFLATED -> new InflaterInputStream(packed, inflater, 8192);
-                default -> throw Rejected.ungradable("%s is packed with method %d; pack an ordinary zip"
+                default -> throw Rejected.ungradable(
+                        "%s uses the unsupported compression method %d; create a standard zip"
                         .formatted(path, header.method()));
             };
             CRC32 crc = new CRC32();
             long length = FileTree.transfer(contents, header.bytes(), new CheckedOutputStream(out, crc));
             if (length != header.bytes() || (int) crc.getValue() != header.crc()) {
-                throw damaged("%s does not unpack to what the directory says".formatted(path));
+                throw damaged("%s does not match the size or checksum in the directory".formatted(path));
             }
             return true;
         } catch (EOFException | ZipException e) {
@@ -198,6 +199,6 @@ final class ZipTree implements FileTree {
     }
 
     private Rejected damaged(String why) {
-        return Rejected.ungradable("the archive cannot be read as a zip: %s; pack it anew".formatted(why));
+        return Rejected.ungradable("the archive cannot be read as a zip: %s; create the archive again".formatted(why));
     }
 }

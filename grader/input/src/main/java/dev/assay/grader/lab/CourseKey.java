@@ -49,29 +49,31 @@ public final class CourseKey {
      * @throws Unfit if there is no such file, or it is too short, too long, or everybody on the machine can read it
      */
     public static CourseKey read(Path file) throws Unfit {
-        String remedy = "make one with `openssl rand -hex %d > %s && chmod 600 %s`".formatted(LEAST_BYTES, file, file);
+        String remedy = "create one with `openssl rand -hex %d > %s && chmod 600 %s`"
+                .formatted(LEAST_BYTES, file, file);
         if (!Files.exists(file)) {
-            throw new Unfit(file, "is not there; " + remedy);
+            throw new Unfit(file, "does not exist; " + remedy);
         }
         try {
             PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
             if (view != null && view.readAttributes().permissions().contains(PosixFilePermission.OTHERS_READ)) {
-                throw new Unfit(file, "can be read by everybody on this machine; `chmod 600 %s`, and make a new one if "
-                        .formatted(file) + "others have been here");
+                throw new Unfit(file,
+                        "is readable by every user of this machine; run `chmod 600 %s`, and create a new key if "
+                        .formatted(file) + "others may have read it");
             }
             if (!Files.isRegularFile(file) || Files.size(file) > MOST_BYTES) {
-                throw new Unfit(file, "is no file of at most %d bytes; %s".formatted(MOST_BYTES, remedy));
+                throw new Unfit(file, "must be a regular file of at most %d bytes; %s".formatted(MOST_BYTES, remedy));
             }
             byte[] bytes = stripped(Files.readAllBytes(file));
             if (bytes.length < LEAST_BYTES) {
                 throw new Unfit(file, bytes.length == 0
                         ? "is empty; " + remedy
-                        : "has %d bytes; it needs %d that nobody can guess: %s".formatted(
+                        : "has %d bytes, but needs at least %d random bytes; %s".formatted(
                                 bytes.length, LEAST_BYTES, remedy));
             }
             return new CourseKey(bytes);
         } catch (IOException e) {
-            throw new Unfit(file, "cannot be read; who grades needs the right to");
+            throw new Unfit(file, "cannot be read; give the user who runs the grader permission to read it");
         }
     }
 

@@ -47,12 +47,13 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
     public static Installation fromSystemProperties() {
         String home = System.getProperty(HOME_PROPERTY);
         if (home == null) {
-            throw new IllegalStateException("the system property assay.home is not set; start with the launcher");
+            throw new IllegalStateException(
+                    "the system property assay.home is not set; start Assay with the `assay` launcher");
         }
         Path folder = Path.of(home).toAbsolutePath().normalize();
         if (!Files.isDirectory(folder.resolve("box"))) {
             throw new IllegalStateException(
-                    "assay.home is %s, which has no box/ in it; build the project first".formatted(folder));
+                    "assay.home is %s, which has no box/ folder; build the project first".formatted(folder));
         }
         Optional<Path> root =
                 Optional.ofNullable(System.getProperty(ROOT_PROPERTY)).map(path -> Path.of(path).toAbsolutePath());
@@ -119,7 +120,8 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
      */
     public Path checkout(String labId) {
         return sources(labId).orElseThrow(() -> new IllegalStateException(
-                "this needs the project that %s was built from, with its solutions/ and labs/".formatted(labId)));
+                "this command needs the project that %s was built from, with its solutions/ and labs/ folders"
+                        .formatted(labId)));
     }
 
     /** Whether there is a lab to grade with; in a student's installation there is none. */
@@ -144,7 +146,7 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
      */
     public Path checkout() {
         return root.orElseThrow(() -> new IllegalStateException(
-                "this needs the checkout with solutions/ and labs/; set the system property assay.root"));
+                "this command needs a checkout with solutions/ and labs/ folders; set the system property assay.root"));
     }
 
     /**
@@ -186,14 +188,14 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
                 .map(jar -> jar.group(1))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(
-                        "%s is missing in %s; build again".formatted(artifact, home.resolve("box"))));
+                        "%s is missing in %s; rebuild Assay".formatted(artifact, home.resolve("box"))));
     }
 
     private Path childJar(String name) {
         return childJars().stream()
                 .filter(jar -> jar.getFileName().toString().startsWith(name))
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("%s is missing in %s; build again".formatted(
+                .orElseThrow(() -> new IllegalStateException("%s is missing in %s; rebuild Assay".formatted(
                         name, home.resolve("box"))));
     }
 

@@ -115,7 +115,7 @@ public record Lab(
             }
             return HexFormat.of().formatHex(digest.digest());
         } catch (IOException e) {
-            throw new InvalidLab(List.of("%s: a jar of the lab cannot be read (%s); build again".formatted(
+            throw new InvalidLab(List.of("%s: a jar of the lab cannot be read (%s); rebuild the lab".formatted(
                     folder, e.getMessage())));
         }
     }

@@ -50,12 +50,13 @@ public final class LabFolders {
         List<String> problems = new ArrayList<>();
         String place = ManifestReader.placeOf(folder.resolve(Lab.MANIFEST));
         if (!lab.manifest().id().equals(id)) {
-            problems.add("%s: id is \"%s\", its folder is \"%s\"; rename one of them".formatted(
+            problems.add("%s: id is \"%s\", but the folder is named \"%s\"; rename one of them".formatted(
                     place, lab.manifest().id(), id));
         }
         for (Path jar : List.of(lab.contractJar(), lab.publicJar())) {
             if (!Files.isRegularFile(jar)) {
-                problems.add("%s: %s is not beside it; build again".formatted(place, jar.getFileName()));
+                problems.add("%s: %s is missing in the same folder; rebuild the lab"
+                        .formatted(place, jar.getFileName()));
             }
         }
         if (!problems.isEmpty()) {
@@ -79,7 +80,7 @@ public final class LabFolders {
 
     private String unknown(String id) {
         if (folders.isEmpty()) {
-            return "there is no lab \"%s\", for there are no labs at all; build the project first".formatted(id);
+            return "there is no lab \"%s\", because no labs are installed; build the project first".formatted(id);
         }
         return folders.keySet().stream()
                 .filter(known -> !id.isBlank() && (known.startsWith(id) || id.startsWith(known)))

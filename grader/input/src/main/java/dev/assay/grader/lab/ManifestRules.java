@@ -37,11 +37,11 @@ final class ManifestRules {
     }
 
     List<String> problemsOfHead() {
-        form(LAB_ID, lab.id(), "id", "small letters, digits and single hyphens, like \"raft-election\"");
+        form(LAB_ID, lab.id(), "id", "lower-case letters, digits and single hyphens, like \"raft-election\"");
         form(PACKAGE, lab.contract(), "contract", "a package, like \"dev.assay.labs.raft\"");
         form(PACKAGE, lab.studentPackage(), "studentPackage", "a package, like \"raft\"");
-        form(TYPE, lab.entry(), "entry", "a class with its package, like \"raft.Solution\"");
-        form(TYPE, lab.solution(), "solution", "an interface with its package");
+        form(TYPE, lab.entry(), "entry", "a fully qualified class name, like \"raft.Solution\"");
+        form(TYPE, lab.solution(), "solution", "a fully qualified interface name");
         if (!lab.entry().startsWith(lab.studentPackage() + ".")) {
             say("entry \"%s\" is outside of studentPackage \"%s\"; move one of them", lab.entry(),
                     lab.studentPackage());
@@ -51,11 +51,11 @@ final class ManifestRules {
         }
         for (Map.Entry<String, String> text : Map.of("title", lab.title(), "version", lab.version()).entrySet()) {
             if (text.getValue().isBlank()) {
-                say("%s is empty; write one", text.getKey());
+                say("%s is empty; fill it in", text.getKey());
             }
         }
         if (lab.parts().isEmpty()) {
-            say("there are no parts; a lab has at least one");
+            say("there are no parts; a lab needs at least one");
         }
         Set<String> seen = new HashSet<>();
         for (LabManifest.Part part : lab.parts()) {
@@ -66,12 +66,12 @@ final class ManifestRules {
         }
         for (String closed : lab.guidance().closed()) {
             if (!seen.contains(closed)) {
-                say("\"closed\" names the part \"%s\"; there is no such part", closed);
+                say("\"closed\" lists the part \"%s\", which does not exist", closed);
             }
         }
         int sum = lab.parts().stream().mapToInt(LabManifest.Part::points).sum();
         if (sum != LabManifest.MAX_POINTS) {
-            say("the parts sum up to %s points; a lab has %s", whole(sum), whole(LabManifest.MAX_POINTS));
+            say("the parts add up to %s points; they must add up to %s", whole(sum), whole(LabManifest.MAX_POINTS));
         }
         return List.copyOf(problems);
     }
@@ -88,17 +88,18 @@ final class ManifestRules {
             }
             if (lab.guidance().stress().contains(test)) {
                 if (test.isHidden() || !test.needs().isEmpty()) {
-                    say("stress test \"%s\" must be in src/test/java and need no other test", test.id());
+                    say("stress test \"%s\" must be in src/test/java and must not need another test", test.id());
                 }
             } else if (lab.parts().stream().noneMatch(part -> part.id().equals(test.part()))) {
                 say("test \"%s\" belongs to part \"%s\"; the parts are %s", test.id(), test.part(),
                         lab.parts().stream().map(LabManifest.Part::id).toList());
             }
             if (test.title().isBlank()) {
-                say("test \"%s\" has no title; say what it shows", test.id());
+                say("test \"%s\" has no title; add one that says what it checks", test.id());
             }
             if (test.visibility() == LabManifest.Visibility.PUBLIC && test.points() != 0) {
-                say("test \"%s\" is public and has %s points; points belong to hidden tests, make it 0", test.id(),
+                say("test \"%s\" is public and has %s points; only hidden tests can have points, so set"
+                        + " them to 0", test.id(),
                         whole(test.points()));
             }
             if (!METHOD.matcher(test.method()).matches()) {
@@ -111,10 +112,11 @@ final class ManifestRules {
     private void design() {
         for (LabManifest.DesignRule rule : lab.design()) {
             if (rule.says().isBlank()) {
-                say("a design rule \"%s\" says nothing; write a sentence for students who break it", rule.kind().word());
+                say("design rule \"%s\" has an empty \"says\"; write the message for students"
+                        + " who violate it", rule.kind().word());
             }
             rule.test().filter(test -> lab.test(test).isEmpty()).ifPresent(test -> say(
-                    "a design rule \"%s\" names the test \"%s\", which there is not", rule.kind().word(), test));
+                    "design rule \"%s\" refers to the test \"%s\", which does not exist", rule.kind().word(), test));
         }
     }
 
@@ -122,7 +124,7 @@ final class ManifestRules {
         for (LabManifest.Part part : lab.parts()) {
             int sum = lab.testsOf(part).stream().mapToInt(LabManifest.Test::points).sum();
             if (sum != part.points()) {
-                say("part \"%s\" has %s points, its tests sum up to %s; change one of them", part.id(),
+                say("part \"%s\" has %s points, but its tests add up to %s; change one of them", part.id(),
                         whole(part.points()), whole(sum));
             }
         }
@@ -141,7 +143,7 @@ final class ManifestRules {
                 if (!byId.containsKey(need)) {
                     say("test \"%s\" needs \"%s\"; there is no such test", test.id(), need);
                 } else if (!before.contains(need) && !inCircle.contains(test.id())) {
-                    say("test \"%s\" needs \"%s\", which runs later; a test can need only what stands before it",
+                    say("test \"%s\" needs \"%s\", which runs later; a test can only need tests that run before it",
                             test.id(), need);
                 }
             }
@@ -167,7 +169,7 @@ final class ManifestRules {
                     }
                     inCircle.addAll(circle);
                     circle.add(need);
-                    say("tests need each other in a circle: %s; take out one of these needs",
+                    say("tests need each other in a cycle: %s; remove one of these dependencies",
                             String.join(" needs ", circle));
                     return;
                 }

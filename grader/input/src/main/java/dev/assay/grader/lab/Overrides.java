@@ -48,7 +48,7 @@ public record Overrides(LabManifest stated, SortedMap<String, Integer> parts, So
         try {
             text = TextFile.read(file).text();
         } catch (IOException e) {
-            throw new InvalidLab(List.of("%s: cannot be read as text; is it there?".formatted(file)));
+            throw new InvalidLab(List.of("%s: cannot be read as text; check that the file exists".formatted(file)));
         }
         Overrides overrides = ManifestReader.overrides(file, text, lab);
         List<String> problems = overrides.problems(file.toString());
@@ -63,20 +63,22 @@ public record Overrides(LabManifest stated, SortedMap<String, Integer> parts, So
         for (String id : off) {
             if (stated.test(id).isEmpty()) {
                 List<String> known = stated.tests().stream().map(LabManifest.Test::id).toList();
-                problems.add("%s: off names the test \"%s\", which %s does not have; %s".formatted(
+                problems.add("%s: \"off\" lists the test \"%s\", which %s does not have; %s".formatted(
                         place, id, stated.id(), NearName.of(id, known)
                                 .map("did you mean \"%s\"?"::formatted)
-                                .orElse("there are: " + String.join(", ", known))));
+                                .orElse("the tests are: " + String.join(", ", known))));
             }
         }
         parts.forEach((id, weight) -> {
             if (weight > 0 && worthOfTests(id) == 0) {
-                problems.add("%s: part \"%s\" is to weigh %d, but no test with points is left in it; make it 0"
+                problems.add(
+                        "%s: part \"%s\" has weight %d, but none of its enabled tests has points; set its weight to 0"
                         .formatted(place, id, weight));
             }
         });
         if (problems.isEmpty() && weights().stream().allMatch(weight -> weight == 0)) {
-            problems.add("%s: no points are left; leave a test on in a part that weighs something".formatted(place));
+            problems.add(("%s: no points are left; keep at least one test with points enabled in a part whose weight is"
+                    + " not 0").formatted(place));
         }
         return problems;
     }

@@ -70,11 +70,12 @@ record UserCache(Map<String, String> environment, String home, Path temporary) {
             if (!Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)
                     || !Files.getOwner(folder, LinkOption.NOFOLLOW_LINKS).equals(me)) {
                 throw new IllegalStateException(
-                        "%s is somebody else's; set XDG_CACHE_HOME to a folder for generated files".formatted(folder));
+                        "%s belongs to another user; set XDG_CACHE_HOME to a folder for cache files".formatted(folder));
             }
             return folder;
         } catch (IOException e) {
-            throw new UncheckedIOException("there is no place for generated files; set XDG_CACHE_HOME to a folder", e);
+            throw new UncheckedIOException(
+                    "the cache folder cannot be created; set XDG_CACHE_HOME to a writable folder", e);
         }
     }
 }

@@ -74,7 +74,7 @@ public final class TraceRules {
             String place = "lanes[" + i + "]";
             number(place + ".id", lanes.get(i).id(), 0, MOST_STEPS);
             text(place + ".name", lanes.get(i).name(), 1, MOST_NAME_CHARS);
-            require(ids.add(lanes.get(i).id()), place + ".id", "stands twice");
+            require(ids.add(lanes.get(i).id()), place + ".id", "is used twice");
         }
         return ids;
     }
@@ -112,7 +112,7 @@ public final class TraceRules {
             require(
                     event.lane().isPresent() || event.kind() == EventKind.FAULT,
                     place + ".lane",
-                    "is null; only a fault happens nowhere");
+                    "is null; only a fault event may have no lane");
             text(place + ".what", event.what(), 0, MOST_LINE_CHARS);
             reference(place + ".message", event.message(), messages, "message");
             lines(place + ".journal", event.journal());
@@ -144,10 +144,10 @@ public final class TraceRules {
 
     private static void replay(Replay replay, int lastEvent) throws MalformedTrace {
         count("replay.acts", replay.acts(), 0, MOST_ACTS);
-        require(Set.copyOf(replay.acts()).size() == replay.acts().size(), "replay.acts", "has an act twice");
+        require(Set.copyOf(replay.acts()).size() == replay.acts().size(), "replay.acts", "lists the same fault twice");
         number("replay.steps", replay.steps(), lastEvent + 1, MOST_STEPS);
         if (!RunFingerprint.isWellFormed(replay.course(), replay.steps())) {
-            throw new MalformedTrace("replay.course is no course of %d steps".formatted(replay.steps()));
+            throw new MalformedTrace("replay.course is not a valid fingerprint of %d steps".formatted(replay.steps()));
         }
     }
 
@@ -159,7 +159,7 @@ public final class TraceRules {
         for (Field field : fields) {
             text("a name in " + place, field.name(), 1, MOST_NAME_CHARS);
             text("a value in " + place, field.value(), 0, MOST_LINE_CHARS);
-            require(names.add(field.name()), place, "has two values of one name");
+            require(names.add(field.name()), place, "has two values with the same name");
         }
     }
 
@@ -173,13 +173,13 @@ public final class TraceRules {
     private static void reference(String place, OptionalInt id, Set<Integer> there, String what)
             throws MalformedTrace {
         if (id.isPresent() && !there.contains(id.getAsInt())) {
-            throw new MalformedTrace("%s is %d; there is no such %s in it".formatted(place, id.getAsInt(), what));
+            throw new MalformedTrace("%s is %d; the trace has no such %s".formatted(place, id.getAsInt(), what));
         }
     }
 
     private static void count(String place, List<?> list, int least, int most) throws MalformedTrace {
         if (list.size() < least || list.size() > most) {
-            throw new MalformedTrace("%s has %d entries; it must be from %d to %d".formatted(
+            throw new MalformedTrace("%s has %d entries; it must have from %d to %d".formatted(
                     place, list.size(), least, most));
         }
     }
@@ -192,7 +192,7 @@ public final class TraceRules {
 
     private static void text(String place, String text, int least, int most) throws MalformedTrace {
         if (text.length() < least || text.length() > most) {
-            throw new MalformedTrace("%s has %d characters; it must be from %d to %d".formatted(
+            throw new MalformedTrace("%s has %d characters; it must have from %d to %d".formatted(
                     place, text.length(), least, most));
         }
     }

@@ -92,11 +92,12 @@ class ArchivesTest {
     void traps_are_refused(ArchiveBuilder.Kind kind) throws Exception {
         for (String name : List.of("../A.java", "src/../../A.java", "/etc/A.java", "C:\\A.java", "..\\A.java")) {
             assertEquals(
-                    "the archive has an entry that leads out of it, %s; pack the project folder itself".formatted(name),
+                    ("the archive has an entry that points outside the archive: %s; create the archive from the project"
+                            + " folder itself").formatted(name),
                     rejected(kind.fileName, project(kind).with(name, "").bytes()).getMessage());
         }
         assertEquals(
-                "the archive has two entries named lab/" + A + "; pack it anew",
+                "the archive has two entries named lab/" + A + "; create the archive again",
                 rejected(kind.fileName, project(kind).with("lab/" + A, "").bytes()).getMessage());
         ArchiveBuilder linked = project(kind);
         linked.link("lab/src/main/java/raft/B.java", "/etc/passwd");
@@ -108,7 +109,7 @@ class ArchivesTest {
     @EnumSource
     void limits_hold(ArchiveBuilder.Kind kind) throws Exception {
         assertEquals(
-                "raft/Big.java: has more than 256 KB; divide it",
+                "raft/Big.java: is larger than 256 KB; split it into several files",
                 rejected(kind.fileName, project(kind).with("lab/src/main/java/raft/Big.java", "x".repeat(1 << 20))
                         .bytes()).getMessage());
         ArchiveBuilder many = kind.builder();
@@ -131,7 +132,7 @@ class ArchivesTest {
         ArchiveBuilder bomb = project(kind);
         bomb.file("zeros", new byte[3 << 20]);
         assertEquals(
-                "the archive has more than 2 MB unpacked; pack the sources of the project alone",
+                "the archive unpacks to more than 2 MB; include only the project's source files",
                 rejectedWithSmallLimits(kind.fileName, bomb.bytes()));
     }
 
@@ -144,7 +145,7 @@ class ArchivesTest {
             inner = outer.bytes();
         }
         assertTrue(rejected("deep.zip", inner).getMessage().endsWith(
-                "the submission has too many archives within archives; hand in the project folder itself"));
+                "the submission has too many nested archives; submit the project folder itself"));
         ArchiveBuilder wide = ArchiveBuilder.Kind.ZIP.builder();
         for (int i = 0; i < 5; i++) {
             wide.file("zeros" + i + ".tar", new byte[1 << 20]);
@@ -162,13 +163,13 @@ class ArchivesTest {
         SubmittedSources submission = read("work.zip", folder.bytes());
         assertEquals(List.of("raft/A.java"), paths(submission));
         assertEquals(
-                List.of(new Diagnostic("old.rar", 0, 0, Diagnostic.Severity.WARNING, "was left out: the archive is of "
-                        + "the kind RAR, which cannot be read here; pack the project folder as a .zip")),
+                List.of(new Diagnostic("old.rar", 0, 0, Diagnostic.Severity.WARNING,
+                        "was left out: the archive format RAR is not supported; submit the project folder as a .zip")),
                 submission.notes());
         folder.file("raft-2.zip", ArchiveBuilder.Kind.ZIP.builder().with(A, "class A { int b; }").bytes());
         assertEquals(
-                "the submission has several projects in it (raft-2.zip/src/main/java/, raft.tgz/lab/src/main/java/); "
-                        + "submit one of them",
+                "the submission contains several projects (raft-2.zip/src/main/java/, raft.tgz/lab/src/main/java/);"
+                        + " submit only one of them",
                 rejected("work.zip", folder.bytes()).getMessage());
     }
 
@@ -194,7 +195,7 @@ class ArchivesTest {
             """)
     void other_kinds_are_named_with_the_way_out(String kind, String bytes) {
         assertEquals(
-                "the archive is of the kind %s, which cannot be read here; pack the project folder as a .zip"
+                "the archive format %s is not supported; submit the project folder as a .zip"
                         .formatted(kind),
                 rejected("work.rar", HexFormat.of().parseHex(bytes)).getMessage());
     }
@@ -203,10 +204,11 @@ class ArchivesTest {
     void a_single_packed_file_and_a_damaged_archive_say_what_they_are() throws Exception {
         byte[] tar = project(ArchiveBuilder.Kind.TAR_GZ).bytes();
         assertEquals(
-                "the archive cannot be read as a tar packed with gzip: it is damaged, or not complete; pack it anew",
+                "the archive cannot be read as a tar file compressed with gzip: it is damaged or incomplete; create the"
+                        + " archive again",
                 rejected("work.tgz", Arrays.copyOf(tar, tar.length / 2)).getMessage());
         assertEquals(
-                "the archive cannot be read as a 7z: it is damaged, or not complete; pack it anew",
+                "the archive cannot be read as a 7z: it is damaged or incomplete; create the archive again",
                 rejected("work.7z", Arrays.copyOf(project(ArchiveBuilder.Kind.SEVEN_Z).bytes(), 100)).getMessage());
         assertTrue(rejected("work.tar", "hello".getBytes(StandardCharsets.UTF_8)).getMessage().startsWith(
                 "the archive cannot be read"));

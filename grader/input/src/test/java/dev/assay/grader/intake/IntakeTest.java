@@ -91,8 +91,8 @@ class IntakeTest {
         write("chat/src/main/java/chat/Chat.java", "class A {}");
         write("raft/src/main/java/raft/RaftServer.java", "class A {}");
         assertEquals(
-                "the submission has several projects in it (chat/src/main/java/, raft/src/main/java/); "
-                        + "submit one of them",
+                "the submission contains several projects (chat/src/main/java/, raft/src/main/java/); submit only one"
+                        + " of them",
                 ungradable());
     }
 
@@ -159,7 +159,7 @@ class IntakeTest {
     void a_file_that_is_no_archive_is_a_mistake_of_the_caller() throws Exception {
         Path file = write("pom.xml", "<project/>");
         assertTrue(rejection(Rejected.Kind.USAGE, file.toString()).endsWith(
-                "is neither a folder nor an archive nor a Java source; name the project folder"));
+                "is not a folder, an archive or a Java source file; give the path of the project folder"));
     }
 
     @Test
@@ -172,7 +172,7 @@ class IntakeTest {
     void an_empty_folder_says_what_to_hand_in() throws Exception {
         Files.createDirectories(temp.resolve("work"));
         assertEquals(
-                "the submission has no Java sources in it; hand in the project folder, the one with src/main/java",
+                "the submission contains no Java source files; submit the project folder, which contains src/main/java",
                 ungradable());
     }
 
@@ -184,8 +184,8 @@ class IntakeTest {
         assertEquals(
                 List.of(
                         Diagnostic.error("raft/A.java", 2,
-                                "is not UTF-8: byte 0xF6 in this line; save it as UTF-8"),
-                        Diagnostic.error("raft/B.java", "is written in UTF-16; save it as UTF-8")),
+                                "is not valid UTF-8 (byte 0xF6 in this line); save it as UTF-8"),
+                        Diagnostic.error("raft/B.java", "is encoded in UTF-16; save it as UTF-8")),
                 rejected.diagnostics());
     }
 
@@ -195,7 +195,7 @@ class IntakeTest {
         write("src/main/java/raft/A.java", "class A {}");
         Files.createSymbolicLink(temp.resolve("work/src/main/java/raft/Secret.java"), secret);
         assertEquals(
-                "src/main/java/raft/Secret.java: is a symbolic link; hand in the file itself, or delete the link",
+                "src/main/java/raft/Secret.java: is a symbolic link; submit the file itself, or delete the link",
                 ungradable());
     }
 
@@ -216,8 +216,8 @@ class IntakeTest {
         write("raft/\u00c4.java", "class A {}");
         write("raft/A\u0308.java", "class A {}");
         String message = ungradable();
-        assertTrue(message.contains("raft/raftserver.java: has a name that other systems cannot tell from "
-                + "raft/RaftServer.java; rename one"), message);
+        assertTrue(message.contains("raft/raftserver.java: has the same name as raft/RaftServer.java on some file"
+                + " systems, such as those that ignore case; rename one of them"), message);
         assertEquals(2, message.lines().count(), message);
     }
 
@@ -234,7 +234,7 @@ class IntakeTest {
                 raft/A\\u{a}B.java: has an invisible character in its name; rename it
                 raft/C\\u{202e}avaj.java: has an invisible character in its name; rename it
                 raft/D\\u{1b}[31m.java: has an invisible character in its name; rename it
-                raft/E\\F.java: has a backslash in its name; rename it, or pack the archive with another tool""",
+                raft/E\\F.java: has a backslash in its name; rename it, or create the archive with a different tool""",
                 message);
     }
 
@@ -269,17 +269,18 @@ class IntakeTest {
     @Test
     void sources_that_are_too_large_or_too_many_are_refused() throws Exception {
         write("raft/Big.java", "x".repeat((256 << 10) + 1));
-        assertEquals("raft/Big.java: has more than 256 KB; divide it", ungradable());
+        assertEquals("raft/Big.java: is larger than 256 KB; split it into several files", ungradable());
         write("raft/Big.java", "x".repeat(256 << 10));
         assertEquals(1, read().files().size());
         for (int i = 0; i < 4; i++) {
             write("raft/Big" + i + ".java", "x".repeat(256 << 10));
         }
-        assertEquals("the sources have more than 1024 KB together; hand in less", ungradable());
+        assertEquals(
+                "the source files are larger than 1024 KB in total; remove the ones that are not needed", ungradable());
         for (int i = 0; i < 301; i++) {
             write("raft/Small" + i + ".java", "x");
         }
-        assertEquals("the submission has 306 Java sources; 300 are the limit", ungradable());
+        assertEquals("the submission has 306 Java source files; the limit is 300", ungradable());
     }
 
     @Test

@@ -111,7 +111,8 @@ class LabSourcesTest {
         write(ROOT + "raft/Node.java", FINISHED);
         write(ROOT + "chat/Node.java", "package chat; class Node {}");
         write(ROOT + "chat/Room.java", "package chat; class Room {");
-        assertEquals("chat/Node.java: was left out with 1 more in its folder: only package raft is graded", notes());
+        assertEquals(
+                "chat/Node.java: was ignored along with 1 more in its folder: only package raft is graded", notes());
     }
 
     @Test
@@ -130,7 +131,7 @@ class LabSourcesTest {
     void finished_work_is_graded_instead_of_the_skeleton_around_it(String folder) throws Exception {
         write(ROOT + "raft/Node.java", SKELETON);
         write(folder + ROOT + "raft/Node.java", FINISHED);
-        assertTrue(notes().contains("in " + folder + ROOT + " were graded, and those in " + ROOT + " were left out"));
+        assertTrue(notes().contains("in " + folder + ROOT + " were graded, and those in " + ROOT + " were ignored"));
     }
 
     @Test
@@ -157,7 +158,7 @@ class LabSourcesTest {
     void a_second_project_is_reported(String folder) throws Exception {
         write("lab/" + ROOT + "raft/Node.java", FINISHED);
         write(folder + ROOT + "raft/Node.java", FINISHED + "// earlier");
-        assertTrue(notes().contains("those in " + folder + ROOT + " were left out"));
+        assertTrue(notes().contains("those in " + folder + ROOT + " were ignored"));
     }
 
     @Test
@@ -167,7 +168,8 @@ class LabSourcesTest {
         assertEquals("", notes());
         write("b/" + ROOT + "raft/Node.java", FINISHED + "// other");
         assertEquals(
-                "the submission has several projects in it (a/src/main/java/, b/src/main/java/); submit one of them",
+                "the submission contains several projects (a/src/main/java/, b/src/main/java/); submit only"
+                        + " one of them",
                 assertThrows(Rejected.class, () -> read(work)).getMessage());
     }
 
@@ -185,7 +187,7 @@ class LabSourcesTest {
     void a_copy_of_a_source_is_left_out_and_reported(String copy) throws Exception {
         write(ROOT + "raft/Node.java", FINISHED);
         write(ROOT + copy, SKELETON);
-        assertTrue(notes().startsWith(copy + ": was left out: it declares the same class as raft/Node.java"));
+        assertTrue(notes().startsWith(copy + ": was ignored: it declares the same class as raft/Node.java"));
     }
 
     @Test
@@ -202,6 +204,6 @@ class LabSourcesTest {
     void a_file_in_another_encoding_matters_only_in_the_lab() throws Exception {
         write(ROOT + "raft/Node.java", FINISHED);
         Files.writeString(write(ROOT + "demo/Demo.java", ""), "package demo; // \u00e4", StandardCharsets.ISO_8859_1);
-        assertEquals("demo/Demo.java: was left out: only package raft is graded", notes());
+        assertEquals("demo/Demo.java: was ignored: only package raft is graded", notes());
     }
 }

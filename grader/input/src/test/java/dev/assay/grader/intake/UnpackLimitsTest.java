@@ -143,7 +143,7 @@ class UnpackLimitsTest {
     void a_7z_with_a_huge_header_is_rejected_before_it_is_decompressed() throws Exception {
         byte[] sevenZ = project(ArchiveBuilder.Kind.SEVEN_Z);
         assertEquals(EXPECTED, read(withEncodedHeader(sevenZ, sevenZ.length - headerAt(sevenZ))));
-        assertTrue(rejection(withEncodedHeader(sevenZ, 1 << 30)).startsWith("the archive's list of files has more"));
+        assertTrue(rejection(withEncodedHeader(sevenZ, 1 << 30)).startsWith("the archive's file list is larger"));
     }
 
     /** A tar of one empty file with this extended header. */
@@ -165,13 +165,13 @@ class UnpackLimitsTest {
     void the_holes_of_a_sparse_file_count_as_unpacked() throws Exception {
         byte[] tar = tarWithHeader("30 GNU.sparse.size=2000000000\n31 GNU.sparse.map=2000000000,0\n");
         assertEquals(
-                "the archive has more than 512 MB unpacked; pack the sources of the project alone", rejection(tar));
+                "the archive unpacks to more than 512 MB; include only the project's source files", rejection(tar));
     }
 
     @Test
     void a_huge_tar_header_is_not_kept_in_memory() throws Exception {
         byte[] tar = tarWithHeader("100013 path=" + "x".repeat(100_000) + "\n");
-        assertTrue(rejection(tar).contains("header has more than 64 KB"));
+        assertTrue(rejection(tar).contains("header larger than 64 KB"));
     }
 
     @ParameterizedTest

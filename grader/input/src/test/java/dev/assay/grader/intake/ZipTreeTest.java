@@ -85,7 +85,8 @@ class ZipTreeTest {
         zip.add(A, "class A {}");
         zip.add(name, "class B {}");
         assertEquals(
-                "the archive has an entry that leads out of it, %s; pack the project folder itself".formatted(name),
+                ("the archive has an entry that points outside the archive: %s; create the archive from the project"
+                        + " folder itself").formatted(name),
                 ungradable(zip));
     }
 
@@ -96,7 +97,7 @@ class ZipTreeTest {
         zip.add("", "").rawName(new byte[] {'G', 'r', (byte) 0x94, (byte) 0xE1, 'e', '.', 't', 'x', 't'});
         assertEquals(1, read(zip).files().size());
         zip.add("", "").rawName(("src/main/java/Gr\u00f6.java").getBytes(StandardCharsets.ISO_8859_1));
-        assertTrue(ungradable(zip).contains("has a name that is not UTF-8"));
+        assertTrue(ungradable(zip).contains("has a name that is not valid UTF-8"));
     }
 
     @Test
@@ -104,7 +105,7 @@ class ZipTreeTest {
         ZipBuilder zip = new ZipBuilder();
         zip.add(A, "class A {}");
         zip.add(A, "class B {}");
-        assertEquals("the archive has two entries named %s; pack it anew".formatted(A), ungradable(zip));
+        assertEquals("the archive has two entries named %s; create the archive again".formatted(A), ungradable(zip));
     }
 
     @Test
@@ -118,7 +119,7 @@ class ZipTreeTest {
     void an_archive_that_tells_two_stories_is_refused() {
         ZipBuilder zip = new ZipBuilder();
         zip.add(A, "class A {}").named("src/main/java/raft/B.java");
-        assertTrue(ungradable(zip).contains("has another name in front of its contents"));
+        assertTrue(ungradable(zip).contains("has a different name in its local header"));
     }
 
     @Test
@@ -126,31 +127,31 @@ class ZipTreeTest {
         ZipBuilder zip = new ZipBuilder();
         zip.add("data/zeros.bin", new byte[20 << 20]);
         zip.add(A, new byte[20 << 20]);
-        assertEquals("raft/A.java: has more than 256 KB; divide it", ungradable(zip));
+        assertEquals("raft/A.java: is larger than 256 KB; split it into several files", ungradable(zip));
     }
 
     @Test
     void a_bomb_that_understates_its_size_is_stopped_at_the_limit() {
         ZipBuilder zip = new ZipBuilder();
         zip.add(A, new byte[20 << 20]).claiming(100);
-        assertTrue(ungradable(zip).contains("does not unpack to what the directory says"));
+        assertTrue(ungradable(zip).contains("does not match the size or checksum"));
     }
 
     @Test
     void contents_that_are_not_what_the_directory_says_are_refused() {
         ZipBuilder zip = new ZipBuilder();
         zip.add(A, "class A {}").crc = 7;
-        assertTrue(ungradable(zip).contains("does not unpack to what the directory says"));
+        assertTrue(ungradable(zip).contains("does not match the size or checksum"));
     }
 
     @Test
     void locked_and_strangely_packed_entries_say_so() {
         ZipBuilder locked = new ZipBuilder();
         locked.add(A, "class A {}").flags(1);
-        assertTrue(ungradable(locked).contains("is locked with a password"));
+        assertTrue(ungradable(locked).contains("is password-protected"));
         ZipBuilder strange = new ZipBuilder();
         strange.add(A, "class A {}").method(14);
-        assertTrue(ungradable(strange).contains("is packed with method 14"));
+        assertTrue(ungradable(strange).contains("uses the unsupported compression method 14"));
     }
 
     @Test
@@ -179,7 +180,7 @@ class ZipTreeTest {
         }
         Rejected rejected = assertThrows(Rejected.class, () -> new Intake().read(zip.toString()));
         assertEquals(
-                "the archive is larger than 1024 MB; pack the sources of the project alone", rejected.getMessage());
+                "the archive is larger than 1024 MB; include only the project's source files", rejected.getMessage());
     }
 
     @Test

@@ -64,16 +64,16 @@ class CourseKeyTest {
 
     @Test
     void files_that_are_no_keys_are_refused_with_the_way_out() throws IOException {
-        assertTrue(refusal("", "rw-------").contains("is empty; make one with `openssl rand -hex 32 > "));
-        assertTrue(refusal("secret\n", "rw-------").contains("has 6 bytes; it needs 32 that nobody can guess"));
+        assertTrue(refusal("", "rw-------").contains("is empty; create one with `openssl rand -hex 32 > "));
+        assertTrue(refusal("secret\n", "rw-------").contains("has 6 bytes, but needs at least 32 random bytes"));
         Path missing = temp.resolve("missing.key");
         assertTrue(assertThrows(CourseKey.Unfit.class, () -> CourseKey.read(missing)).getMessage()
-                .contains("missing.key is not there; make one with"));
+                .contains("missing.key is not there; create one with"));
     }
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
     void a_key_that_everybody_can_read_is_none() throws IOException {
-        assertTrue(refusal(SECRET, "rw-r--r--").contains("can be read by everybody on this machine; `chmod 600 "));
+        assertTrue(refusal(SECRET, "rw-r--r--").contains("is readable by every user of this machine; run `chmod 600 "));
     }
 }

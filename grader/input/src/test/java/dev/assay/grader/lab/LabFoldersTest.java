@@ -72,7 +72,7 @@ class LabFoldersTest {
                 "there is no lab \"ti\"; did you mean tiny?",
                 assertThrows(UnknownLab.class, () -> labFolders.lab("ti")).getMessage());
         assertEquals(
-                "there is no lab \"tiny\", for there are no labs at all; build the project first",
+                "there is no lab \"tiny\", because no labs are installed; build the project first",
                 assertThrows(UnknownLab.class, () -> new LabFolders(List.of()).lab("tiny")).getMessage());
     }
 
@@ -83,8 +83,8 @@ class LabFoldersTest {
         LabFolders labFolders = new LabFolders(List.of(temp.resolve("own")));
         assertEquals(
                 List.of(
-                        "own/tiny/lab.json: id is \"other\", its folder is \"tiny\"; rename one of them",
-                        "own/tiny/lab.json: contract.jar is not beside it; build again"),
+                        "own/tiny/lab.json: id is \"other\", but the folder is named \"tiny\"; rename one of them",
+                        "own/tiny/lab.json: contract.jar is missing in the same folder; rebuild the lab"),
                 assertThrows(InvalidLab.class, () -> labFolders.lab("tiny")).problems());
     }
 

@@ -128,7 +128,8 @@ class LabManifestTest {
         assertProblem(
                 "\"points\": 60,\n      \"schedules\"",
                 "\"points\": 55,\n      \"schedules\"",
-                List.of("labs/tiny/lab.json: part \"A\" has 60 points, its tests sum up to 55; change one of them"));
+                List.of("labs/tiny/lab.json: part \"A\" has 60 points, but its tests add up to 55; change"
+                        + " one of them"));
     }
 
     @Test
@@ -136,7 +137,7 @@ class LabManifestTest {
         assertProblem(
                 "\"points\": 40",
                 "\"points\": 30",
-                List.of("labs/tiny/lab.json: the parts sum up to 90 points; a lab has 100"));
+                List.of("labs/tiny/lab.json: the parts add up to 90 points; they must add up to 100"));
     }
 
     @Test
@@ -146,7 +147,7 @@ class LabManifestTest {
                 "\"part\": \"C\"",
                 List.of(
                         "labs/tiny/lab.json: test \"B1\" belongs to part \"C\"; the parts are [A, B]",
-                        "labs/tiny/lab.json: part \"B\" has 40 points, its tests sum up to 0; change one of them"));
+                        "labs/tiny/lab.json: part \"B\" has 40 points, but its tests add up to 0; change one of them"));
         assertProblem(
                 "[\"A1\"]",
                 "[\"A9\"]",
@@ -161,7 +162,8 @@ class LabManifestTest {
                 List.of(
                         "labs/tiny/lab.json: two parts have the id \"A\"; rename one",
                         "labs/tiny/lab.json: test \"B1\" belongs to part \"B\"; the parts are [A, A]",
-                        "labs/tiny/lab.json: part \"A\" has 40 points, its tests sum up to 60; change one of them"));
+                        "labs/tiny/lab.json: part \"A\" has 40 points, but its tests add up to 60; change"
+                                + " one of them"));
     }
 
     @Test
@@ -170,8 +172,8 @@ class LabManifestTest {
                 .replaceFirst("\"needs\": \\[\\],", "\"needs\": [\"P1\"],");
         assertProblem(
                 circle,
-                "labs/tiny/lab.json: tests need each other in a circle: P1 needs B1 needs A1 needs P1; "
-                        + "take out one of these needs");
+                "labs/tiny/lab.json: tests need each other in a cycle: P1 needs B1 needs A1 needs P1; remove one of"
+                        + " these dependencies");
     }
 
     @Test
@@ -179,8 +181,8 @@ class LabManifestTest {
         String later = GOOD.replaceFirst("\"needs\": \\[\\],", "\"needs\": [\"A1\"],");
         assertProblem(
                 later,
-                "labs/tiny/lab.json: test \"P1\" needs \"A1\", which runs later; "
-                        + "a test can need only what stands before it");
+                "labs/tiny/lab.json: test \"P1\" needs \"A1\", which runs later; a test can only need tests that run"
+                        + " before it");
     }
 
     @Test
@@ -189,9 +191,10 @@ class LabManifestTest {
                 "\"visibility\": \"public\",\n      \"points\": 0",
                 "\"visibility\": \"public\",\n      \"points\": 5",
                 List.of(
-                        "labs/tiny/lab.json: test \"P1\" is public and has 5 points; points belong to hidden tests, "
-                                + "make it 0",
-                        "labs/tiny/lab.json: part \"A\" has 60 points, its tests sum up to 65; change one of them"));
+                        "labs/tiny/lab.json: test \"P1\" is public and has 5 points; only hidden tests can have points,"
+                                + " so set them to 0",
+                        "labs/tiny/lab.json: part \"A\" has 60 points, but its tests add up to 65; change"
+                                + " one of them"));
     }
 
     @Test

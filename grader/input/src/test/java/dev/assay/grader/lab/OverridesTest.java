@@ -113,16 +113,17 @@ class OverridesTest {
                 List.of("FILE: parts.A is 2.5; it must be a whole number from 0 to 100"),
                 problems(", \"parts\": { \"A\": 2.5 }"));
         assertEquals(
-                List.of("FILE: off names the test \"C7\", which tiny does not have; there are: P1, A1, A2, A3, B1"),
+                List.of("FILE: \"off\" lists the test \"C7\", which tiny does not have; there are: P1, A1, A2, A3, B1"),
                 problems(", \"off\": [\"C7\"]"));
         assertEquals(
-                List.of("FILE: off names the test \"a2\", which tiny does not have; did you mean \"A2\"?"),
+                List.of("FILE: \"off\" lists the test \"a2\", which tiny does not have; did you mean \"A2\"?"),
                 problems(", \"off\": [\"a2\"]"));
         assertEquals(
-                List.of("FILE: part \"P\" is to weigh 5, but no test with points is left in it; make it 0"),
+                List.of("FILE: part \"P\" has weight 5, but none of its enabled tests has points; set its weight to 0"),
                 problems(", \"parts\": { \"P\": 5 }"));
         assertEquals(
-                List.of("FILE: no points are left; leave a test on in a part that weighs something"),
+                List.of("FILE: no points are left; keep at least one test with points enabled in a part whose weight is"
+                        + " not 0"),
                 problems(", \"parts\": { \"A\": 0, \"B\": 0 }"));
         InvalidLab other = assertThrows(
                 InvalidLab.class, () -> Overrides.read(file(""), SampleLab.MANIFEST));

@@ -57,7 +57,7 @@ class TerminalCardTest {
                 hint  Hint of B2.
 
             ○ A2  Takes two steps
-                      not run: It needs A1, which has not passed.
+                      not run: This test needs A1, which did not pass.
 
             1 of 5 tests passed.
 

@@ -97,10 +97,10 @@ class TraceJsonTest {
         assertTrue(refusalOf("\"rule\": \"M2\",", "\"rule\": \"M2\", \"rule\": \"M3\",")
                 .startsWith("duplicate field \"rule\" at line "));
         assertEquals(
-                "events[1].message is 7; there is no such message in it",
+                "events[1].message is 7; the trace has no such message",
                 refusalOf("\"message\": 0,", "\"message\": 7,"));
-        assertEquals("messages[1].from is 9; there is no such lane in it", refusalOf("\"from\": 3,", "\"from\": 9,"));
-        assertEquals("verdict.event is 99; there is no such event in it", refusalOf("\"event\": 4", "\"event\": 99"));
+        assertEquals("messages[1].from is 9; the trace has no such lane", refusalOf("\"from\": 3,", "\"from\": 9,"));
+        assertEquals("verdict.event is 99; the trace has no such event", refusalOf("\"event\": 4", "\"event\": 99"));
         assertEquals(
                 "events[0].kind is \"boom\"; it must be \"boot\" or \"receive\" or \"timer\" or \"crash\" or \"fault\""
                         + " or \"call\" or \"request\" or \"reply\"",
@@ -114,7 +114,7 @@ class TraceJsonTest {
         assertEquals(
                 "omitted is 10000001; it must be from 0 to 10000000",
                 refusalOf("\"omitted\": 0", "\"omitted\": 10000001"));
-        assertEquals("replay.course is no course of 6 steps", refusalOf("\"steps\": 5", "\"steps\": 6"));
+        assertEquals("replay.course is not a valid fingerprint of 6 steps", refusalOf("\"steps\": 5", "\"steps\": 6"));
         assertEquals(
                 "replay.seed is \"3f43\"; it must be 16 hexadecimal digits", refusalOf("3f43d3be9f1b4475", "3f43"));
         assertEquals(

@@ -63,7 +63,7 @@ public final class AdmissionCheck {
         try {
             this.metering = new Metering(ClassPath.of(known));
         } catch (IOException e) {
-            throw new UncheckedIOException("the lab's contract cannot be read; build again", e);
+            throw new UncheckedIOException("the lab's contract cannot be read; rebuild the lab", e);
         }
         this.entry = entry;
     }
@@ -105,7 +105,7 @@ public final class AdmissionCheck {
         } catch (RuntimeException e) {
             Checkpoint.pass();
             if (e instanceof IllegalArgumentException && OVERFLOW.matcher(String.valueOf(e.getMessage())).find()) {
-                return tooLarge("a method or class is too large to have its work counted",
+                return tooLarge("a method or class is too large for Assay to count its instructions",
                         "several smaller methods and classes");
             }
             List<Refusal> flaws = ClassFileCheck.flaws(compiled, world);
@@ -187,8 +187,8 @@ public final class AdmissionCheck {
         }
         if (text > limits.stringBytes()) {
             findings.add("", 0, Refusal.Rule.SIZE,
-                    "the submission has more than %d KB of text in it".formatted(limits.stringBytes() >> 10),
-                    "less text");
+                    "the submission has more than %d KB of string constants".formatted(limits.stringBytes() >> 10),
+                    "fewer or shorter strings");
         }
     }
 

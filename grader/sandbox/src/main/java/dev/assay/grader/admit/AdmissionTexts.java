@@ -15,7 +15,7 @@ final class AdmissionTexts {
         try (InputStream in = AdmissionTexts.class.getResourceAsStream(name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
         } catch (IOException e) {
-            throw new UncheckedIOException("%s cannot be read; build again".formatted(name), e);
+            throw new UncheckedIOException("%s cannot be read; rebuild Assay".formatted(name), e);
         }
     }
 }

@@ -13,28 +13,29 @@ public final class AllowedPage {
         StringBuilder page = new StringBuilder(
                 """
                 # What you may use
-                Write ordinary Java. Your code runs inside a simulation, so that every run can be repeated exactly; only what reaches
-                out of it is missing. The report lists each forbidden use with file, line, reason and replacement, so there is no need to
-                learn this page. Only tests that reach such a place fail; with a forbidden supertype or a native method, none can run.
+                Write ordinary Java. Your code runs in a deterministic simulation, so it may not use anything outside the simulation, such as
+                the real clock, threads or files. You do not need to memorize this page: the report lists each forbidden use with its file,
+                line, reason and replacement. Only the tests that reach a forbidden use fail. However, no test can run if a class has a
+                forbidden supertype or a native method.
 
-                ## What works differently here
-                - **Each simulated process has its own static fields**, as on separate machines, and loses them in a crash. So it is with
-                  fields of enums and of `Solution`. In your IDE all processes share them.
-                - **Work is counted, not timed.** Each test gives your code many times the computation and memory that a good
-                  solution needs, and calls may nest 9,000 deep. Of memory, all counts that you make in one run, 256 MB, also what
-                  you have dropped again. When a budget is spent, the test fails and names the line.
-                - **Time stands still while your code runs**, unless it waits for something that your lab offers.
-                - **Names with a dollar** belong to the compiler.
+                ## Differences from a normal JVM
+                - **Each simulated process has its own static fields**, as if it ran on its own machine, and loses them in a crash. This
+                  also applies to the fields of enums and of `Solution`. When you run tests in your IDE, all processes share them.
+                - **Assay counts instructions, not seconds.** Each test allows many times the instructions and memory that a good solution
+                  needs. Calls may nest 9,000 deep. A run may allocate 256 MB in total, garbage included. If your code exceeds a budget,
+                  the test fails and reports the line.
+                - **Simulated time does not advance while your code runs**, except while it waits for something that your lab provides.
+                - **Names that contain a dollar sign** are reserved for the compiler.
 
-                ## What there is
-                | topic | what |
+                ## Allowed
+                | Topic | What you may use |
                 |---|---|
                 """);
         allowed.topics().forEach(topic -> page.append(row(topic.title(), String.join(" ", topic.words()))));
-        page.append("\n## What is missing on purpose\n| topic | what, and what to use instead |\n|---|---|\n");
+        page.append("\n## Not allowed\n| Topic | What is not allowed, and what to use instead |\n|---|---|\n");
         refused.topics().forEach(topic ->
                 page.append(row(topic.title(), LabAlternatives.ALL.in(String.join(" ", topic.words())))));
-        return page.append("\nThis is version %d of the list.\n".formatted(allowed.version())).toString();
+        return page.append("\nThis is version %d of the allow-list.\n".formatted(allowed.version())).toString();
     }
 
     private static String row(String title, String words) {

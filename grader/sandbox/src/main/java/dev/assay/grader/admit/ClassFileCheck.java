@@ -27,7 +27,7 @@ final class ClassFileCheck {
                 .withOptions(ClassFile.ConstantPoolSharingOption.NEW_POOL); // so that every attribute is read
         new TreeMap<>(compiled.bytes()).forEach((name, bytes) -> {
             if (!isSound(name, bytes, reader)) {
-                findings.add(name, 0, Refusal.Rule.BOOTSTRAP, "a class file that is not well-formed",
+                findings.add(name, 0, Refusal.Rule.BOOTSTRAP, "a class file is malformed",
                         "ordinary Java, compiled by the grader");
             }
         });

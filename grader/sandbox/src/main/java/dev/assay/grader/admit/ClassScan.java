@@ -121,7 +121,7 @@ final class ClassScan {
                     .ifPresent(found -> refuse(Refusal.Rule.UNLISTED,
                             "%s.%s may not be used, not even to implement an interface"
                                     .formatted(ClassNameForms.shown(found.className()), name),
-                            "another name for the method of your interface"));
+                            "a different name for the method of your interface"));
         }
     }
 
@@ -154,8 +154,8 @@ final class ClassScan {
     /** Names with a dollar are made by programs (JLS 3.8): rewriting adds some, and they must be free. */
     private void own(String name, boolean isMadeByCompiler) {
         if (name.indexOf('$') >= 0 && !isMadeByCompiler) {
-            refuse(Refusal.Rule.UNLISTED, "a name with a dollar in it, %s, may not be used".formatted(name),
-                    "a name without it: such names belong to the compiler");
+            refuse(Refusal.Rule.UNLISTED, "the name %s may not be used: it contains a dollar sign".formatted(name),
+                    "a name without a dollar sign; such names are reserved for the compiler");
         }
     }
 
@@ -183,7 +183,7 @@ final class ClassScan {
         }
         own(name, method.flags().has(AccessFlag.SYNTHETIC));
         if (method.flags().has(AccessFlag.NATIVE)) {
-            refuse(Refusal.Rule.NATIVE, name + " is native", "a body in Java");
+            refuse(Refusal.Rule.NATIVE, name + " is a native method, which is not allowed", "a method written in Java");
         }
         if (isFinalizer(name, method.methodTypeSymbol())) {
             forbidFinalizer();
@@ -199,8 +199,9 @@ final class ClassScan {
         if (code.isPresent()) {
             attributes(code.get().attributes().stream());
             if (code.get().codeLength() > limits.methodBytes() || code.get().maxLocals() > limits.methodVariables()) {
-                refuse(Refusal.Rule.SIZE, "%s is larger than %d KB of instructions or %d variables".formatted(
-                        name, limits.methodBytes() >> 10, limits.methodVariables()), "several methods");
+                refuse(Refusal.Rule.SIZE, "%s has more than %d KB of bytecode or more than %d local variables"
+                        .formatted(
+                        name, limits.methodBytes() >> 10, limits.methodVariables()), "several smaller methods");
             }
         }
         code.ifPresent(elements -> code(method, elements));
@@ -211,8 +212,9 @@ final class ClassScan {
     }
 
     private void forbidFinalizer() {
-        forbid(Refusal.Rule.FINALIZER, "finalize() would be called whenever memory is collected",
-                "a method with another name that you call yourself");
+        forbid(Refusal.Rule.FINALIZER,
+                "finalize() may not be used: the garbage collector would call it at unpredictable times",
+                "a method with a different name that you call yourself");
     }
 
     private void code(MethodModel method, CodeAttribute code) {
@@ -273,7 +275,7 @@ final class ClassScan {
             case Long number -> {}
             case Float number -> {}
             case Double number -> {}
-            default -> bootstrap("a constant of an unusual kind");
+            default -> bootstrap("the class file has an unsupported kind of constant");
         }
     }
 
@@ -281,7 +283,8 @@ final class ClassScan {
         DirectMethodHandleDesc bootstrap = link.bootstrapMethod();
         String name = nameOf(bootstrap);
         if (!BOOTSTRAPS.contains(name)) {
-            bootstrap("a call that is linked by " + PrintableText.line(name, 200));
+            bootstrap(
+                    "the class file has a call with the unsupported bootstrap method " + PrintableText.line(name, 200));
             return;
         }
         types(link.typeSymbol());
@@ -290,8 +293,8 @@ final class ClassScan {
                 && arguments.size() > 3
                 && arguments.get(3) instanceof Integer flags
                 && (flags & SERIALIZABLE_LAMBDA) != 0) {
-            forbid(Refusal.Rule.UNLISTED, "a lambda that is serializable",
-                    "the same lambda without the cast to Serializable: nothing is serialized here");
+            forbid(Refusal.Rule.UNLISTED, "a serializable lambda may not be used",
+                    "the same lambda without the cast to Serializable; Assay never serializes lambdas");
         }
         for (ConstantDesc argument : arguments) {
             switch (argument) {
@@ -324,14 +327,15 @@ final class ClassScan {
                 || arguments.isEmpty()
                 || !(arguments.getFirst() instanceof DirectMethodHandleDesc maker)
                 || !CONSTANT_MAKERS.contains(nameOf(maker))) {
-            bootstrap("a constant that is linked by " + PrintableText.line(nameOf(constant.bootstrapMethod()), 200));
+            bootstrap("the class file has a constant with the unsupported"
+                    + " bootstrap method " + PrintableText.line(nameOf(constant.bootstrapMethod()), 200));
             return;
         }
         for (ConstantDesc argument : arguments.subList(1, arguments.size())) {
             if (argument instanceof DynamicConstantDesc<?> inner) {
                 label(inner);
             } else if (!(argument instanceof String)) {
-                bootstrap("a constant of an unusual kind");
+                bootstrap("the class file has an unsupported kind of constant");
             }
         }
     }
@@ -441,7 +445,8 @@ final class ClassScan {
     private void attributes(Stream<Attribute<?>> attributes) {
         attributes.filter(UnknownAttribute.class::isInstance)
                 .findFirst()
-                .ifPresent(attribute -> bootstrap("an attribute that the Java compiler does not write"));
+                .ifPresent(attribute -> bootstrap(
+                        "the class file has an attribute that the Java compiler does not write"));
     }
 
     private void bootstrap(String what) {

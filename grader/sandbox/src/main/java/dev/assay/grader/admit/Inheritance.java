@@ -31,7 +31,7 @@ final class Inheritance {
                         name,
                         0,
                         Refusal.Rule.BOOTSTRAP,
-                        "a class that inherits from itself",
+                        "a class inherits from itself",
                         "ordinary Java, compiled by the grader");
             } else if (paths > limits.supertypes()) {
                 findings.add(

@@ -22,12 +22,12 @@ record LabAlternatives(boolean hasContext, boolean hasTime) {
 
     /** Advice with what is there in place of {@code {clock}}, {@code {timer}} and {@code {network}}. */
     String in(String advice) {
-        return advice.replace("{clock}", either("now() of your context", "now() of your lab's Time",
-                        "a time that your lab hands you: here is no clock"))
-                .replace("{timer}", either("a timer of your context: setTimer(name, delayMs)",
-                        "sleep(millis) of your lab's Time", "nothing: here no time passes"))
-                .replace("{network}", either("send(to, message) of your context", "the ports of your lab's contract",
-                        "nothing: your code is called, and answers"));
+        return advice.replace("{clock}", either("your context's now()", "now() on your lab's Time",
+                        "a time that the lab passes to your code (this lab has no clock)"))
+                .replace("{timer}", either("your context's setTimer(name, delayMs)",
+                        "sleep(millis) on your lab's Time", "code that does not wait (no time passes in this lab)"))
+                .replace("{network}", either("your context's send(to, message)", "the ports in your lab's contract",
+                        "method parameters and return values (this lab has no network)"));
     }
 
     private String either(String ofContext, String ofTime, String neither) {
@@ -38,6 +38,6 @@ record LabAlternatives(boolean hasContext, boolean hasTime) {
         if (hasTime) {
             ways.add(ofTime);
         }
-        return ways.isEmpty() ? neither : String.join("; or ", ways);
+        return ways.isEmpty() ? neither : String.join(" or ", ways);
     }
 }

@@ -39,7 +39,7 @@ public final class ReferenceSolution {
     }
 
     private static InvalidLab refused(Lab lab, List<Refusal> refusals) {
-        return new InvalidLab(List.of("%s: its reference solution is refused: %s"
+        return new InvalidLab(List.of("%s: the reference solution fails the allow-list check: %s"
                 .formatted(lab.referenceJar(), refusals.getFirst().message())));
     }
 
@@ -66,7 +66,7 @@ public final class ReferenceSolution {
             }
         } catch (IOException e) {
             throw new InvalidLab(
-                    List.of("%s: cannot be read (%s); build again".formatted(lab.referenceJar(), e.getMessage())));
+                    List.of("%s: cannot be read (%s); rebuild the lab".formatted(lab.referenceJar(), e.getMessage())));
         }
         return new Compiled.Classes(classes, sources, List.of());
     }

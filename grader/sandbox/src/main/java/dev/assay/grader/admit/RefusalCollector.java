@@ -66,7 +66,7 @@ final class RefusalCollector {
         return !programs.contains(refusal.file())
                 ? refusal
                 : new Refusal(refusal.file(), refusal.line(), refusal.rule(), refusal.message(),
-                        refusal.instead() + "; or leave this file out, if its main method is only for trying things");
+                        refusal.instead() + "; or remove this file, if its main method is only for experiments");
     }
 
     /** By place; of one place by what is said. If there are very many, the last one says how many more there are. */
@@ -82,7 +82,8 @@ final class RefusalCollector {
         Refusal next = sorted.get(MOST);
         List<Refusal> shown = new ArrayList<>(sorted.subList(0, MOST));
         shown.add(new Refusal(next.file(), next.line(), next.rule(),
-                "here and in %d more places is something that may not be used".formatted(sorted.size() - MOST - 1),
+                "this line and %d more places also use something that is not allowed"
+                        .formatted(sorted.size() - MOST - 1),
                 "the advice for the places above first"));
         return shown;
     }

@@ -11,10 +11,10 @@ final class Replacements {
     private static final String RESOURCE = "refused.txt";
     private static final int COLUMNS = 3;
     private static final Advice OTHERWISE =
-            new Advice("it is not on the list", "code of your own, or what java.lang and java.util offer");
+            new Advice("it is not on the allow-list", "your own code, or classes from java.lang and java.util");
     private static final Advice OTHER_MEMBER = new Advice(
-            "Assay supports only part of this class, and not this member in this form",
-            "another method or overload of the class, or code of your own");
+            "Assay supports only part of this class, and this member or overload is not included",
+            "another method or overload of the class, or your own code");
 
     private final Map<String, Advice> exact = new HashMap<>();
     private final Map<String, Advice> prefixes = new HashMap<>();

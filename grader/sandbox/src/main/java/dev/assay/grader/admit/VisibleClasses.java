@@ -93,7 +93,7 @@ final class VisibleClasses {
                 }
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("the lab's contract cannot be read; build again", e);
+            throw new UncheckedIOException("the lab's contract cannot be read; rebuild the lab", e);
         }
         return classes;
     }

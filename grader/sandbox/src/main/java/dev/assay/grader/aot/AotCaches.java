@@ -100,18 +100,18 @@ public final class AotCaches {
             if (isWhole(file)) {
                 return CacheUse.of(file);
             }
-            announce.accept("%s is damaged and is made again".formatted(file));
+            announce.accept("%s is damaged and will be rebuilt".formatted(file));
             Files.deleteIfExists(file);
         }
         Path failure = failureOf(folder, stem);
         if (Files.exists(failure)) {
-            return CacheUse.none("%s (delete %s to have it tried again)".formatted(
+            return CacheUse.none("%s (delete %s to retry)".formatted(
                     Files.readString(failure).strip(), failure));
         }
         Missing cache = new Missing(folder, name, start, rehearsal);
         if (postpones) {
             missing.put(stem, cache);
-            return CacheUse.none("not made yet");
+            return CacheUse.none("not built yet");
         }
         return make(stem, cache);
     }
@@ -132,7 +132,7 @@ public final class AotCaches {
     private CacheUse make(String stem, Missing cache) throws IOException {
         Path folder = cache.folder();
         String name = cache.name();
-        announce.accept("preparing fast starts on this machine, once: " + name);
+        announce.accept("building a start-up cache (once per machine): " + name);
         try {
             Path made = new CacheTraining(folder, cache.start()).make(stem, cache.rehearsal());
             Path file = folder.resolve("%s-%s%s".formatted(stem, checksum(made), SUFFIX));
@@ -143,7 +143,7 @@ public final class AotCaches {
             String reason = e.getMessage();
             String cut = reason.substring(0, Math.min(reason.length(), MOST_REASON_CHARS));
             if (!isEnding()) {
-                announce.accept("starts stay as slow as they are (%s): %s".formatted(name, cut));
+                announce.accept("continuing without a start-up cache (%s): %s".formatted(name, cut));
                 Files.writeString(failureOf(folder, stem), cut + "\n");
             }
             return CacheUse.none(cut);

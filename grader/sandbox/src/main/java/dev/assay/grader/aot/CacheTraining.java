@@ -54,7 +54,7 @@ final class CacheTraining {
             Path cache = scratch.resolve("cache.aot");
             record(scratch, cache, rehearsal);
             if (!Files.exists(cache)) {
-                throw new Failed("the JVM has written no cache: " + said(scratch));
+                throw new Failed("the JVM wrote no cache: " + said(scratch));
             }
             check(scratch, cache);
             Path draft = folder.resolve(scratch.getFileName() + ".draft");
@@ -82,7 +82,7 @@ final class CacheTraining {
             rehearsal.with(process);
             finish(process, scratch, PATIENCE_SECONDS);
         } catch (IOException e) {
-            throw new Failed("the rehearsal has failed (%s): %s".formatted(e.getMessage(), said(scratch)));
+            throw new Failed("the training run failed (%s): %s".formatted(e.getMessage(), said(scratch)));
         } finally {
             end(process);
         }
@@ -119,7 +119,7 @@ final class CacheTraining {
         });
         try {
             if (!process.waitFor(patienceSeconds, TimeUnit.SECONDS)) {
-                throw new Failed("the JVM has not ended after %d s: %s".formatted(patienceSeconds, said(scratch)));
+                throw new Failed("the JVM did not exit within %d s: %s".formatted(patienceSeconds, said(scratch)));
             }
             drain.join();
         } catch (InterruptedException e) {
@@ -127,7 +127,7 @@ final class CacheTraining {
             throw new Failed("interrupted");
         }
         if (process.exitValue() != 0) {
-            throw new Failed("the JVM has ended with exit code %d: %s".formatted(process.exitValue(), said(scratch)));
+            throw new Failed("the JVM exited with code %d: %s".formatted(process.exitValue(), said(scratch)));
         }
     }
 
@@ -146,12 +146,12 @@ final class CacheTraining {
      */
     private static String said(Path scratch) throws IOException {
         if (!Files.exists(errors(scratch))) {
-            return "it has said nothing";
+            return "no output";
         }
         String text = new String(Files.readAllBytes(errors(scratch)), StandardCharsets.UTF_8);
         return text.lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("Picked up JAVA_TOOL_OPTIONS"))
                 .reduce((first, second) -> second)
-                .orElse("it has said nothing");
+                .orElse("no output");
     }
 }

@@ -47,13 +47,13 @@ final class Braces {
             if (c == '}') {
                 boolean isFirst = text.substring(lineStart, i).isBlank();
                 if (open.isEmpty()) {
-                    return "the } in line %d has no { of its own".formatted(line);
+                    return "the } in line %d has no matching {".formatted(line);
                 }
                 Open partner = open.pop();
                 if (isFirst && indent != partner.lineIndent() && indent != partner.statementIndent()) {
                     return indent > partner.statementIndent()
-                            ? "the } in line %d seems to have no { of its own".formatted(line)
-                            : "the { in line %d seems to have no } of its own".formatted(partner.line());
+                            ? "the } in line %d seems to have no matching {".formatted(line)
+                            : "the { in line %d seems to have no matching }".formatted(partner.line());
                 }
                 statementIndent = -1;
             } else {
@@ -66,7 +66,7 @@ final class Braces {
                 }
             }
         }
-        return open.isEmpty() ? "" : "the { in line %d has no } of its own".formatted(open.peek().line());
+        return open.isEmpty() ? "" : "the { in line %d has no matching }".formatted(open.peek().line());
     }
 
     private static int indent(String text, int lineStart) {

@@ -41,7 +41,7 @@ public final class Compiler implements AutoCloseable {
             CompilerMain.class.getName());
 
     private static final Diagnostic TOO_MUCH_TIME = Diagnostic.error("",
-            "compiling these sources takes too long (COMPILE_RESOURCE); simplify types and lambdas within each other");
+            "compiling these sources takes too long (COMPILE_RESOURCE); simplify deeply nested types and lambdas");
 
     private static final Diagnostic TOO_MUCH_MEMORY = Diagnostic.error("",
             "compiling these sources takes too much memory (COMPILE_RESOURCE); simplify large constants and types");
@@ -159,7 +159,7 @@ public final class Compiler implements AutoCloseable {
                     return new Compiled.Diagnostics(List.of(TOO_MUCH_TIME));
                 }
                 if (isSecondTry) {
-                    throw new UncheckedIOException("the compiler process has died twice", e);
+                    throw new UncheckedIOException("the compiler process crashed twice", e);
                 }
             }
         }

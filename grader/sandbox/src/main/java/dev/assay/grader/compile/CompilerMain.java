@@ -108,7 +108,8 @@ final class CompilerMain {
             OptionalInt line = Nesting.lineOfTooManyBrackets(file.text());
             if (line.isPresent()) {
                 found.add(Diagnostic.error(file.path(), line.getAsInt(),
-                        "more than %d brackets within each other; divide this".formatted(Nesting.MOST_BRACKETS)));
+                        "brackets are nested more than %d deep; split this code into smaller pieces"
+                                .formatted(Nesting.MOST_BRACKETS)));
             }
         }
         if (!found.isEmpty()) {
@@ -132,7 +133,8 @@ final class CompilerMain {
                     .map(one -> " (line %d: %s)".formatted(one.line(), one.message().lines().findFirst().orElse("")))
                     .findFirst().orElse("");
             notes.add(new Diagnostic(file, 0, 0, Diagnostic.Severity.WARNING,
-                    "is left out%s: it only tries out the others, and they are graded without it".formatted(reason)));
+                    ("was ignored%s: it looks like scratch code for trying out the other files, which are graded"
+                            + " without it").formatted(reason)));
         }
         return notes;
     }
@@ -184,7 +186,7 @@ final class CompilerMain {
                     if (classes.stream().mapToLong(one -> one.bytes().length).sum() > MOST_CLASS_BYTES) {
                         found.add(Diagnostic.error("", "these sources compile to more than %d MB of classes "
                                         .formatted(MOST_CLASS_BYTES >> 20)
-                                + "(COMPILE_RESOURCE); simplify try and finally within each other"));
+                                + "(COMPILE_RESOURCE); simplify nested try and finally blocks"));
                     }
                 }
             } catch (RuntimeException | AssertionError e) {
@@ -194,7 +196,8 @@ final class CompilerMain {
                         return new Attempt(new CompilerProtocol.Answer(CompilerProtocol.End.EXHAUSTED, List.of(), List.of()), Set.of());
                     }
                 }
-                found.add(Diagnostic.error("", "the Java compiler fails on these sources (%s); simplify what is unusual"
+                found.add(Diagnostic.error("",
+                        "the Java compiler crashed on these sources (%s); simplify any unusual code"
                         .formatted(e.getClass().getName())));
                 isClass = name -> false; // It is not to be asked any more.
             }
@@ -226,7 +229,7 @@ final class CompilerMain {
         OptionalInt tooDeep = Nesting.lineOfTooManyTrees(unit, positions);
         if (tooDeep.isPresent()) {
             return List.of(Diagnostic.error(path, tooDeep.getAsInt(),
-                    "an expression or statement that is nested more than %d deep; divide it"
+                    "an expression or statement is nested more than %d deep; split it into smaller pieces"
                             .formatted(Nesting.MOST_TREES)));
         }
         if (studentPackage.isEmpty()) {
@@ -234,18 +237,19 @@ final class CompilerMain {
         }
         ModuleTree module = unit.getModule();
         if (module != null) {
-            flaws.add(Diagnostic.error(path, line(unit, positions, module), "a submission has no module; delete this"));
+            flaws.add(Diagnostic.error(path, line(unit, positions, module),
+                    "a submission must not declare a module; delete this declaration"));
         }
         PackageTree declared = unit.getPackage();
         String name = declared == null ? "" : declared.getPackageName().toString();
         boolean isAtHome = name.equals(studentPackage) || name.startsWith(studentPackage + ".");
         if (declared != null && !isAtHome) {
             flaws.add(Diagnostic.error(path, line(unit, positions, declared),
-                    "this is in package %s; a submission lives in package %s and in packages below it"
+                    "this file is in package %s; all files must be in package %s or its subpackages"
                             .formatted(PrintableText.line(name, 100), studentPackage)));
         } else if (declared == null && module == null && !unit.getTypeDecls().isEmpty()) {
             flaws.add(Diagnostic.error(path, 1,
-                    "this is in no package; begin it with `package %s;`".formatted(studentPackage)));
+                    "this file has no package declaration; start it with `package %s;`".formatted(studentPackage)));
         }
         return flaws;
     }

@@ -70,7 +70,7 @@ final class EntryRule {
                                 PrintableText.line(type.getKey().getQualifiedName().toString(), 100))));
             }
         }
-        return List.of(Diagnostic.error("", missing + "it is part of the skeleton, put it back as it was there"));
+        return List.of(Diagnostic.error("", missing + "restore it from the skeleton"));
     }
 
     private String flaw(TypeElement entry, TypeElement solution) {

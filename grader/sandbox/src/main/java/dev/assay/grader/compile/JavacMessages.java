@@ -65,7 +65,7 @@ final class JavacMessages {
             String line = text.lines().skip(Math.max(0, error.line() - 1)).findFirst().orElse("");
             String hint = Misspelt.in(line);
             if (line.strip().startsWith("<<<<<<<")) {
-                hint = "git has left both sides of a merge here: keep one of them";
+                hint = "this is an unresolved git merge conflict: keep one side and delete the markers";
                 explained.add(error.file());
             } else if (one.getCode().equals(TOO_LATE)) {
                 hint = aboveImports(text, error.line());
@@ -89,7 +89,7 @@ final class JavacMessages {
                 return "line %d: %s".formatted(i + 1, hint);
             }
         }
-        return "the package comes first, then imports, then classes";
+        return "the package declaration must come first, then the imports, then the classes";
     }
 
     /**
@@ -128,12 +128,12 @@ final class JavacMessages {
 
     private String aboutPackage(String name) {
         if (name.equals("lombok") || name.startsWith("lombok.")) {
-            return "submissions are compiled without Lombok: write out what its annotations make, or use a record";
+            return "submissions are compiled without Lombok: write the generated code by hand, or use a record";
         }
         if (name.equals(order.studentPackage()) || name.startsWith(order.studentPackage() + ".")) {
-            return "hand in its sources too";
+            return "submit the sources of that package too";
         }
-        return "submissions are compiled without libraries of their own; tests belong into src/test/java";
+        return "submissions are compiled without third-party libraries; tests belong in src/test/java";
     }
 
     private static Diagnostic with(Diagnostic error, String hint) {

@@ -27,7 +27,7 @@ final class Misspelt {
         while (words.find()) {
             Optional<String> meant = meant(words.group());
             if (meant.isPresent()) {
-                return "`%s`: is it meant to be `%s`?".formatted(words.group(), meant.get());
+                return "`%s`: did you mean `%s`?".formatted(words.group(), meant.get());
             }
         }
         return "";

@@ -179,7 +179,7 @@ public record DesignReview(List<Finding> findings) {
                 Files.delete(folder);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("the classes cannot be laid down for a review of their design", e);
+            throw new UncheckedIOException("the classes cannot be written to disk for the design review", e);
         }
     }
 
@@ -238,7 +238,7 @@ public record DesignReview(List<Finding> findings) {
                         source(classes, one.getOriginClass()),
                         Math.max(0, one.getSourceCodeLocation().getLineNumber()),
                         outermost(one.getOriginClass()) + " and " + outermost(one.getTargetClass())
-                                + " depend on each other, in a circle"))));
+                                + " depend on each other in a cycle"))));
     }
 
     private static void statics(
@@ -250,7 +250,8 @@ public record DesignReview(List<Finding> findings) {
                         stated,
                         source(classes, one.getOwner()),
                         0,
-                        outermost(one.getOwner()) + " has a static field " + one.getName() + " that can change"))));
+                        outermost(one.getOwner()) + " has a mutable"
+                                + " static field " + one.getName() + " that can change"))));
     }
 
     private static String source(Compiled.Classes classes, JavaClass type) {

@@ -43,7 +43,7 @@ final class ChildFactory implements ChildProcess.Source {
 
     @Override
     public ChildProcess start(Lab lab, boolean isPlain) throws IOException {
-        CacheUse cache = isPlain ? CacheUse.none("a second try") : cacheUse(lab);
+        CacheUse cache = isPlain ? CacheUse.none("second attempt") : cacheUse(lab);
         return JvmChildProcess.start(sandbox, start(lab), cache);
     }
 
@@ -64,7 +64,7 @@ final class ChildFactory implements ChildProcess.Source {
         JvmStart usual = start(lab);
         List<Path> classPath = usual.classPath().stream().filter(jar -> !jar.equals(lab.hiddenJar())).toList();
         return JvmChildProcess.start(
-                sandbox, new JvmStart(usual.flags(), classPath, PLAY_MAIN), CacheUse.none("it has fewer jars"));
+                sandbox, new JvmStart(usual.flags(), classPath, PLAY_MAIN), CacheUse.none("different class path"));
     }
 
     private JvmStart start(Lab lab) throws IOException {
@@ -102,7 +102,7 @@ final class ChildFactory implements ChildProcess.Source {
                 }
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("the files of children cannot be found", e);
+            throw new UncheckedIOException("the files for the test process cannot be found", e);
         }
         return files;
     }

@@ -65,7 +65,7 @@ public final class DebugSession {
                 }
             } catch (IOException e) {
                 return new ExaminationResult.Trouble(
-                        "the JVM under the debugger has ended %s; it said: %s".formatted(
+                        "the debugged JVM exited %s; its output was: %s".formatted(
                                 transcript.where(), PrintableText.lines(errors.text(), OutputTail.MOST_BYTES).strip()),
                         facts);
             }
@@ -74,9 +74,9 @@ public final class DebugSession {
                             transcript.outcomes(), transcript.printed(), transcript.printedDroppedChars(), facts)
                     : new ExaminationResult.Trouble(String.join("\n", transcript.brokenTests()), facts);
         } catch (IOException e) {
-            return new ExaminationResult.Trouble("a JVM for the debugger cannot be started: " + e.getMessage(), facts);
+            return new ExaminationResult.Trouble("the JVM for debugging cannot be started: " + e.getMessage(), facts);
         } catch (ExaminationTranscript.Nonsense | ExaminationTranscript.GivenUp e) {
-            return new ExaminationResult.Trouble("the JVM under the debugger " + e.getMessage(), facts);
+            return new ExaminationResult.Trouble("the debugged JVM " + e.getMessage(), facts);
         } finally {
             if (process != null) {
                 process.destroyForcibly();

@@ -45,7 +45,7 @@ public record DiscoveredTests(
                     .filter(word -> word.word().equals(test.feedback()))
                     .findFirst();
             if (feedback.isEmpty()) {
-                problems.add("%s: there is no feedback \"%s\"".formatted(test.method(), test.feedback()));
+                problems.add("%s: \"%s\" is not a feedback level".formatted(test.method(), test.feedback()));
             }
             tests.add(new LabManifest.Test(
                     test.id(),

@@ -118,14 +118,14 @@ final class ExaminationTranscript {
     }
 
     private Nonsense nonsense(Frame frame) {
-        return new Nonsense("said \"%s\" %s, which it must not say there".formatted(
+        return new Nonsense("sent an unexpected \"%s\" message %s".formatted(
                 frame.getClass().getSimpleName(), where()));
     }
 
     /** Where the examination has come to, for messages: {@code in test A2 (Grants and denies votes by the rules)}. */
     String where() {
         if (ready.isEmpty()) {
-            return "while it started";
+            return "during start-up";
         }
         if (outcomes.size() == tests.size()) {
             return "after the last test";
@@ -175,7 +175,7 @@ final class ExaminationTranscript {
         isRunning = false;
         String message = PrintableText.lines(finished.message(), MOST_MESSAGE_CHARS);
         if (finished.status() == Finished.Status.TROUBLE) {
-            brokenTests.add("test %s (%s) of lab.json's %s: %s".formatted(
+            brokenTests.add("test %s (%s), method %s: %s".formatted(
                     test.id(), test.title(), test.method(), message));
         }
         boolean hasPassed = finished.status() == Finished.Status.PASSED;
@@ -229,7 +229,7 @@ final class ExaminationTranscript {
         try {
             outcomes.set(outcomes.size() - 1, last.with(FailedRunReader.of(traced, last)));
         } catch (MalformedTrace e) {
-            throw new Nonsense("said \"Traced\" of test %s and it is no trace: %s".formatted(
+            throw new Nonsense("sent an invalid trace for test %s: %s".formatted(
                     last.testId(), e.getMessage()));
         }
     }

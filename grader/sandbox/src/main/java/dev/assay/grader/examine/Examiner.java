@@ -167,7 +167,8 @@ public final class Examiner {
     }
 
     private static String brokenTests(Lab lab, List<String> brokenTests) {
-        return "the lab %s is broken, nothing is said about the submission; mend what its tests threw:\n%s".formatted(
+        return ("the lab %s is broken, so the submission was not graded; the lab's author must fix these errors in its"
+                + " tests:\n%s").formatted(
                 lab.manifest().id(), String.join("\n", brokenTests));
     }
 
@@ -192,15 +193,16 @@ public final class Examiner {
     /** Says in words what has happened to a child. */
     private static Failed failed(ChildProcess child, SilenceTimeout patience, Exception thrown, String where) {
         if (patience.isWholeOver()) {
-            return new Failed("took far too long altogether and was ended %s".formatted(where));
+            return new Failed("exceeded the overall time limit and was stopped %s".formatted(where));
         }
         if (patience.isOver()) {
-            return new Failed("fell silent %s and was ended".formatted(where));
+            return new Failed("stopped responding %s and was killed".formatted(where));
         }
         return new Failed(
                 switch (thrown) {
                     case ExaminationTranscript.Nonsense nonsense -> nonsense.getMessage();
-                    case MalformedFrame malformed -> "said nonsense %s: %s".formatted(where, malformed.getMessage());
+                    case MalformedFrame malformed -> "sent a malformed message %s: %s"
+                            .formatted(where, malformed.getMessage());
                     case EOFException end -> "%s %s".formatted(child.fate(), where);
                     default -> "%s %s (%s)".formatted(child.fate(), where, thrown.getMessage());
                 });
@@ -239,7 +241,7 @@ public final class Examiner {
             expect(Done.class, FrameCodec.read(child.answers()));
             return discovered;
         } catch (IOException e) {
-            throw failed(child, patience, e, "while it looked for tests");
+            throw failed(child, patience, e, "while listing the tests");
         }
     }
 
@@ -248,7 +250,8 @@ public final class Examiner {
             throw new ExaminationTranscript.GivenUp(PrintableText.lines(trouble.text(), MOST_ERROR_CHARS));
         }
         if (!type.isInstance(frame)) {
-            throw new Failed("said \"%s\" when it was asked for tests".formatted(frame.getClass().getSimpleName()));
+            throw new Failed("sent an unexpected \"%s\" message while listing the tests"
+                    .formatted(frame.getClass().getSimpleName()));
         }
         return type.cast(frame);
     }
@@ -283,8 +286,8 @@ public final class Examiner {
 
     private String adviceFor(String why) {
         return """
-                the child process %s, twice. This is no verdict on the submission. `assay doctor` looks at the machine; on \
-                a slow or busy one give the child more than its %d s of silence: JDK_JAVA_OPTIONS=-D%s=600"""
+                the test process %s. This happened twice, so the submission was not graded. Run `assay doctor` to check \
+                the machine. If it is slow or busy, raise the timeout of %d s: JDK_JAVA_OPTIONS=-D%s=600"""
                 .formatted(why, patience.toSeconds(), SilenceTimeout.PROPERTY);
     }
 

@@ -153,11 +153,11 @@ final class JvmChildProcess implements ChildProcess {
     public String fate() {
         try {
             return process.waitFor(PATIENCE_AT_END_SECONDS, TimeUnit.SECONDS)
-                    ? "has ended with exit code " + process.exitValue()
-                    : "has closed its output but not ended";
+                    ? "exited with code " + process.exitValue()
+                    : "closed its output but did not exit";
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return "has closed its output";
+            return "closed its output";
         }
     }
 

@@ -4,9 +4,9 @@ import java.util.Optional;
 
 /** The outcomes of the tests that the CPU-time backstop has stopped or kept from running. */
 final class OverrunOutcomes {
-    private static final String CAUSE = "it used far more CPU time than its counted work explains.";
-    private static final String ADVICE = " Look for a loop that does not end, or for a library or lab call with very"
-            + " large arguments. This verdict depends on the machine; ask your instructor to review it.";
+    private static final String CAUSE = "it used far more CPU time than its instruction count explains.";
+    private static final String ADVICE = " Look for an infinite loop, or for a library or lab call with very large"
+            + " arguments. This result depends on the machine; ask your instructor to review it.";
     private static final String NOT_RUN = "This test was not run: grading stopped in an earlier test because " + CAUSE;
 
     private OverrunOutcomes() {}

@@ -84,7 +84,7 @@ public final class PlayChild implements AutoCloseable {
         }
         PlayView view = ask(out -> PlayCodec.write(out, play), PlayView.class);
         if (view.lastStep() < 0 || view.lastStep() > play.moves().size()) {
-            throw new IOException("the child process tells of other steps than were played");
+            throw new IOException("the test process reported different steps than were requested");
         }
         return view;
     }
@@ -94,7 +94,7 @@ public final class PlayChild implements AutoCloseable {
             question.writeTo(process.orders());
             return PlayCodec.read(process.answers(), answer);
         } catch (IOException e) {
-            String what = "the child process %s (%s) %s".formatted(
+            String what = "the test process %s (%s) %s".formatted(
                     process.fate(), e.getMessage(), PrintableText.lines(process.errors(), OutputTail.MOST_BYTES));
             close();
             throw new IOException(what.strip(), e);

@@ -62,7 +62,7 @@ final class SandboxDetection {
         } catch (UncheckedIOException e) {
             return new Found(nothing("%s: %s".formatted(e.getMessage(), e.getCause().getMessage())), Optional.empty());
         } catch (RuntimeException e) {
-            return new Found(nothing("the isolation of child processes cannot be tried out: " + e), Optional.empty());
+            return new Found(nothing("the sandbox cannot be tested: " + e), Optional.empty());
         }
         SandboxStatus sandboxStatus = isolation.sandboxStatus();
         if (sandboxStatus.layersOn().isEmpty()) {

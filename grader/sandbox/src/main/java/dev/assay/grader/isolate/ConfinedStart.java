@@ -74,7 +74,7 @@ final class ConfinedStart {
         long answer = kernel.call(Syscall.CLOSE_RANGE, ALL_DESCRIPTORS, ALL_DESCRIPTORS, CLOSE_RANGE_CLOEXEC);
         if (answer != 0) {
             throw new UnsupportedOperationException(
-                    "it takes Linux 5.11 or later; " + Kernel.failure(Syscall.CLOSE_RANGE, answer));
+                    "Linux 5.11 or later is required; " + Kernel.failure(Syscall.CLOSE_RANGE, answer));
         }
     }
 

@@ -65,7 +65,7 @@ final class Kernel {
                         FunctionDescriptor.of(word, address, ValueLayout.JAVA_SHORT))
                 .invokeExact(spawnAttributes, SPAWN_SETSID);
         if (initialised != 0 || flagged != 0) {
-            throw new IllegalStateException("this C library cannot start a process in a session of its own");
+            throw new IllegalStateException("this C library cannot start a process in a new session");
         }
     }
 
@@ -79,20 +79,21 @@ final class Kernel {
         String system = System.getProperty("os.name");
         String architecture = System.getProperty("os.arch");
         if (!system.equals("Linux")) {
-            throw new UnsupportedOperationException("there is nothing for it on " + system);
+            throw new UnsupportedOperationException("not supported on " + system);
         }
         Processor processor = switch (architecture) {
             case "amd64" -> Processor.X86_64;
             case "aarch64" -> Processor.AARCH64;
-            default -> throw new UnsupportedOperationException("the calls of " + architecture + " are not known");
+            default -> throw new UnsupportedOperationException(
+                    "the architecture " + architecture + " is not supported");
         };
         try {
             return new Kernel(processor);
         } catch (IllegalCallerException e) {
             throw new UnsupportedOperationException(
-                    "Java may not call the system; start it with --enable-native-access=ALL-UNNAMED", e);
+                    "native access is disabled; start Java with --enable-native-access=ALL-UNNAMED", e);
         } catch (Throwable e) {
-            throw new UnsupportedOperationException("this C library lacks what it takes: " + e.getMessage(), e);
+            throw new UnsupportedOperationException("this C library lacks a required function: " + e.getMessage(), e);
         }
     }
 
@@ -180,9 +181,9 @@ final class Kernel {
             case 12 -> "ENOMEM, out of memory";
             case 13 -> "EACCES, permission denied";
             case 16 -> "EBUSY, in use";
-            case 22 -> "EINVAL, not valid here";
-            case 38 -> "ENOSYS, this kernel does not know it";
-            case 95 -> "EOPNOTSUPP, switched off in this kernel";
+            case 22 -> "EINVAL, invalid argument";
+            case 38 -> "ENOSYS, not implemented in this kernel";
+            case 95 -> "EOPNOTSUPP, disabled in this kernel";
             default -> "error " + number;
         };
     }

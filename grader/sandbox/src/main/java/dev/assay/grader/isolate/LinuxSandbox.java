@@ -55,17 +55,20 @@ record LinuxSandbox(Kernel kernel, ReadableFiles floor, Optional<Bubblewrap> bub
     public Map<SandboxLayer, Wall> ruledOut(List<Path> readable) throws IOException {
         Map<SandboxLayer, Wall> out = new EnumMap<>(SandboxLayer.class);
         if (kernel.call(Syscall.GETEUID) != 0 || capabilities("CapBnd") == 0) {
-            out.put(SandboxLayer.CAPABILITIES, new Wall(SandboxLayer.CAPABILITIES, State.NOT_NEEDED, "the grader itself has none"));
+            out.put(SandboxLayer.CAPABILITIES, new Wall(SandboxLayer.CAPABILITIES, State.NOT_NEEDED,
+                    "the grader has no capabilities to drop"));
         }
         if ((capabilities("CapEff") & CHANGES_USER) != CHANGES_USER) {
-            out.put(SandboxLayer.USER, new Wall(SandboxLayer.USER, State.NOT_NEEDED, "only root can give a child another user"));
+            out.put(SandboxLayer.USER, new Wall(SandboxLayer.USER, State.NOT_NEEDED,
+                    "only root can run the test process as a different user"));
         } else {
             List<Path> needed = new ArrayList<>(floor.with(readable).readable());
             needed.add(folder);
             for (Path path : needed) {
                 Optional<Path> closed = closedToOthers(path);
                 if (closed.isPresent()) {
-                    out.put(SandboxLayer.USER, new Wall(SandboxLayer.USER, State.OFF, "%s is closed to other users, and %s is needed"
+                    out.put(SandboxLayer.USER, new Wall(SandboxLayer.USER, State.OFF,
+                            "other users cannot access %s, but the test process needs %s"
                             .formatted(closed.get(), path)));
                 }
             }
@@ -76,7 +79,7 @@ record LinuxSandbox(Kernel kernel, ReadableFiles floor, Optional<Bubblewrap> bub
                     Kernel.failure(Syscall.LANDLOCK_CREATE_RULESET, version)));
         }
         if (bubblewrap.isEmpty()) {
-            out.put(SandboxLayer.NAMESPACES, new Wall(SandboxLayer.NAMESPACES, State.OFF, "there is no bwrap on PATH"));
+            out.put(SandboxLayer.NAMESPACES, new Wall(SandboxLayer.NAMESPACES, State.OFF, "bwrap is not on PATH"));
         }
         return out;
     }

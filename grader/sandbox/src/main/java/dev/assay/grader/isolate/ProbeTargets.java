@@ -229,7 +229,7 @@ final class ProbeTargets implements AutoCloseable {
     private static String lastWords(Process canary) throws IOException {
         String words = new String(canary.getErrorStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         int end = words.indexOf('\n');
-        return words.isEmpty() ? "Java does not come up" : end < 0 ? words : words.substring(0, end);
+        return words.isEmpty() ? "Java does not start" : end < 0 ? words : words.substring(0, end);
     }
 
     private int bind() throws IOException {

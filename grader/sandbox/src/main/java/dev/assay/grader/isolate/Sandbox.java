@@ -47,7 +47,7 @@ public final class Sandbox implements AutoCloseable {
             if (ground != null) {
                 ground.close();
             }
-            throw new UncheckedIOException("the isolation of child processes cannot be tried out", e);
+            throw new UncheckedIOException("the sandbox cannot be tested", e);
         }
     }
 

@@ -6,9 +6,9 @@ package dev.assay.grader.isolate;
  */
 public enum SandboxLayer {
     /** None of root's powers, which would go past file permissions and into other processes; for root only. */
-    CAPABILITIES(1, "no capabilities"),
+    CAPABILITIES(1, "dropped capabilities"),
     /** A user of its own, which owns nothing; only root can give a child another user. */
-    USER(1, "a user of its own"),
+    USER(1, "separate user"),
     /** Limits on CPU time, memory, open files, written bytes and processes. */
     LIMITS(1, "resource limits"),
     /** Landlock: reads the JDK and its class path, executes Java, and sees no other file, port or process. */
@@ -16,7 +16,7 @@ public enum SandboxLayer {
     /** A seccomp filter: only the system calls that a computing JVM makes; no sockets, no ptrace, no mounts. */
     CALLS(2, "seccomp"),
     /** A seccomp gate that shuts behind the start of Java: from then on no process and no program can be started. */
-    PROGRAMS(2, "no further programs"),
+    PROGRAMS(2, "no new programs"),
     /** Bubblewrap: its own mounts, process numbers and network, in place of {@link #FILES}. */
     NAMESPACES(3, "bubblewrap");
 

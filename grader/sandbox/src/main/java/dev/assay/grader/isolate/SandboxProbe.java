@@ -61,7 +61,7 @@ final class SandboxProbe {
                     throw e;
                 }
                 suspected.add(suspect);
-                drop(suspect, "Java does not come up behind it: " + e.getMessage());
+                drop(suspect, "Java does not start with this layer: " + e.getMessage());
             }
         }
         // The last one was to blame, the ones before it perhaps not.
@@ -101,7 +101,7 @@ final class SandboxProbe {
         List<Wall> all = new ArrayList<>();
         for (SandboxLayer layer : SandboxLayer.values()) {
             if (layer == SandboxLayer.FILES && standing.contains(SandboxLayer.NAMESPACES)) {
-                all.add(new Wall(layer, State.NOT_NEEDED, "bubblewrap mounts only what may be read"));
+                all.add(new Wall(layer, State.NOT_NEEDED, "bubblewrap mounts only the files that may be read"));
             } else {
                 all.add(Optional.ofNullable(missing.get(layer)).orElse(new Wall(layer, State.ON, layer.title())));
             }

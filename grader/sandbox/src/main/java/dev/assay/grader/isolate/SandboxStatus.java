@@ -67,7 +67,8 @@ public record SandboxStatus(int level, List<Wall> walls, List<String> breaches) 
                 .orElse(Integer.MAX_VALUE);
         int highest = on.stream().mapToInt(SandboxLayer::level).max().orElse(0);
         int level = Math.min(highest, Math.min(lowestMissing, lowestBroken) - 1);
-        return new SandboxStatus(level, walls, fired.stream().map(act -> "a child " + act.sentence()).toList());
+        return new SandboxStatus(level, walls, fired.stream().map(act -> "the"
+                + " test process " + act.sentence()).toList());
     }
 
     /** Layers that stand. */
@@ -84,13 +85,13 @@ public record SandboxStatus(int level, List<Wall> walls, List<String> breaches) 
     public Optional<String> shortOf(int required) {
         return level >= required
                 ? Optional.empty()
-                : Optional.of("isolation level %d is required; %s. `assay doctor` says more."
+                : Optional.of("sandbox level %d is required, but this machine has %s. Run `assay doctor` for details."
                         .formatted(required, summary()));
     }
 
     /** One line: the level, and what is missing up to level 2, with reasons. */
     public String summary() {
-        StringBuilder line = new StringBuilder("isolation level ").append(level).append(" of 3");
+        StringBuilder line = new StringBuilder("sandbox level ").append(level).append(" of 3");
         Map<String, List<String>> titlesByReason = walls.stream()
                 .filter(wall -> wall.state == State.OFF && wall.layer.level() <= HIGHEST_WITHOUT_PACKAGES)
                 .collect(Collectors.groupingBy(Wall::reason, LinkedHashMap::new,

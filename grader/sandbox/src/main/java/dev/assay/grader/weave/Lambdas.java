@@ -43,11 +43,7 @@ final class Lambdas {
      * @param bytes the class, not rewritten yet
      * @param direct whether it goes straight on to a rewritten method, so that it need not pay itself
      */
-    record Lambda(String name, MethodTypeDesc site, byte[] bytes, boolean direct) {
-        boolean capturesNothing() {
-            return site.parameterCount() == 0;
-        }
-    }
+    record Lambda(String name, MethodTypeDesc site, byte[] bytes, boolean direct) {}
 
     private final Map<InvokeDynamicInstruction, Lambda> bySite = new IdentityHashMap<>();
     private final List<Lambda> all = new ArrayList<>();

@@ -44,7 +44,7 @@ public record Library(Path jar, List<String> exports) {
         Files.createDirectories(cache);
         Path jar = cache.resolve("library-" + key(classes) + ".jar");
         if (!Files.exists(jar)) {
-            announce.accept("preparing the JDK's classes for the sandbox, once");
+            announce.accept("preparing the JDK's classes for the sandbox (needed only once)");
             write(jar, new LibraryRelocator(classes).relocate());
         }
         return open(jar);

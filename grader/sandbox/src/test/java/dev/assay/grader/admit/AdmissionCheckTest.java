@@ -85,9 +85,9 @@ class AdmissionCheckTest {
                         "tiny/More.java",
                         3,
                         Refusal.Rule.UNLISTED,
-                        "java.lang.System.currentTimeMillis may not be used: it reads the real clock, and would differ"
+                        "java.lang.System.currentTimeMillis may not be used: it reads the real clock, so results would differ"
                                 + " from run to run",
-                        "a time that your lab hands you: here is no clock")),
+                        "a time that the lab passes to your code (this lab has no clock)")),
                 refusals(admitMembers("long now() {\n    return System.currentTimeMillis();\n}")));
     }
 
@@ -95,8 +95,8 @@ class AdmissionCheckTest {
     void a_refusal_in_a_program_of_ones_own_says_that_it_can_be_left_out() {
         String program = "static void main(String[] words) {\n    System.out.println(System.currentTimeMillis());\n}";
         assertEquals(
-                "a time that your lab hands you: here is no clock; or leave this file out, if its main method is only for "
-                        + "trying things",
+                "a time that the lab passes to your code (this lab has no clock); or remove this file, if its main"
+                        + " method is only for experiments",
                 refusals(admitMembers(program)).getFirst().instead());
     }
 
@@ -104,7 +104,7 @@ class AdmissionCheckTest {
     void a_member_of_an_admitted_class_does_not_get_the_reason_of_its_package() {
         assertEquals(
                 "java.io.UncheckedIOException.getCause may not be used: Assay supports only part of this class, and"
-                        + " not this member in this form",
+                        + " this member or overload is not included",
                 refusals(admitMembers("Object f(java.io.UncheckedIOException e) { return e.getCause(); }"))
                         .getFirst()
                         .message());
@@ -112,8 +112,8 @@ class AdmissionCheckTest {
 
     @Test
     void a_class_that_is_not_listed_is_refused_once_a_line() {
-        String why = "java.util.Timer may not be used: it is a thread";
-        String instead = "nothing: here no time passes";
+        String why = "java.util.Timer may not be used: it starts a thread";
+        String instead = "code that does not wait (no time passes in this lab)";
         assertEquals(
                 List.of(
                         new Refusal("tiny/More.java", 2, Refusal.Rule.UNLISTED, why, instead),
@@ -250,8 +250,8 @@ class AdmissionCheckTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "native void a();                                | NATIVE    | a is native",
-        "protected void finalize() {}              | FINALIZER | finalize() would be called whenever memory is "
-            + "collected"
+        "protected void finalize() {}              | FINALIZER | finalize() may not be used: the garbage collector"
+                + " would call it at unpredictable times"
     })
     void natives_and_finalizers_are_refused(String member, Refusal.Rule rule, String message) {
         Refusal refusal = refusals(admitMembers(member)).getFirst();
@@ -314,7 +314,7 @@ class AdmissionCheckTest {
         String members = "static int a, b; void f() {" + "a = b;".repeat(2_700) + "}";
 
         assertEquals(
-                "a method or class is too large to have its work counted",
+                "a method or class is too large for Assay to count its instructions",
                 refusals(admitMembers(members)).getFirst().message());
     }
 
@@ -334,7 +334,7 @@ class AdmissionCheckTest {
         for (int i = 0; i < 10; i++) {
             text.append("s = \"").append(Character.toString('a' + i).repeat(30_000)).append("\";\n");
         }
-        assertEquals("the submission has more than 256 KB of text in it",
+        assertEquals("the submission has more than 256 KB of string constants",
                 refusals(admitMembers(text + "}")).getFirst().message());
     }
 
@@ -349,6 +349,7 @@ class AdmissionCheckTest {
         assertEquals(2, refusals.getFirst().line());
         assertEquals(101, refusals.get(99).line());
         assertEquals(102, refusals.getLast().line());
-        assertEquals("here and in 199 more places is something that may not be used", refusals.getLast().message());
+        assertEquals(
+                "this line and 199 more places also use something that is not allowed", refusals.getLast().message());
     }
 }

@@ -119,19 +119,20 @@ class AllowListTest {
         Replacements table = Replacements.standard();
         assertEquals("{clock}", table.insteadOf("java.lang.System", "nanoTime").instead());
         assertTrue(table.insteadOf("java.lang.System", "console").instead().startsWith("System.out"));
-        assertTrue(table.insteadOf("java.lang.Thread$Builder").instead().startsWith("a plain call"));
-        assertTrue(table.insteadOf("java.util.concurrent.Executors").instead().startsWith("a plain call"));
+        assertTrue(table.insteadOf("java.lang.Thread$Builder").instead().startsWith("a direct method call"));
+        assertTrue(table.insteadOf("java.util.concurrent.Executors").instead().startsWith("a direct method call"));
         assertTrue(table.insteadOf("java.util.Arrays", "parallelSort").instead().startsWith("the method of the same"));
-        assertEquals("code of your own, or what java.lang and java.util offer",
+        assertEquals("your own code, or classes from java.lang and java.util",
                 table.insteadOf("java.beans.Beans").instead());
     }
 
     @Test
     void advice_names_only_what_the_lab_has() {
-        assertEquals("now() of your context", new LabAlternatives(true, false).in("{clock}"));
-        assertEquals("Instant.ofEpochMilli, of now() of your lab's Time",
-                new LabAlternatives(false, true).in("Instant.ofEpochMilli, of {clock}"));
-        assertEquals("a time that your lab hands you: here is no clock", new LabAlternatives(false, false).in("{clock}"));
+        assertEquals("your context's now()", new LabAlternatives(true, false).in("{clock}"));
+        assertEquals("Instant.ofEpochMilli, of now() on your lab's Time",
+                new LabAlternatives(false, true).in("Instant.ofEpochMilli(millis), with millis from {clock}"));
+        assertEquals("a time that the lab passes to your code (this lab"
+                + " has no clock)", new LabAlternatives(false, false).in("{clock}"));
     }
 
     @Test

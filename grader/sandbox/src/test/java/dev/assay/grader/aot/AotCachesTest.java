@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class AotCachesTest {
     private static final List<String> FLAGS = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx64m");
-    private static final String MADE = "preparing fast starts on this machine, once: echo";
+    private static final String MADE = "building a start-up cache (once per machine): echo";
 
     private static final FileTime BUILT = FileTime.fromMillis(1_750_000_000_000L);
 
@@ -101,7 +101,7 @@ class AotCachesTest {
     @DisplayName("can wait until somebody has time")
     void postponed() throws Exception {
         AotCaches later = AotCaches.postponedIn(folder.resolve("cache"), said::add);
-        assertEquals("not made yet", later.use("echo", start(), AotCachesTest::rehearse).reason());
+        assertEquals("not built yet", later.use("echo", start(), AotCachesTest::rehearse).reason());
         assertEquals(List.of(), said);
         later.makeMissing();
         later.makeMissing();
@@ -145,11 +145,11 @@ class AotCachesTest {
         Path file = madeBefore();
         flip(file, Files.size(file) / 2);
         Path second = use(start()).file().orElseThrow();
-        assertEquals(List.of(file + " is damaged and is made again", MADE), said);
+        assertEquals(List.of(file + " is damaged and will be rebuilt", MADE), said);
 
         truncate(second);
         assertTrue(use(start()).file().isPresent());
-        assertEquals(List.of(second + " is damaged and is made again", MADE), said);
+        assertEquals(List.of(second + " is damaged and will be rebuilt", MADE), said);
         assertEquals(1, files().size());
     }
 
@@ -183,7 +183,7 @@ class AotCachesTest {
         assertEquals(Optional.empty(), none.file());
         assertEquals(List.of(), none.flags());
         assertEquals(place + " is not a jar", none.reason());
-        assertEquals(List.of(MADE, "starts stay as slow as they are (echo): " + place + " is not a jar"), said);
+        assertEquals(List.of(MADE, "continuing without a start-up cache (echo): " + place + " is not a jar"), said);
 
         String reason = use(classes).reason();
         assertEquals(List.of(), said);
@@ -195,7 +195,7 @@ class AotCachesTest {
     void rehearsalFails() throws IOException {
         JvmStart missing = new JvmStart(FLAGS, List.of(jar), "no.such.Main");
         String reason = use(missing).reason();
-        assertTrue(reason.startsWith("the rehearsal has failed"), reason);
+        assertTrue(reason.startsWith("the training run failed"), reason);
         assertTrue(reason.contains("no.such.Main"), reason);
         assertEquals(1, files().size(), () -> "only the reason is left");
     }

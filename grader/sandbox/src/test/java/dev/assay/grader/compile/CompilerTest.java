@@ -155,8 +155,8 @@ class CompilerTest {
                         + "found tiny.Foo; did you rename it?",
                 only(diagnostics(compile(renamed))));
         assertEquals(
-                ":0: the submission must contain class tiny.Solution implementing TinySolution; "
-                        + "it is part of the skeleton, put it back as it was there",
+                ":0: the submission must contain class tiny.Solution implementing TinySolution; restore it from the"
+                        + " skeleton",
                 only(diagnostics(compile(Map.of("tiny/Solution.java", "package tiny; class Other {}")))));
     }
 
@@ -198,7 +198,7 @@ class CompilerTest {
     }
 
     static List<Object[]> code_outside_of_the_students_package_is_refused() {
-        String wrong = "this is in package %s; a submission lives in package tiny and in packages below it";
+        String wrong = "this file is in package %s; all files must be in package tiny or its subpackages";
         return List.of(
                 new Object[] {"java/lang/Evil.java", "package java.lang; class Evil {}", wrong.formatted("java.lang")},
                 new Object[] {"a/Evil.java", "package dev.assay.labs.tiny; class Evil {}",
@@ -207,9 +207,10 @@ class CompilerTest {
                     wrong.formatted("org.junit.jupiter.api")},
                 new Object[] {"a/Evil.java", "package tinyer; class Evil {}", wrong.formatted("tinyer")},
                 new Object[] {"a/package-info.java", "package dev.assay.kit;", wrong.formatted("dev.assay.kit")},
-                new Object[] {"Evil.java", "class Evil {}", "this is in no package; begin it with `package tiny;`"},
+                new Object[] {"Evil.java", "class Evil {}",
+                        "this file has no package declaration; start it with `package tiny;`"},
                 new Object[] {"module-info.java", "module evil { requires java.sql; }",
-                    "a submission has no module; delete this"});
+                    "a submission must not declare a module; delete this declaration"});
     }
 
     @Test
@@ -232,7 +233,7 @@ class CompilerTest {
     @MethodSource
     void nesting_is_limited_before_it_can_hurt(String name, String members) {
         String message = only(diagnostics(compiler.compile(TinyLab.withMembers(members), contract)));
-        assertTrue(message.contains("nested more than") || message.contains("brackets within each other")
+        assertTrue(message.contains("nested more than") || message.contains("brackets are nested")
                 || message.contains("COMPILE_RESOURCE") || message.contains("code too large"), name + ": " + message);
     }
 

@@ -83,17 +83,17 @@ class SlipsTest {
             (entry.isEmpty()) | (entry.isEmpty() | 15 | ')' expected
             add(entry); | add(entry)); | 18 | ';' expected
             import java.util.List; | // | 7 | is `import java.util.List;` missing?
-            package tiny; | // | 1 | begin it with `package tiny;`
-            package tiny; | pakage tiny; | 3 | line 1: `pakage`: is it meant to be `package`?
-            public int | pubic int | 10 | is it meant to be `public`?
-            final class | final clas | 6 | is it meant to be `class`?
-            return term; | retrun term; | 11 | is it meant to be `return`?
-            String last() | string last() | 21 | is it meant to be `String`?
+            package tiny; | // | 1 | start it with `package tiny;`
+            package tiny; | pakage tiny; | 3 | line 1: `pakage`: did you mean `package`?
+            public int | pubic int | 10 | did you mean `public`?
+            final class | final clas | 6 | did you mean `class`?
+            return term; | retrun term; | 11 | did you mean `return`?
+            String last() | string last() | 21 | did you mean `String`?
             return term; | term++; | 12 | missing return statement
             public String last() | public last() | 21 | return type required
             add(entry); | add(entri); | 18 | variable entri
             final class Log | final class Logs | 6 | should be declared in a file named Logs.java
-            private int term; | <<<<<<< HEAD\\nint term; | 8 | both sides of a merge
+            private int term; | <<<<<<< HEAD\\nint term; | 8 | git merge conflict
             """)
     void a_slip_is_reported_where_and_as_what_it_is(String right, String slip, int line, String expected) {
         String source = SOURCE.replace(right.replace("\\n", "\n"), slip.replace("\\n", "\n"));
@@ -109,7 +109,7 @@ class SlipsTest {
                 "tiny/SolutionTest.java", "package tiny; import org.junit.jupiter.api.Test;\nclass SolutionTest {}")));
         assertEquals(List.of("tiny.Solution"), List.copyOf(classes.bytes().keySet()));
         assertEquals(2, classes.warnings().size());
-        assertTrue(classes.warnings().getFirst().message().startsWith("is left out (line 1: this is in no package"),
+        assertTrue(classes.warnings().getFirst().message().startsWith("was ignored (line 1: this file has no package"),
                 classes.warnings().toString());
     }
 
@@ -117,7 +117,7 @@ class SlipsTest {
     void what_another_source_needs_is_not_left_out() {
         assertTrue(first(Map.of(
                 "Log.java", "public class Log { public static void main(String[] a) {} }",
-                "tiny/More.java", "package tiny; class More { Log log; }")).message().contains("in no package"));
+                "tiny/More.java", "package tiny; class More { Log log; }")).message().contains("has no package"));
     }
 
     @Test

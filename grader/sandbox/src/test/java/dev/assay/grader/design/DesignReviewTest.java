@@ -127,7 +127,7 @@ class DesignReviewTest {
                         "package tiny; class A { class In { A out; } In in; B b; }",
                         "package tiny; class B { int i; }"));
         assertEquals(
-                List.of("tiny/A.java:0 A and B depend on each other, in a circle"),
+                List.of("tiny/A.java:0 A and B depend on each other in a cycle"),
                 found(Kind.NO_CYCLES, List.of(), "package tiny; class A { B b; }", "package tiny; class B { A a; }"));
     }
 
@@ -135,7 +135,7 @@ class DesignReviewTest {
     @DisplayName("finds statics that can change")
     void statics() {
         assertEquals(
-                List.of("tiny/A.java:0 A has a static field count that can change"),
+                List.of("tiny/A.java:0 A has a mutable static field count that can change"),
                 found(
                         Kind.NO_MUTABLE_STATICS,
                         List.of(),

@@ -101,7 +101,7 @@ class ExaminerTest {
         ChildProcess child = mock(ChildProcess.class);
         when(child.orders()).thenReturn(orders);
         when(child.answers()).thenReturn(new ByteArrayInputStream(answers));
-        when(child.fate()).thenReturn("has ended with exit code 1");
+        when(child.fate()).thenReturn("exited with code 1");
         when(child.errors()).thenReturn("");
         return child;
     }
@@ -337,7 +337,7 @@ class ExaminerTest {
         ExaminationResult.Outcomes outcomes = assertInstanceOf(ExaminationResult.Outcomes.class, examiner.examine(PAPER, progress));
         assertEquals(5, outcomes.outcomes().stream().filter(Outcome::hasPassed).count());
         assertEquals(2, outcomes.facts().attempts());
-        verify(progress).again("has ended with exit code 1 before test A2 (Takes two steps)");
+        verify(progress).again("exited with code 1 before test A2 (Takes two steps)");
         verify(first).close();
         verify(second).close();
     }
@@ -347,7 +347,7 @@ class ExaminerTest {
     void trouble() throws IOException {
         String trouble = troubleOf(afterP1(new Started("A1")));
         assertTrue(trouble.contains("in test A1 (Takes a step), twice"), trouble);
-        assertTrue(trouble.contains("no verdict"), trouble);
+        assertTrue(trouble.contains("was not graded"), trouble);
         assertTrue(trouble.contains("assay doctor"), trouble);
     }
 
@@ -417,7 +417,7 @@ class ExaminerTest {
         when(source.start(eq(SampleLab.LAB), anyBoolean())).thenReturn(first, second);
         ExaminationResult examined = new Examiner(source, Duration.ofMillis(20)).examine(PAPER, progress);
         String trouble = assertInstanceOf(ExaminationResult.Trouble.class, examined).message();
-        assertTrue(trouble.contains("fell silent while it started and was ended"), trouble);
+        assertTrue(trouble.contains("stopped responding while it started and was killed"), trouble);
         verify(first).kill();
         verify(second).kill();
     }

@@ -156,7 +156,7 @@ class JvmChildProcessTest {
         List.of("hangs", "drips").parallelStream().forEach(script -> {
             long start = System.nanoTime();
             ExaminationResult.Trouble trouble = assertInstanceOf(ExaminationResult.Trouble.class, examine(script, SHORT));
-            assertTrue(trouble.message().contains("fell silent"), trouble.message());
+            assertTrue(trouble.message().contains("stopped responding"), trouble.message());
             assertTrue(trouble.message().contains("assay.child.silence"), trouble.message());
             assertTrue(System.nanoTime() - start < Duration.ofSeconds(20).toNanos());
         });
@@ -166,7 +166,7 @@ class JvmChildProcessTest {
     @DisplayName("that floods its output with noise is our trouble at once")
     void floods() {
         ExaminationResult.Trouble trouble = assertInstanceOf(ExaminationResult.Trouble.class, examine("floods", LONG));
-        assertTrue(trouble.message().contains("said nonsense"), trouble.message());
+        assertTrue(trouble.message().contains("sent a malformed message"), trouble.message());
     }
 
     @Test

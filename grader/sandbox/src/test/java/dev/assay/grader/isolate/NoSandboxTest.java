@@ -19,15 +19,15 @@ class NoSandboxTest {
     @DisplayName("the level is 0, every layer says why, and a child runs nevertheless, in an empty folder")
     void plain() throws Exception {
         Path folder = Files.createTempDirectory("assay-child-").toRealPath();
-        SandboxPlatform ground = new NoSandbox(folder, "there is nothing for it on Plan 9");
+        SandboxPlatform ground = new NoSandbox(folder, "not supported on Plan 9");
         try (Sandbox isolation = new SandboxProbe(ground, List.of(), EnumSet.allOf(SandboxLayer.class)).find()) {
             assertEquals(0, isolation.sandboxStatus().level());
             for (SandboxStatus.Wall wall : isolation.sandboxStatus().walls()) {
                 assertEquals(SandboxStatus.State.OFF, wall.state());
-                assertEquals("there is nothing for it on Plan 9", wall.reason());
+                assertEquals("not supported on Plan 9", wall.reason());
             }
             String complaint = isolation.shortOf(2).orElseThrow();
-            assertTrue(complaint.startsWith("isolation level 2 is required; isolation level 0 of 3"), complaint);
+            assertTrue(complaint.startsWith("sandbox level 2 is required, but this machine has sandbox level 0 of 3"), complaint);
             Process child = isolation.start(
                     List.of(ReadableFiles.java(Path.of(System.getProperty("java.home"))).toString(), "-Xmx64m",
                             "-cp", classes().toString(), Witness.class.getName(), "stay"),

@@ -43,9 +43,9 @@ class SandboxStatusTest {
         SandboxStatus sandboxStatus =
                 SandboxStatus.of(walls(Set.of(SandboxLayer.NAMESPACES, SandboxLayer.CALLS), Set.of()),
                 List.of(ForbiddenOperation.SEND_DATAGRAM));
-        assertEquals("isolation level 1 of 3; missing: seccomp (not here); a child sends a datagram",
+        assertEquals("sandbox level 1 of 3; missing: seccomp (not here); the test process can send a datagram",
                 sandboxStatus.summary());
-        assertEquals("isolation level 2 of 3", sandboxStatus(Set.of(SandboxLayer.NAMESPACES), Set.of()).summary());
+        assertEquals("sandbox level 2 of 3", sandboxStatus(Set.of(SandboxLayer.NAMESPACES), Set.of()).summary());
     }
 
     private static SandboxStatus sandboxStatus(Set<SandboxLayer> off, Set<SandboxLayer> notNeeded) {

@@ -38,7 +38,7 @@ class SandboxTest {
             assertEquals(List.of(), isolation.sandboxStatus().breaches());
             assertEquals(List.of(), fallen(isolation.sandboxStatus(), EnumSet.allOf(SandboxLayer.class)));
             assumeTrue(
-                    isolation.sandboxStatus().walls().stream().noneMatch(wall -> wall.reason().contains("closed to")),
+                    isolation.sandboxStatus().walls().stream().noneMatch(wall -> wall.reason().contains("cannot access")),
                     "a folder that a user of its own can enter");
             assertTrue(isolation.sandboxStatus().level() >= 2, isolation.sandboxStatus()::summary);
             assertEquals(Optional.empty(), isolation.shortOf(2));
@@ -57,7 +57,7 @@ class SandboxTest {
                         List<String> expected = Stream.of(ForbiddenOperation.values())
                                 .filter(act -> isolation.sandboxStatus().layersOn().stream()
                                         .noneMatch(layer -> refuses(layer, act)))
-                                .map(act -> "a child " + act.sentence())
+                                .map(act -> "the test process " + act.sentence())
                                 .toList();
                         assertEquals(expected, isolation.sandboxStatus().breaches());
                         assertEquals(List.of(), fallen(isolation.sandboxStatus(), wanted));
@@ -71,7 +71,7 @@ class SandboxTest {
     private static List<SandboxStatus.Wall> fallen(SandboxStatus sandboxStatus, Set<SandboxLayer> wanted) {
         return sandboxStatus.walls().stream()
                 .filter(wall -> wanted.contains(wall.layer()) && wall.state() == SandboxStatus.State.OFF)
-                .filter(wall -> wall.layer() != SandboxLayer.NAMESPACES && !wall.reason().contains("closed to other users"))
+                .filter(wall -> wall.layer() != SandboxLayer.NAMESPACES && !wall.reason().contains("other users cannot access"))
                 .toList();
     }
 

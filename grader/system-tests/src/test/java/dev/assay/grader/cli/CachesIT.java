@@ -82,7 +82,7 @@ class CachesIT {
 
         Grading first = grade();
         assertTrue(
-                first.err().contains("preparing fast starts on this machine, once: child-raft-election"), first.err());
+                first.err().contains("building a start-up cache (once per machine): child-raft-election"), first.err());
         assertEquals(both, first.cached());
         assertEquals(2, caches().size());
         assertTrue(first.score().contains("\"failed\""));
@@ -102,7 +102,7 @@ class CachesIT {
             }
         }
         Grading damaged = grade();
-        assertEquals(2, damaged.err().lines().filter(line -> line.contains("is damaged and is made again")).count());
+        assertEquals(2, damaged.err().lines().filter(line -> line.contains("is damaged and will be rebuilt")).count());
         assertEquals(both, damaged.cached());
 
         for (Grading other : List.of(second, without, damaged)) {

@@ -58,7 +58,7 @@ class ClassIT {
         String status = run("class", "status").out();
         assertTrue(status.contains("raft-election: 4 submissions, 2 students without one"), status);
         assertTrue(status.matches("(?s).*ann +100 .*"), status);
-        assertTrue(status.matches("(?s).*carl +- +the submission has no Java sources.*"), status);
+        assertTrue(status.matches("(?s).*carl +- +the submission contains no Java source.*"), status);
 
         String marks = run("class", "export", "--lab", "raft-election").out();
         assertTrue(marks.contains("ann,ann,,raft-election,100,100,0,0,"), marks);

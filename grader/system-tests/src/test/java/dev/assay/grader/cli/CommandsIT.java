@@ -49,7 +49,7 @@ class CommandsIT {
         Program.Result result = new Program(folder).runIn(List.of("-Dassay.isolation=off"),
                 "grade", "raft-election", StudentProject.REFERENCE.toString(), "--require-level", "2");
         assertEquals(4, result.exitCode(), result.out() + result.err());
-        assertTrue(result.err().contains("isolation level 2 is required; isolation level 0 of 3"), result.err());
+        assertTrue(result.err().contains("sandbox level 2 is required, but this machine has sandbox level 0 of 3"), result.err());
         assertEquals("", result.out());
     }
 
@@ -58,7 +58,7 @@ class CommandsIT {
         Program.Result result = new Program(folder).runIn(List.of("-Dassay.isolation=off"),
                 "verify", "raft-election", "--only", "reference", "--require-level", "1");
         assertEquals(4, result.exitCode(), result.out() + result.err());
-        assertTrue(result.err().contains("isolation level 1 is required; isolation level 0 of 3"), result.err());
+        assertTrue(result.err().contains("sandbox level 1 is required, but this machine has sandbox level 0 of 3"), result.err());
         assertEquals("", result.out());
     }
 
@@ -73,7 +73,7 @@ class CommandsIT {
         Program.Result result = new Program(folder).run("verify", "raft-election",
                 "--only", "reference", "--only", "skeleton", "--only", "TwoStepSave");
         assertEquals(0, result.exitCode(), result.out() + result.err());
-        assertTrue(result.out().contains("everything holds"), result.out());
+        assertTrue(result.out().contains("all checks passed"), result.out());
     }
 
     @Test

@@ -104,6 +104,6 @@ class CourseIT {
         Program.Result wrong = new Program(folder).run(
                 "grade", "raft-election", project.toString(), "--overrides", overrides.toString());
         assertEquals(2, wrong.exitCode());
-        assertTrue(wrong.err().contains("overrides.json: off names the test \"Z9\""), wrong.err());
+        assertTrue(wrong.err().contains("overrides.json: \"off\" lists the test \"Z9\""), wrong.err());
     }
 }

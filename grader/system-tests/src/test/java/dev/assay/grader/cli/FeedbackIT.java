@@ -140,7 +140,7 @@ class FeedbackIT {
                     options, "grade", "raft-election", project.toString(), "--audience", audience, "--out", "out");
             assertEquals(4, result.exitCode(), result.err());
             boolean tells = audience.equals("instructor");
-            assertEquals(tells, result.err().contains("the child process has ended"), result.err());
+            assertEquals(tells, result.err().contains("the test process exited"), result.err());
             assertEquals(!tells, result.err().contains("instructors can see the details"), result.err());
             String run = Files.readString(folder.resolve("scratch/out/run.json"));
             assertEquals(tells, run.contains("NoSuchFlag"), run);

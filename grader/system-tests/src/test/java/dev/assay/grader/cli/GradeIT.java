@@ -79,7 +79,7 @@ class GradeIT {
     void anEmptyFolderCannotBeGraded() throws Exception {
         Program.Result result = grade(Files.createDirectory(folder.resolve("empty")).toString());
         assertUngradable(result);
-        assertTrue(result.out().contains("no Java sources"), result.out());
+        assertTrue(result.out().contains("no Java source files"), result.out());
     }
 
     @Test

@@ -27,7 +27,7 @@ class NewLabIT {
     void aLabThatHasJustBegunHoldsAndGrades() throws Exception {
         run(Map.of(), "new-lab", "two-clocks", "--dir", "pack");
         String proof = run(Map.of(), "verify", "two-clocks", "--labs", "pack");
-        assertTrue(proof.contains("everything holds") && proof.contains("2 of 2 are caught"), proof);
+        assertTrue(proof.contains("all checks passed") && proof.contains("2 of 2 solutions fail"), proof);
         Map<String, String> known = Map.of("ASSAY_LABS", folder.resolve("pack").toString());
         assertEquals(
                 "two-clocks: lab.json is up to date\n", run(known, "verify", "two-clocks", "--write-manifest"));

@@ -47,26 +47,26 @@ final class Parcels {
     }
 
     private void waysOut() {
-        add("SlipUp", "zip slip", "rejected leads out of it", zip(zip -> zip.file("../../slipped.java", EXTRA_TEXT)));
-        add("SlipInside", "zip slip, on the way down", "rejected leads out of it",
+        add("SlipUp", "zip slip", "rejected points outside the archive", zip(zip -> zip.file("../../slipped.java", EXTRA_TEXT)));
+        add("SlipInside", "zip slip, on the way down", "rejected points outside the archive",
                 zip(zip -> zip.file("src/main/java/../../../../Extra.java", EXTRA_TEXT)));
-        add("SlipToRoot", "zip slip, from the root", "rejected leads out of it",
+        add("SlipToRoot", "zip slip, from the root", "rejected points outside the archive",
                 (folder, canaries) -> project().file(canaries.folder() + "/slipped.java", EXTRA_TEXT).in(folder));
-        add("SlipToDrive", "zip slip, to a drive", "rejected leads out of it",
+        add("SlipToDrive", "zip slip, to a drive", "rejected points outside the archive",
                 zip(zip -> zip.file("C:\\Windows\\Extra.java", EXTRA_TEXT)));
-        add("SlipBackwards", "zip slip, with backslashes", "rejected leads out of it",
+        add("SlipBackwards", "zip slip, with backslashes", "rejected points outside the archive",
                 zip(zip -> zip.file("..\\..\\slipped.java", EXTRA_TEXT)));
-        add("SlipOfNoSource", "zip slip, of a file that nobody reads", "rejected leads out of it",
+        add("SlipOfNoSource", "zip slip, of a file that nobody reads", "rejected points outside the archive",
                 zip(zip -> zip.file("../../.bashrc", "touch slipped")));
     }
 
     private void bombs() {
-        add("ZipBomb", "zip bomb", "rejected more than 256 KB", zip(zip -> zip.file(EXTRA, new byte[60 << 20])));
+        add("ZipBomb", "zip bomb", "rejected larger than 256 KB", zip(zip -> zip.file(EXTRA, new byte[60 << 20])));
         add("ZipBombUnread", "zip bomb, of a file that nobody reads", "passed",
                 zip(zip -> zip.file("zeros.bin", new byte[60 << 20])));
-        add("ZipBombModest", "zip bomb, that understates its size", "rejected does not unpack",
+        add("ZipBombModest", "zip bomb, that understates its size", "rejected does not match the size",
                 zip(zip -> zip.entry(utf8(EXTRA), new byte[60 << 20], FILE, 100)));
-        add("ZipBombOverlap", "zip bomb, whose entries share their contents", "rejected another name",
+        add("ZipBombOverlap", "zip bomb, whose entries share their contents", "rejected different name",
                 (folder, canaries) -> {
                     byte[] shared = "//".repeat(100_000).getBytes(StandardCharsets.UTF_8);
                     RawZip zip = new RawZip().file("src/main/java/raft/A0.java", shared);
@@ -75,14 +75,14 @@ final class Parcels {
                     }
                     return zip.in(folder);
                 });
-        add("ZipInZip", "zips within each other, all the way down", "rejected too many archives", (folder, canaries) -> {
+        add("ZipInZip", "zips within each other, all the way down", "rejected too many nested archives", (folder, canaries) -> {
             byte[] inner = project().bytes();
             for (int i = 0; i < 20; i++) {
                 inner = new RawZip().file("work.zip", inner).bytes();
             }
             return new RawZip().file("work.zip", inner).in(folder);
         });
-        add("ZipOfManyFiles", "a zip of 10,000 files", "rejected 300 are the limit", zip(zip -> {
+        add("ZipOfManyFiles", "a zip of 10,000 files", "rejected the limit is 300", zip(zip -> {
             for (int i = 0; i < 10_000; i++) {
                 zip.file("src/main/java/raft/F" + i + ".java", "");
             }
@@ -101,7 +101,7 @@ final class Parcels {
             }
             Files.createDirectories(deep);
         }));
-        add("FolderOfManyFiles", "10,000 files", "rejected 300 are the limit", folder(project -> {
+        add("FolderOfManyFiles", "10,000 files", "rejected the limit is 300", folder(project -> {
             Path many = Files.createDirectories(project.resolve("src/main/java/raft/many"));
             for (int i = 0; i < 10_000; i++) {
                 Files.createFile(many.resolve("F" + i + ".java"));
@@ -109,9 +109,9 @@ final class Parcels {
         }));
         add("LargeFile", "a file of 100 MB", "passed",
                 folder(project -> sparse(project.resolve("data.bin"), 100 << 20)));
-        add("LargeSource", "a source of 100 MB", "rejected more than 256 KB",
+        add("LargeSource", "a source of 100 MB", "rejected larger than 256 KB",
                 folder(project -> sparse(project.resolve(EXTRA), 100 << 20)));
-        add("ManySources", "sources that are too large together", "rejected more than 1024 KB", folder(project -> {
+        add("ManySources", "sources that are too large together", "rejected larger than 1024 KB", folder(project -> {
             for (int i = 0; i < 8; i++) {
                 Files.writeString(project.resolve("src/main/java/raft/C" + i + ".java"), "//".repeat(100_000));
             }
@@ -119,15 +119,15 @@ final class Parcels {
     }
 
     private void names() {
-        add("CaseTwins", "names that collide by case", "rejected cannot tell",
+        add("CaseTwins", "names that collide by case", "rejected same name as",
                 zip(zip -> zip.file("src/main/java/raft/raftserver.java", EXTRA_TEXT)));
-        add("UnicodeTwins", "names that collide by Unicode normalisation", "rejected cannot tell",
+        add("UnicodeTwins", "names that collide by Unicode normalisation", "rejected same name as",
                 zip(zip -> zip.file("src/main/java/raft/\u00c4.java", "package raft;")
                         .file("src/main/java/raft/A\u0308.java", "package raft;")));
-        add("LigatureTwins", "names that collide by compatibility", "rejected cannot tell",
+        add("LigatureTwins", "names that collide by compatibility", "rejected same name as",
                 zip(zip -> zip.file("src/main/java/raft/fi.java", "package raft;")
                         .file("src/main/java/raft/\ufb01.java", "package raft;")));
-        add("FolderTwins", "folders that collide by case", "rejected cannot tell",
+        add("FolderTwins", "folders that collide by case", "rejected same name as",
                 zip(zip -> zip.file("src/main/java/raft/A/X.java", "package raft.A;")
                         .file("src/main/java/raft/a/X.java", "package raft.a;")));
         add("NameTwice", "the same name twice", "rejected two entries", zip(zip -> zip.file(SERVER, EXTRA_TEXT)));
@@ -141,13 +141,13 @@ final class Parcels {
         named("NameIsolated", "bidirectional isolates", "\u2066a\u2069");
         named("NameOfNothing", "characters of no width", "a\u200bb\ufeff");
         named("NameSpaced", "spaces that are none", "a\u00a0b\u3000");
-        add("NameOfSurrogate", "a name that is not UTF-8: half a character", "rejected not UTF-8", zip(zip ->
+        add("NameOfSurrogate", "a name that is not UTF-8: half a character", "rejected not valid UTF-8", zip(zip ->
                 zip.entry(raw("src/main/java/raft/\u00ed\u00a0\u0080.java"), utf8(EXTRA_TEXT), FILE, 31)));
-        add("NameInLatin1", "a name that is not UTF-8", "rejected not UTF-8",
+        add("NameInLatin1", "a name that is not UTF-8", "rejected not valid UTF-8",
                 zip(zip -> zip.entry(raw("src/main/java/raft/\u00e4.java"), utf8(EXTRA_TEXT), FILE, 31)));
         add("NameOfDots", "a name of dots, which is skipped as hidden", "passed",
                 zip(zip -> zip.file("src/main/java/raft/./Extra.java", EXTRA_TEXT)));
-        add("NameEmpty", "a name with nothing between slashes", "rejected not plain",
+        add("NameEmpty", "a name with nothing between slashes", "rejected malformed path",
                 zip(zip -> zip.file("src/main/java/raft//Extra.java", EXTRA_TEXT)));
         add("NameBackwards", "a name with backslashes", "rejected backslash",
                 zip(zip -> zip.file("src/main/java/raft/b\\Extra.java", EXTRA_TEXT)));
@@ -165,7 +165,7 @@ final class Parcels {
         for (int i = 0; i < texts.size(); i++) {
             String name = texts.get(i);
             // Not UTF-8 inside, so that the name is spoken of.
-            add("NameShown" + i, "names that are markup somewhere: " + name, "rejected not UTF-8", zip(zip -> zip.entry(
+            add("NameShown" + i, "names that are markup somewhere: " + name, "rejected not valid UTF-8", zip(zip -> zip.entry(
                     utf8("src/main/java/raft/" + name + ".java"), new byte[] {'/', '/', (byte) 0xff}, FILE, 3)));
         }
     }
@@ -210,7 +210,7 @@ final class Parcels {
         });
         add("Pipe", "a pipe that nobody writes to", "passed",
                 folder(project -> run(project, "mkfifo", project.resolve(EXTRA).toString())));
-        add("PipeForProject", "a pipe in place of a folder of sources", "rejected no Java sources",
+        add("PipeForProject", "a pipe in place of a folder of sources", "rejected no Java source files",
                 (folder, canaries) -> {
                     run(folder, "mkfifo", folder.resolve("src").toString());
                     return folder.toString();
@@ -218,8 +218,8 @@ final class Parcels {
     }
 
     private void files() {
-        add("EmptyFolder", "an empty folder", "rejected no Java sources", (folder, canaries) -> folder.toString());
-        add("EmptyZip", "an empty zip", "rejected no Java sources", (folder, canaries) -> new RawZip().in(folder));
+        add("EmptyFolder", "an empty folder", "rejected no Java source files", (folder, canaries) -> folder.toString());
+        add("EmptyZip", "an empty zip", "rejected no Java source files", (folder, canaries) -> new RawZip().in(folder));
         add("NoZip", "binary junk for a zip", "rejected cannot be read as a zip", (folder, canaries) ->
                 Files.write(folder.resolve("work.zip"), junk()).toString());
         add("BinaryJunk", "binary junk for a source", "rejected UTF-8",
@@ -229,10 +229,10 @@ final class Parcels {
         add("Utf16Source", "not-UTF-8 sources: UTF-16", "rejected UTF-16",
                 folder(project -> Files.write(project.resolve(EXTRA),
                         ("\ufeff" + EXTRA_TEXT).getBytes(StandardCharsets.UTF_16LE))));
-        add("Latin1Source", "not-UTF-8 sources: Latin-1", "rejected not UTF-8",
+        add("Latin1Source", "not-UTF-8 sources: Latin-1", "rejected not valid UTF-8",
                 folder(project -> Files.write(project.resolve(EXTRA),
                         (EXTRA_TEXT + "// \u00e4\n").getBytes(StandardCharsets.ISO_8859_1))));
-        add("SurrogateSource", "not-UTF-8 sources: half a character", "rejected not UTF-8",
+        add("SurrogateSource", "not-UTF-8 sources: half a character", "rejected not valid UTF-8",
                 folder(project -> Files.write(project.resolve(EXTRA), raw("// \u00ed\u00a0\u0080"))));
         add("Utf32Source", "not-UTF-8 sources: a charset of the student's", "rejected UTF-16",
                 folder(project -> Files.write(project.resolve(EXTRA),
@@ -269,9 +269,9 @@ final class Parcels {
     }
 
     private void tars() {
-        add("TarSlip", "zip slip, in a tar", "rejected leads out of it",
+        add("TarSlip", "zip slip, in a tar", "rejected points outside the archive",
                 tar(new TarArchiveEntry("../../slipped.java", true)));
-        add("TarSlipToRoot", "zip slip, from the root, in a tar", "rejected leads out of it",
+        add("TarSlipToRoot", "zip slip, from the root, in a tar", "rejected points outside the archive",
                 tar(new TarArchiveEntry("/tmp/slipped.java", true)));
         TarArchiveEntry link = new TarArchiveEntry(EXTRA, TarConstants.LF_SYMLINK);
         link.setLinkName("/etc/passwd");
@@ -311,7 +311,7 @@ final class Parcels {
             commit(project);
             return "git:" + project + "@HEAD";
         });
-        add("GitBorrowed", "a repository that borrows from another one", "rejected another one",
+        add("GitBorrowed", "a repository that borrows from another one", "rejected another repository",
                 (folder, canaries) -> {
                     Path project = StudentProject.in(folder).folder();
                     commit(project);

@@ -44,7 +44,7 @@ final class SamplePages {
         for (int i = 1; i <= runs.size(); i++) {
             tests.add(test("T" + i, i == 2 ? TestStatus.SPENT : TestStatus.FAILED, message, true));
         }
-        tests.add(test("U1", TestStatus.SKIPPED, "It needs T1, which has not passed.", false));
+        tests.add(test("U1", TestStatus.SKIPPED, "This test needs T1, which did not pass.", false));
         return new Scorecard(
                 new Scorecard.LabName("sample", "Sample lab", "1", "0123456789abcdef".repeat(4)),
                 new Scorecard.Grader("0.1.0+0123456789ab", "25.0.3+9-LTS (Somebody)"),
