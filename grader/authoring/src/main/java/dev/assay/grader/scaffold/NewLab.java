@@ -79,7 +79,8 @@ public final class NewLab {
         String called = title.orElse(Character.toUpperCase(id.charAt(0)) + id.substring(1).replace('-', ' '));
         if (!TITLE.matcher(called).matches()) {
             throw new Unfit(("the title \"%s\" is too long or has unsupported characters. Use at most 80 letters,"
-                    + " digits, spaces and , . : ' ( ) + / - for now; you can change the title in lab.json later").formatted(called));
+                    + " digits, spaces and , . : ' ( ) + / - for now; you can change the title in lab.json later")
+                    .formatted(called));
         }
         if (pack.isEmpty() && program.project().isEmpty()) {
             throw new Unfit("there is no Assay checkout to add the lab to; choose a folder of your own with --dir");

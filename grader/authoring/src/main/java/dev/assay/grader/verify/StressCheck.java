@@ -38,7 +38,7 @@ final class StressCheck {
         static final Found NOTHING = new Found(Optional.empty(), Optional.empty());
     }
 
-    /** Examines the solutions, adds what does not hold to the findings, and returns the line about flawed ones, if any. */
+    /** Examines the solutions, adds what does not hold to the findings, and returns the report's line, if any. */
     Optional<String> check(List<KnownSolution> solutions, VerifyFindings findings, VerifyProgress progress) {
         List<KnownSolution> searched =
                 solutions.stream().filter(one -> one.role() != Role.SKELETON).toList();

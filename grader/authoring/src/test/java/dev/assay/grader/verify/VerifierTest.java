@@ -179,6 +179,13 @@ class VerifierTest {
     }
 
     @Test
+    void stress_reports_on_flawed_solutions_only_if_there_are_some() {
+        VerifyOptions stress = VerifyOptions.QUICK.withStress(1);
+        assertEquals(Optional.empty(), verify(stress.withOnly(List.of("reference"))).stress());
+        assertTrue(verify(stress.withOnly(List.of("First"))).stress().orElseThrow().contains("of 1 buggy solutions"));
+    }
+
+    @Test
     void a_flawed_solution_meets_only_the_test_that_it_names_whatever_that_one_needs() {
         verify(VerifyOptions.QUICK);
         assertEquals(1, Collections.frequency(papers, "[A1] x1"));
@@ -229,7 +236,7 @@ class VerifierTest {
                 "solutions/tiny/reference: does not exist; write the reference solution first, because verification needs"
                         + " it",
                 problems.get(0));
-        assertEquals("skeletons/tiny: is not there; run `assay skeleton tiny` to generate it", problems.get(1));
+        assertEquals("skeletons/tiny: does not exist; run `assay skeleton tiny` to generate it", problems.get(1));
     }
 
     @Test
@@ -268,7 +275,7 @@ class VerifierTest {
         assertEquals(
                 "solutions/tiny/unusual/Sly.edit: fails the allow-list check\n"
                         + "tiny/Solution.java:8: java.lang.System.nanoTime may not be used: it reads the real clock, "
-                        + "and would differ from run to run",
+                        + "so results would differ from run to run",
                 problems.get(1));
     }
 

@@ -150,7 +150,7 @@ class ArchivesTest {
         for (int i = 0; i < 5; i++) {
             wide.file("zeros" + i + ".tar", new byte[1 << 20]);
         }
-        assertTrue(rejectedWithSmallLimits("wide.zip", wide.bytes()).contains("more than 2 MB unpacked"));
+        assertTrue(rejectedWithSmallLimits("wide.zip", wide.bytes()).contains("unpacks to more than 2 MB"));
     }
 
     @Test
@@ -164,7 +164,7 @@ class ArchivesTest {
         assertEquals(List.of("raft/A.java"), paths(submission));
         assertEquals(
                 List.of(new Diagnostic("old.rar", 0, 0, Diagnostic.Severity.WARNING,
-                        "was left out: the archive format RAR is not supported; submit the project folder as a .zip")),
+                        "was ignored: the archive format RAR is not supported; submit the project folder as a .zip")),
                 submission.notes());
         folder.file("raft-2.zip", ArchiveBuilder.Kind.ZIP.builder().with(A, "class A { int b; }").bytes());
         assertEquals(

@@ -68,7 +68,7 @@ class CourseKeyTest {
         assertTrue(refusal("secret\n", "rw-------").contains("has 6 bytes, but needs at least 32 random bytes"));
         Path missing = temp.resolve("missing.key");
         assertTrue(assertThrows(CourseKey.Unfit.class, () -> CourseKey.read(missing)).getMessage()
-                .contains("missing.key is not there; create one with"));
+                .contains("missing.key does not exist; create one with"));
     }
 
     @Test

@@ -113,7 +113,7 @@ class OverridesTest {
                 List.of("FILE: parts.A is 2.5; it must be a whole number from 0 to 100"),
                 problems(", \"parts\": { \"A\": 2.5 }"));
         assertEquals(
-                List.of("FILE: \"off\" lists the test \"C7\", which tiny does not have; there are: P1, A1, A2, A3, B1"),
+                List.of("FILE: \"off\" lists the test \"C7\", which tiny does not have; the tests are: P1, A1, A2, A3, B1"),
                 problems(", \"off\": [\"C7\"]"));
         assertEquals(
                 List.of("FILE: \"off\" lists the test \"a2\", which tiny does not have; did you mean \"A2\"?"),

@@ -13,14 +13,13 @@ public final class AllowedPage {
         StringBuilder page = new StringBuilder(
                 """
                 # What you may use
-                Write ordinary Java. Your code runs in a deterministic simulation, so it may not use anything outside the simulation, such as
-                the real clock, threads or files. You do not need to memorize this page: the report lists each forbidden use with its file,
-                line, reason and replacement. Only the tests that reach a forbidden use fail. However, no test can run if a class has a
-                forbidden supertype or a native method.
+                Write ordinary Java. Your code runs in a deterministic simulation, so it may not use the real clock, threads or files.
+                The report lists each forbidden use with its file, line, reason and replacement. Only the tests that reach a forbidden use
+                fail. However, no test can run if a class has a forbidden supertype or a native method.
 
                 ## Differences from a normal JVM
                 - **Each simulated process has its own static fields**, as if it ran on its own machine, and loses them in a crash. This
-                  also applies to the fields of enums and of `Solution`. When you run tests in your IDE, all processes share them.
+                  also applies to the fields of enums and of `Solution`. In your IDE, all processes share them.
                 - **Assay counts instructions, not seconds.** Each test allows many times the instructions and memory that a good solution
                   needs. Calls may nest 9,000 deep. A run may allocate 256 MB in total, garbage included. If your code exceeds a budget,
                   the test fails and reports the line.
@@ -32,7 +31,7 @@ public final class AllowedPage {
                 |---|---|
                 """);
         allowed.topics().forEach(topic -> page.append(row(topic.title(), String.join(" ", topic.words()))));
-        page.append("\n## Not allowed\n| Topic | What is not allowed, and what to use instead |\n|---|---|\n");
+        page.append("\n## Not allowed\n| Topic | What to avoid, and its replacement |\n|---|---|\n");
         refused.topics().forEach(topic ->
                 page.append(row(topic.title(), LabAlternatives.ALL.in(String.join(" ", topic.words())))));
         return page.append("\nThis is version %d of the allow-list.\n".formatted(allowed.version())).toString();

@@ -250,8 +250,7 @@ public record DesignReview(List<Finding> findings) {
                         stated,
                         source(classes, one.getOwner()),
                         0,
-                        outermost(one.getOwner()) + " has a mutable"
-                                + " static field " + one.getName() + " that can change"))));
+                        outermost(one.getOwner()) + " has a mutable static field " + one.getName()))));
     }
 
     private static String source(Compiled.Classes classes, JavaClass type) {

@@ -229,7 +229,7 @@ final class ExaminationTranscript {
         try {
             outcomes.set(outcomes.size() - 1, last.with(FailedRunReader.of(traced, last)));
         } catch (MalformedTrace e) {
-            throw new Nonsense("sent an invalid trace for test %s: %s".formatted(
+            throw new Nonsense("sent an invalid \"Traced\" message for test %s: %s".formatted(
                     last.testId(), e.getMessage()));
         }
     }

@@ -249,7 +249,7 @@ class AdmissionCheckTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "native void a();                                | NATIVE    | a is native",
+        "native void a();                                | NATIVE    | a is a native method, which is not allowed",
         "protected void finalize() {}              | FINALIZER | finalize() may not be used: the garbage collector"
                 + " would call it at unpredictable times"
     })

@@ -129,7 +129,7 @@ class AllowListTest {
     @Test
     void advice_names_only_what_the_lab_has() {
         assertEquals("your context's now()", new LabAlternatives(true, false).in("{clock}"));
-        assertEquals("Instant.ofEpochMilli, of now() on your lab's Time",
+        assertEquals("Instant.ofEpochMilli(millis), with millis from now() on your lab's Time",
                 new LabAlternatives(false, true).in("Instant.ofEpochMilli(millis), with millis from {clock}"));
         assertEquals("a time that the lab passes to your code (this lab"
                 + " has no clock)", new LabAlternatives(false, false).in("{clock}"));

@@ -41,7 +41,7 @@ class AllowedPageTest {
                 List.of("== Clocks", "| Take {clock}.", "java.util.Date | it ticks | now()"));
         String page = AllowedPage.markdown(allowed, refused);
         assertTrue(page.contains("| **Text** | Words and more. |\n"), page);
-        assertTrue(page.contains("| **Clocks** | Take your context's now(); or now() on your lab's Time. |\n"), page);
+        assertTrue(page.contains("| **Clocks** | Take your context's now() or now() on your lab's Time. |\n"), page);
         assertTrue(page.endsWith("version 3 of the allow-list.\n"), page);
     }
 

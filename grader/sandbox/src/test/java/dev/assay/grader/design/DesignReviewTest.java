@@ -135,7 +135,7 @@ class DesignReviewTest {
     @DisplayName("finds statics that can change")
     void statics() {
         assertEquals(
-                List.of("tiny/A.java:0 A has a mutable static field count that can change"),
+                List.of("tiny/A.java:0 A has a mutable static field count"),
                 found(
                         Kind.NO_MUTABLE_STATICS,
                         List.of(),

@@ -346,7 +346,7 @@ class ExaminerTest {
     @DisplayName("names the test that ran, and the way out, when there is no verdict")
     void trouble() throws IOException {
         String trouble = troubleOf(afterP1(new Started("A1")));
-        assertTrue(trouble.contains("in test A1 (Takes a step), twice"), trouble);
+        assertTrue(trouble.contains("in test A1 (Takes a step). This happened twice"), trouble);
         assertTrue(trouble.contains("was not graded"), trouble);
         assertTrue(trouble.contains("assay doctor"), trouble);
     }
@@ -417,7 +417,7 @@ class ExaminerTest {
         when(source.start(eq(SampleLab.LAB), anyBoolean())).thenReturn(first, second);
         ExaminationResult examined = new Examiner(source, Duration.ofMillis(20)).examine(PAPER, progress);
         String trouble = assertInstanceOf(ExaminationResult.Trouble.class, examined).message();
-        assertTrue(trouble.contains("stopped responding while it started and was killed"), trouble);
+        assertTrue(trouble.contains("stopped responding during start-up and was killed"), trouble);
         verify(first).kill();
         verify(second).kill();
     }

@@ -143,7 +143,7 @@ class JvmChildProcessTest {
                 again.add(why);
             }
         }));
-        assertTrue(trouble.message().contains("exit code 42 before test P1 (Says hello), twice"), trouble.message());
+        assertTrue(trouble.message().contains("exited with code 42 before test P1 (Says hello). This happened twice"), trouble.message());
         assertEquals(2, trouble.facts().attempts());
         assertEquals(1, again.size());
     }

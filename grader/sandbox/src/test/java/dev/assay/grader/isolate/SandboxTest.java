@@ -71,7 +71,7 @@ class SandboxTest {
     private static List<SandboxStatus.Wall> fallen(SandboxStatus sandboxStatus, Set<SandboxLayer> wanted) {
         return sandboxStatus.walls().stream()
                 .filter(wall -> wanted.contains(wall.layer()) && wall.state() == SandboxStatus.State.OFF)
-                .filter(wall -> wall.layer() != SandboxLayer.NAMESPACES && !wall.reason().contains("other users cannot access"))
+                .filter(wall -> wall.layer() != SandboxLayer.NAMESPACES && !wall.reason().contains("cannot access"))
                 .toList();
     }
 

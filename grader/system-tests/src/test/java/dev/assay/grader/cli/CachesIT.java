@@ -89,7 +89,7 @@ class CachesIT {
 
         Grading second = grade();
         assertEquals(both, second.cached());
-        assertTrue(!second.err().contains("preparing"), second.err());
+        assertTrue(!second.err().contains("preparing") && !second.err().contains("building"), second.err());
 
         Grading without = grade("-Dassay.aot=off");
         assertEquals(Map.of("compiler", false, "child", false), without.cached());

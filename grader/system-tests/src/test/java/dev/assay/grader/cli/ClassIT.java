@@ -51,7 +51,7 @@ class ClassIT {
         assertEquals(2, first.exitCode(), "one path is not there: " + first.err());
         assertTrue(first.out().startsWith("raft-election: 5 submissions\n      2 graded\n      2 cannot be graded"),
                 first.out());
-        assertTrue(first.err().contains("emil: there is no "), first.err());
+        assertTrue(first.err().matches("(?s).*emil: [^\n]*nowhere does not exist.*"), first.err());
         Program.Result second = run(grade);
         assertTrue(second.out().contains("    2 known"), second.out());
 

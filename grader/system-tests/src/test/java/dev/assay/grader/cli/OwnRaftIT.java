@@ -81,7 +81,7 @@ class OwnRaftIT {
     @Test
     @DisplayName("is refused where there is no such folder, or no earlier lab")
     void usage() throws Exception {
-        assertSays(2, "there is no nowhere", run("check", LAB, SERVICE, "--on", "nowhere"));
+        assertSays(2, "nowhere does not exist", run("check", LAB, SERVICE, "--on", "nowhere"));
         assertSays(2, "builds on an earlier lab", run("publish", "students", "raft-log", "--allow-own", "--out", "."));
     }
 
