@@ -32,12 +32,18 @@ public final class JsonValue {
     /** Null if the field is missing. */
     private final JsonElement json;
 
-    private final String path;
+    /** Null at the top level. */
+    private final JsonValue parent;
+
+    /** The name of the field, or the index in the list. */
+    private final Object key;
+
     private final Set<String> problems;
 
-    private JsonValue(JsonElement json, String path, Set<String> problems) {
+    private JsonValue(JsonElement json, JsonValue parent, Object key, Set<String> problems) {
         this.json = json;
-        this.path = path;
+        this.parent = parent;
+        this.key = key;
         this.problems = problems;
     }
 
@@ -49,7 +55,7 @@ public final class JsonValue {
      */
     public static <T> T read(String text, JsonSyntax syntax, Function<JsonValue, T> reader) throws InvalidJson {
         Set<String> problems = new LinkedHashSet<>();
-        T value = reader.apply(new JsonValue(syntax.parse(text), "", problems));
+        T value = reader.apply(new JsonValue(syntax.parse(text), null, "", problems));
         if (!problems.isEmpty()) {
             throw new InvalidJson(List.copyOf(problems));
         }
@@ -58,19 +64,18 @@ public final class JsonValue {
 
     /** Returns a field of this object, which may be missing. */
     public JsonValue get(String name) {
-        String inner = path.isEmpty() ? printable(name) : path + "." + printable(name);
         if (json instanceof JsonObject object) {
-            return new JsonValue(object.get(name), inner, problems);
+            return new JsonValue(object.get(name), this, name, problems);
         }
         expected("an object in braces");
         // The fields of something that is not an object would only repeat that problem.
-        return new JsonValue(null, inner, new LinkedHashSet<>());
+        return new JsonValue(null, this, name, new LinkedHashSet<>());
     }
 
     /** Rejects every field of this object that is not listed, and returns this object. */
     public JsonValue only(String... names) {
         List<String> known = List.of(names);
-        for (String name : fields().keySet()) {
+        for (String name : names()) {
             if (!known.contains(name)) {
                 get(name).reject("is not a known field; "
                         + Spelling.nearest(printable(name), known)
@@ -104,10 +109,8 @@ public final class JsonValue {
     /** Returns the fields of this object in file order. */
     public Map<String, JsonValue> fields() {
         Map<String, JsonValue> fields = new LinkedHashMap<>();
-        if (json instanceof JsonObject object) {
-            object.keySet().forEach(name -> fields.put(name, get(name)));
-        } else {
-            expected("an object in braces");
+        for (String name : names()) {
+            fields.put(name, get(name));
         }
         return fields;
     }
@@ -117,10 +120,7 @@ public final class JsonValue {
         List<T> values = new ArrayList<>();
         if (json instanceof JsonArray array) {
             for (JsonElement element : array) {
-                String key = element instanceof JsonObject object && isString(object.get("id"))
-                        ? printable(object.get("id").toString())
-                        : String.valueOf(values.size());
-                values.add(reader.apply(new JsonValue(element, path + "[" + key + "]", problems)));
+                values.add(reader.apply(new JsonValue(element, this, values.size(), problems)));
             }
         } else {
             expected("a list in square brackets");
@@ -164,7 +164,8 @@ public final class JsonValue {
 
     /** Returns this number. The placeholder is zero. */
     public BigDecimal decimal() {
-        return number().orElseGet(() -> placeholder(BigDecimal.ZERO, "a number"));
+        BigDecimal number = number();
+        return number != null ? number : placeholder(BigDecimal.ZERO, "a number");
     }
 
     /** Returns this whole number, from {@code min} to {@code max} inclusive. The placeholder is {@code min}. */
@@ -174,11 +175,14 @@ public final class JsonValue {
 
     /** Returns this whole number, from {@code min} to {@code max} inclusive. The placeholder is {@code min}. */
     public long longValue(long min, long max) {
-        return number().filter(number -> number.compareTo(BigDecimal.valueOf(min)) >= 0
-                        && number.compareTo(BigDecimal.valueOf(max)) <= 0
-                        && number.compareTo(BigDecimal.valueOf(number.longValue())) == 0)
-                .map(BigDecimal::longValue)
-                .orElseGet(() -> placeholder(min, "a whole number from %d to %d".formatted(min, max)));
+        BigDecimal number = number();
+        if (number != null) {
+            long whole = number.longValue();
+            if (whole >= min && whole <= max && number.compareTo(BigDecimal.valueOf(whole)) == 0) {
+                return whole;
+            }
+        }
+        return placeholder(min, "a whole number from %d to %d".formatted(min, max));
     }
 
     /** Records the problem {@code PATH is VALUE; it must be EXPECTATION}. */
@@ -189,8 +193,24 @@ public final class JsonValue {
     /** Records the problem {@code PATH COMPLAINT}. */
     public void reject(String complaint) {
         if (problems.size() < MAX_PROBLEMS) {
-            problems.add((path.isEmpty() ? "the top-level value" : path) + " " + complaint);
+            problems.add((parent == null ? "the top-level value" : path()) + " " + complaint);
         }
+    }
+
+    /** Built only for a problem, because every grade starts with reading a manifest. */
+    private String path() {
+        if (parent == null) {
+            return "";
+        }
+        if (key instanceof String name) {
+            return parent.parent == null ? printable(name) : parent.path() + "." + printable(name);
+        }
+        Object shown = json instanceof JsonObject object && isString(object.get("id")) ? object.get("id") : key;
+        return parent.path() + "[" + printable(shown.toString()) + "]";
+    }
+
+    private Set<String> names() {
+        return json instanceof JsonObject object ? object.keySet() : placeholder(Set.of(), "an object in braces");
     }
 
     private <T> T placeholder(T value, String expectation) {
@@ -198,11 +218,14 @@ public final class JsonValue {
         return value;
     }
 
-    /** Leaves out numbers such as 1e999999999, with which arithmetic would not finish. */
-    private Optional<BigDecimal> number() {
-        return json instanceof JsonPrimitive value && value.isNumber()
-                ? Optional.of((BigDecimal) value.getAsNumber()).filter(number -> Math.abs((long) number.scale()) < MAX_SCALE)
-                : Optional.empty();
+    /** Returns null for anything but a number, and for one such as 1e999999999 that arithmetic cannot handle. */
+    private BigDecimal number() {
+        return json instanceof JsonPrimitive value
+                        && value.isNumber()
+                        && value.getAsNumber() instanceof BigDecimal number
+                        && Math.abs((long) number.scale()) < MAX_SCALE
+                ? number
+                : null;
     }
 
     private static boolean isString(JsonElement json) {
