@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Hotel booking. Your code is in src/main/java; `mvn test` and your IDE run the tests in src/test/java on it. -->
+<!-- Hotel booking. Your code is in src/main/java; `mvn test` and your IDE run the tests on it. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
@@ -13,7 +13,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Tells `assay check` which lab this is. -->
     <assay.lab>hotel-booking</assay.lab>
-    <!-- Where Assay is. Its jars are taken from there as they are, so what you compile against is what grades you. -->
+    <!-- Assay's folder. You compile against the same jars that the grader uses. -->
     <assay.home>${project.basedir}/../../grader/cli/target/assay</assay.home>
     <assay.version>0.1.0</assay.version>
   </properties>
@@ -31,7 +31,7 @@
   </dependencyManagement>
 
   <dependencies>
-    <!-- What your code may use: the kit and the lab's contract. -->
+    <!-- Your code may use these: the kit and the lab's contract. -->
     <dependency>
       <groupId>dev.assay</groupId>
       <artifactId>assay-kit</artifactId>
@@ -47,7 +47,7 @@
       <systemPath>${assay.home}/labs/hotel-booking/contract.jar</systemPath>
     </dependency>
 
-    <!-- What the tests use. The grader refuses it in your code. -->
+    <!-- These are for tests only. The grader rejects them in src/main. -->
     <dependency>
       <groupId>dev.assay</groupId>
       <artifactId>assay-simulator</artifactId>
@@ -76,6 +76,7 @@
   </dependencies>
 
   <build>
+    <testSourceDirectory>../../labs/hotel-booking/src/test/java</testSourceDirectory>
     <plugins>
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
@@ -110,7 +111,7 @@
   </build>
 
   <profiles>
-    <!-- Maven itself may run on another Java: it looks for a JDK 25 in the usual places. -->
+    <!-- If Maven runs on another Java version, it looks for a JDK 25 in the usual places. -->
     <profile>
       <id>find-jdk-25</id>
       <activation>

@@ -37,11 +37,17 @@ public final class Skeleton {
     /** The built program, as seen from a project in the checkout. */
     private static final String HOME = "../../grader/cli/target/assay";
 
+    private static final String CHECKOUT_SETUP =
+            "In a fresh clone, run `../../assay check` before you use Maven or an IDE. It builds the jars that they need.";
+    private static final String PACK_SETUP =
+            "Before you use it, set `ASSAY_LABS` and `ASSAY_HOME` as the lab pack's README describes.";
+
     private static final Pattern TOKEN = Pattern.compile("@([a-z.]+)@");
 
     /** What builds and editors leave in a project; none of it is generated, none of it is looked at. */
     private static final Set<String> LEFT_ALONE =
-            Set.of("target", ".idea", ".vscode", ".settings", ".classpath", ".project", ".factorypath", ".DS_Store");
+            Set.of("target", "assay-out", ".idea", ".vscode", ".settings", ".classpath", ".project", ".factorypath",
+                    ".DS_Store");
 
     private final Installation installation;
     private final String labId;
@@ -65,10 +71,13 @@ public final class Skeleton {
      * @throws IOException if something cannot be read
      */
     public SortedMap<String, String> files() throws IOException {
+        if (isInAssaysCheckout()) {
+            // The lab's tests are two folders away, so no copies are committed.
+            return files(Layout.below(HOME, labId, "../../assay", "../../labs/%s/%s".formatted(labId, TESTS)));
+        }
         // The program of a pack lies elsewhere, and elsewhere on every machine.
-        return installation.home().startsWith(installation.checkout(labId))
-                ? files(HOME)
-                : files("${env.ASSAY_HOME}", "${project.basedir}/../../target/labs/%s/contract.jar".formatted(labId));
+        String contract = "${project.basedir}/../../target/labs/%s/contract.jar".formatted(labId);
+        return files(new Layout("${env.ASSAY_HOME}", contract, "assay", TESTS));
     }
 
     /**
@@ -80,18 +89,26 @@ public final class Skeleton {
      * @throws IOException if something cannot be read
      */
     public SortedMap<String, String> files(String home) throws IOException {
-        return files("${project.basedir}/" + home, "${assay.home}/labs/%s/contract.jar".formatted(labId));
+        return files(Layout.below(home, labId, "./assay", TESTS));
     }
 
-    private SortedMap<String, String> files(String home, String contract) throws IOException {
+    /** Where a project finds Assay's jars, the contract, the launcher and the public tests. */
+    private record Layout(String home, String contract, String launcher, String tests) {
+        static Layout below(String home, String labId, String launcher, String tests) {
+            String contract = "${assay.home}/labs/%s/contract.jar".formatted(labId);
+            return new Layout("${project.basedir}/" + home, contract, launcher, tests);
+        }
+    }
+
+    private SortedMap<String, String> files(Layout layout) throws IOException {
         LabManifest manifest = LabManifest.readHead(labFolder().resolve("lab.json"));
         SortedMap<String, String> files = new TreeMap<>(sources());
         Path tests = labFolder().resolve(TESTS);
-        if (Files.isDirectory(tests)) {
+        if (layout.tests().equals(TESTS) && Files.isDirectory(tests)) {
             read(tests).forEach((path, text) -> files.put(TESTS + "/" + path, text));
         }
         for (Map.Entry<String, String> template : TEMPLATES.entrySet()) {
-            files.put(template.getKey(), filled(template.getValue(), manifest, home, contract));
+            files.put(template.getKey(), filled(template.getValue(), manifest, layout));
         }
         return files;
     }
@@ -107,7 +124,7 @@ public final class Skeleton {
                 return files;
             }
             throw new InvalidLab(List.of(
-                    "solutions/%s/reference/%s: is not there; the skeleton is made of it".formatted(labId, SOURCES)));
+                    "solutions/%s/reference/%s: not found; the skeleton is generated from it".formatted(labId, SOURCES)));
         }
         List<String> problems = new ArrayList<>();
         for (Map.Entry<String, String> source : read(reference).entrySet()) {
@@ -123,6 +140,10 @@ public final class Skeleton {
             throw new InvalidLab(problems);
         }
         return files;
+    }
+
+    private boolean isInAssaysCheckout() {
+        return installation.home().startsWith(installation.checkout(labId));
     }
 
     private Path labFolder() {
@@ -180,9 +201,9 @@ public final class Skeleton {
         });
         present.keySet().stream()
                 .filter(path -> !wanted.containsKey(path))
-                .forEach(path -> differences.add(place(path) + " does not belong there"));
+                .forEach(path -> differences.add(place(path) + " is not part of the skeleton"));
         if (!differences.isEmpty()) {
-            differences.add("`assay skeleton %s` writes it anew".formatted(labId));
+            differences.add("run `assay skeleton %s` to regenerate it".formatted(labId));
         }
         return differences;
     }
@@ -221,17 +242,19 @@ public final class Skeleton {
         return files;
     }
 
-    private String filled(String template, LabManifest manifest, String home, String contract)
-            throws IOException {
-        Map<String, String> values = Map.of(
-                "lab.id", manifest.id(),
-                "lab.title", manifest.title(),
-                "lab.package", manifest.studentPackage(),
-                "lab.contract", contract,
-                "assay.home", home,
-                "assay.version", installation.versionOf("assay-kit"),
-                "junit.version", installation.versionOf("junit-jupiter-api"),
-                "jqwik.version", installation.versionOf("jqwik-api"));
+    private String filled(String template, LabManifest manifest, Layout layout) throws IOException {
+        Map<String, String> values = Map.ofEntries(
+                Map.entry("lab.id", manifest.id()),
+                Map.entry("lab.title", manifest.title()),
+                Map.entry("lab.package", manifest.studentPackage()),
+                Map.entry("lab.contract", layout.contract()),
+                Map.entry("lab.tests", layout.tests()),
+                Map.entry("launcher", layout.launcher()),
+                Map.entry("setup", isInAssaysCheckout() ? CHECKOUT_SETUP : PACK_SETUP),
+                Map.entry("assay.home", layout.home()),
+                Map.entry("assay.version", installation.versionOf("assay-kit")),
+                Map.entry("junit.version", installation.versionOf("junit-jupiter-api")),
+                Map.entry("jqwik.version", installation.versionOf("jqwik-api")));
         try (InputStream in = Skeleton.class.getResourceAsStream(template)) {
             String text = new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
             return TOKEN.matcher(text)

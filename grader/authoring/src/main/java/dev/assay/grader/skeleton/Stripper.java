@@ -59,7 +59,7 @@ final class Stripper {
         Matcher stub = STUB.matcher(line);
         if (BEGIN.matcher(line).matches()) {
             if (begin > 0) {
-                say(number, "this BEGIN SOLUTION is inside of the one in line %d; close that first".formatted(begin));
+                say(number, "this BEGIN SOLUTION is inside the one on line %d; close that one first".formatted(begin));
             }
             begin = number;
         } else if (END.matcher(line).matches()) {
@@ -69,7 +69,7 @@ final class Stripper {
             begin = 0;
         } else if (LIKE_A_MARK.matcher(line).matches()) {
             // A mark that is not seen would give the solution away.
-            say(number, "this must be written exactly // BEGIN SOLUTION or // END SOLUTION, alone in its line");
+            say(number, "write exactly // BEGIN SOLUTION or // END SOLUTION, on a line of its own");
         } else if (stub.matches()) {
             if (begin == 0) {
                 say(number, "this STUB is outside of any solution; move it below a line // BEGIN SOLUTION");
@@ -77,7 +77,7 @@ final class Stripper {
             kept.add(stub.group(2).isEmpty() ? "" : stub.group(1) + stub.group(2));
         } else if (LIKE_A_STUB.matcher(line).matches()) {
             // Where an editor has wrapped lines, part of a stub would be lost.
-            say(number, "STUB: must stand right after the // that begins the line; put it on a line of its own");
+            say(number, "STUB: must directly follow the // that starts the line; put it on a line of its own");
         } else if (begin == 0) {
             kept.add(line);
         }

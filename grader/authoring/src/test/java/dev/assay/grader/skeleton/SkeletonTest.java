@@ -76,6 +76,22 @@ class SkeletonTest {
     }
 
     @Test
+    void in_the_checkout_of_assay_it_points_to_the_tests_and_a_published_project_has_copies() throws IOException {
+        Path checkout = temp.resolve("checkout");
+        Skeleton skeleton = new Skeleton(
+                new Installation(Files.move(temp.resolve("home"), checkout.resolve("home")), Optional.of(checkout)),
+                "tiny");
+        String test = "src/test/java/dev/assay/labs/tiny/open/OpenTest.java";
+        Map<String, String> committed = skeleton.files();
+        assertFalse(committed.containsKey(test));
+        assertTrue(committed.get("pom.xml").contains("<testSourceDirectory>../../labs/tiny/src/test/java<"));
+        assertTrue(committed.get("README.md").contains("../../assay check"));
+        Map<String, String> published = skeleton.files(".assay");
+        assertTrue(published.containsKey(test));
+        assertTrue(published.get("pom.xml").contains("<testSourceDirectory>src/test/java<"));
+    }
+
+    @Test
     void the_project_names_the_versions_that_the_grader_uses() throws IOException {
         String pom = new Skeleton(stage, "tiny").files().get("pom.xml");
         assertTrue(pom.contains("<assay.version>0.1.0</assay.version>"), pom);
@@ -112,8 +128,8 @@ class SkeletonTest {
                 List.of(
                         "skeletons/tiny/README.md is missing",
                         "skeletons/tiny/src/main/java/tiny/Solution.java differs in line 2",
-                        "skeletons/tiny/src/test/java/Old.java does not belong there",
-                        "`assay skeleton tiny` writes it anew"),
+                        "skeletons/tiny/src/test/java/Old.java is not part of the skeleton",
+                        "run `assay skeleton tiny` to regenerate it"),
                 skeleton.check());
         assertEquals(
                 List.of("skeletons/tiny/README.md", "skeletons/tiny/src/main/java/tiny/Solution.java",
@@ -129,6 +145,7 @@ class SkeletonTest {
         write("skeletons/tiny/target/classes/A.class", "x");
         write("skeletons/tiny/.idea/workspace.xml", "x");
         write("skeletons/tiny/tiny.iml", "x");
+        write("skeletons/tiny/assay-out/check.html", "x");
         assertEquals(List.of(), skeleton.check());
         assertEquals(List.of(), skeleton.write());
         assertTrue(Files.exists(skeleton.folder().resolve("target/classes/A.class")));

@@ -84,13 +84,13 @@ class StripperTest {
                 List.of("X.java:1: this END SOLUTION closes nothing; add a line // BEGIN SOLUTION above it"),
                 problems("// END SOLUTION\nclass A {}\n"));
         assertEquals(
-                List.of("X.java:3: this BEGIN SOLUTION is inside of the one in line 1; close that first"),
+                List.of("X.java:3: this BEGIN SOLUTION is inside the one on line 1; close that one first"),
                 problems("// BEGIN SOLUTION\nint a;\n// BEGIN SOLUTION\n// END SOLUTION\n"));
         assertEquals(
                 List.of("X.java:1: this STUB is outside of any solution; move it below a line // BEGIN SOLUTION"),
                 problems("// STUB: int a;\n"));
         assertEquals(
-                List.of("X.java:3: STUB: must stand right after the // that begins the line; put it on a line of its"
+                List.of("X.java:3: STUB: must directly follow the // that starts the line; put it on a line of its"
                         + " own"),
                 problems("// BEGIN SOLUTION\n// STUB: // TODO What\n// now? STUB: int a;\n// END SOLUTION\n"));
     }
@@ -102,8 +102,7 @@ class StripperTest {
     })
     void a_mark_that_is_misspelled_is_refused_instead_of_giving_the_solution_away(String mark) {
         assertEquals(
-                List.of("X.java:1: this must be written exactly // BEGIN SOLUTION or // END SOLUTION, alone in "
-                        + "its line"),
+                List.of("X.java:1: write exactly // BEGIN SOLUTION or // END SOLUTION, on a line of its own"),
                 problems(mark + "\nint secret;\n"));
     }
 }
