@@ -29,7 +29,7 @@ rem STUDENT:     pause
 rem STUDENT:     exit /b
 rem STUDENT: )
 rem STUDENT: if not exist "%ASSAY_STAGE%\lib" (
-rem STUDENT:     >&2 echo assay: "%ASSAY_STAGE%" is not there, or not whole; unpack the whole project once more.
+rem STUDENT:     >&2 echo assay: "%ASSAY_STAGE%" is missing or incomplete. Unpack the whole project again.
 rem STUDENT:     exit /b 4
 rem STUDENT: )
 rem PROGRAM: for %%D in ("%~dp0..") do set "ASSAY_STAGE=%%~fD"
@@ -37,7 +37,7 @@ rem PROGRAM: set "ASSAY_CACHES=%ASSAY_STAGE%\cache"
 rem PROGRAM: set "ASSAY_PLACE=-Dassay.root=%ASSAY_STAGE%\share"
 rem PROGRAM: set "ASSAY_NAME=assay"
 rem PROGRAM: if not exist "%ASSAY_STAGE%\lib" (
-rem PROGRAM:     >&2 echo assay: "%ASSAY_STAGE%" is not whole; unpack the whole archive once more.
+rem PROGRAM:     >&2 echo assay: "%ASSAY_STAGE%" is incomplete. Unpack the whole archive again.
 rem PROGRAM:     exit /b 4
 rem PROGRAM: )
 rem END CHECKOUT
@@ -51,20 +51,20 @@ set "ASSAY_PATH=%PATH:"=%"
 if not defined ASSAY_JAVA_HOME goto :search
 call :take "%ASSAY_JAVA_HOME%"
 if defined ASSAY_JDK goto :found
-set "ASSAY_WHAT=no JDK"
+set "ASSAY_WHAT=not a JDK"
 if defined ASSAY_RELEASE set "ASSAY_WHAT=Java %ASSAY_RELEASE%"
 if "%ASSAY_RELEASE%" == "25" set "ASSAY_WHAT=Java 25 without a compiler"
->&2 echo assay: "ASSAY_JAVA_HOME=%ASSAY_JAVA_HOME%" is %ASSAY_WHAT%; it must name a JDK 25.
+>&2 echo assay: "ASSAY_JAVA_HOME=%ASSAY_JAVA_HOME%" is %ASSAY_WHAT%. Set it to the folder of a JDK 25, or unset it.
 exit /b 4
 
 :search
 call :each_jdk take
 if not defined ASSAY_JDK (
-    >&2 echo assay: needs a JDK of release 25, exactly, with its compiler. Found:
+    >&2 echo assay: needs JDK 25. Other versions do not work, nor does a JRE. Found:
     call :each_jdk describe
     if not defined ASSAY_FOUND >&2 echo   none
     >&2 echo To install it, run: winget install EclipseAdoptium.Temurin.25.JDK
-    >&2 echo You can download it from https://adoptium.net/temurin/releases/?version=25
+    >&2 echo Download: https://adoptium.net/temurin/releases/?version=25
     >&2 echo If it is already installed elsewhere, set ASSAY_JAVA_HOME to its folder.
     exit /b 4
 )
@@ -175,6 +175,6 @@ set "ASSAY_RESULT=%ERRORLEVEL%"
 popd
 if "%ASSAY_RESULT%" == "0" exit /b 0
 >&2 type "%ASSAY_ROOT%\target\build.log"
->&2 echo assay: the build failed; Maven says why above, and in %ASSAY_ROOT%\target\build.log.
+>&2 echo assay: the build failed. Maven's output is above, and in %ASSAY_ROOT%\target\build.log.
 exit /b 1
 rem END CHECKOUT

@@ -112,7 +112,7 @@ class LauncherTest {
         Run run = start(checkout.resolve("assay"),
                 Map.of("JAVA_HOME", jdk17.toString(), "HOME", folder.resolve("home").toString()));
         // Whichever JDK 25 of this machine it finds: at least there is the one in .jdks.
-        assertFalse(run.output().contains("needs a JDK"), run.output());
+        assertFalse(run.output().contains("needs JDK"), run.output());
         assertFalse(run.output().startsWith("jdk-17"), run.output());
     }
 
@@ -139,14 +139,15 @@ class LauncherTest {
     void saysWhatAnUnfitChoiceIs() throws Exception {
         Run old = start(checkout.resolve("assay"), Map.of("ASSAY_JAVA_HOME", jdk17.toString()));
         assertEquals(4, old.exitCode());
-        assertEquals("assay: ASSAY_JAVA_HOME=%s is Java 17; it must name a JDK 25.\n".formatted(jdk17), old.output());
+        String remedy = ". Set it to the folder of a JDK 25, or unset it.\n";
+        assertEquals("assay: ASSAY_JAVA_HOME=%s is Java 17%s".formatted(jdk17, remedy), old.output());
 
         Run none = start(checkout.resolve("assay"), Map.of("ASSAY_JAVA_HOME", folder.toString()));
-        assertEquals("assay: ASSAY_JAVA_HOME=%s is no JDK; it must name a JDK 25.\n".formatted(folder), none.output());
+        assertEquals("assay: ASSAY_JAVA_HOME=%s is not a JDK%s".formatted(folder, remedy), none.output());
 
         Path runtime = jdk("jre", "25.0.1", false);
         Run noCompiler = start(checkout.resolve("assay"), Map.of("ASSAY_JAVA_HOME", runtime.toString()));
-        assertEquals("assay: ASSAY_JAVA_HOME=%s is Java 25 without a compiler; it must name a JDK 25.\n"
+        assertEquals("assay: ASSAY_JAVA_HOME=%s is Java 25 without a compiler. Set it to the folder of a JDK 25, or unset it.\n"
                 .formatted(runtime), noCompiler.output());
     }
 

@@ -34,16 +34,16 @@ public final class PublishedFolder {
         }
         if (!Files.isDirectory(nearest)) {
             return Optional.of(
-                    "%s is %s; name a folder".formatted(nearest, Files.exists(nearest) ? "a file" : "not there"));
+                    "%s %s; specify a folder".formatted(nearest, Files.exists(nearest) ? "is a file" : "does not exist"));
         }
         if (!Files.isWritable(nearest)) {
-            return Optional.of("%s cannot be written to".formatted(nearest));
+            return Optional.of("%s is not writable; choose another folder".formatted(nearest));
         }
         if (!Files.exists(folder) || isPublished()) {
             return Optional.empty();
         }
         try (Stream<Path> entries = Files.list(folder)) {
-            return entries.findAny().map(entry -> "%s has other files in it (%s); name a new folder, or take them away"
+            return entries.findAny().map(entry -> "%s has other files in it (%s); choose a new folder, or remove them"
                     .formatted(folder, entry.getFileName()));
         }
     }

@@ -44,8 +44,8 @@ public final class ThirdPartyNotices {
                 String licence = licences.getProperty(jar.group(1));
                 if (licence == null) {
                     throw new IllegalStateException(
-                            "nobody has written down the licence of %s; its pom names it, and licences.properties in "
-                                    .formatted(library) + "grader/publish is the place");
+                            "the licence of %s is not recorded; copy it from its pom to licences.properties in "
+                                    .formatted(library) + "grader/publish");
                 }
                 libraries.add("%s: %s".formatted(library, licence));
                 for (String text : textsIn(item.getValue().bytes())) {
@@ -54,7 +54,7 @@ public final class ThirdPartyNotices {
             }
         }
         StringBuilder notices =
-                new StringBuilder("Assay comes under the Apache License 2.0 (Apache-2.0), and brings:\n\n");
+                new StringBuilder("Assay is under the Apache License 2.0 (Apache-2.0). It includes:\n\n");
         libraries.stream().distinct().forEach(library -> notices.append("- ").append(library).append('\n'));
         texts.forEach((text, of) -> notices.append("\n%s\nFrom %s:\n\n%s\n".formatted(
                 "-".repeat(80), String.join(", ", of.stream().distinct().toList()), text)));

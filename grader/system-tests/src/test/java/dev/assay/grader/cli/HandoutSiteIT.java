@@ -120,7 +120,7 @@ class HandoutSiteIT {
         browser.call("Input.insertText", Map.of("text", "setTimer"));
         promised("new Promise(done => { const look = () => "
                 + "document.querySelector('#_found a') ? done('') : setTimeout(look, 20); look(); })");
-        assertTrue(browser.value("document.getElementById('_count').textContent").matches("\\d+ places?"));
+        assertTrue(browser.value("document.getElementById('_count').textContent").matches("\\d+ results?"));
         browser.press("ArrowDown", "ArrowDown", 40, "");
         String href = browser.value("document.activeElement.href");
         assertTrue(href.matches(".*/dev\\.assay\\..*Context\\.setTimer-.*"), href);
@@ -136,7 +136,7 @@ class HandoutSiteIT {
                       query.dispatchEvent(new Event('input'));
                       return document.getElementById('_count').textContent;
                     })()""".formatted(words));
-            assertTrue(count.matches("\\d+ places?"), words + ": " + count);
+            assertTrue(count.matches("\\d+ results?"), words + ": " + count);
         }
     }
 

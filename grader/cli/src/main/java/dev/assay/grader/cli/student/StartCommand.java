@@ -5,6 +5,7 @@ import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.publish.student.StudentPackage;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,14 +39,14 @@ public final class StartCommand extends LabCommand {
         Lab lab = program.labFolders().lab(labId);
         Path project = dir == null ? Path.of("my-" + labId) : dir;
         if (isTaken(project)) {
-            throw usage("%s exists and is not an empty folder; name a new one".formatted(project));
+            throw usage("%s exists and is not an empty folder; choose another DIR".formatted(project));
         }
         new StudentPackage(program, lab, new StudentPackage.Contents(true, true))
                 .bundle()
                 .writeFolder(project);
         terminal.out().println("Created %s. Read README.md in it, then run:".formatted(project));
         terminal.out().println("  cd " + (project.toString().contains(" ") ? "\"" + project + "\"" : project));
-        terminal.out().println("  ./assay check");
+        terminal.out().println(File.separatorChar == '/' ? "  ./assay check" : "  .\\assay.cmd check");
         return ExitCode.HOLDS;
     }
 

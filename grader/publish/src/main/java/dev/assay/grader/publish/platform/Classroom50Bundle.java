@@ -42,7 +42,7 @@ public final class Classroom50Bundle {
         bundle.add("autograder.py", PackageTemplate.text("classroom50-autograder.py", lab.manifest()));
         long bytes = packedBytes(bundle);
         if (bytes > MOST_BYTES) {
-            throw new UserFacingException("the bundle of %s has %d bytes; Classroom 50 takes %d at most"
+            throw new UserFacingException("the bundle for %s is %d bytes, but Classroom 50 accepts at most %d"
                     .formatted(lab.manifest().id(), bytes, MOST_BYTES), null);
         }
         return bundle;

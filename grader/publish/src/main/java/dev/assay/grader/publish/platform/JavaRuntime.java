@@ -34,7 +34,7 @@ public final class JavaRuntime {
         try (var reader = Files.newBufferedReader(jdk.resolve("release"))) {
             release.load(reader);
         } catch (IOException e) {
-            throw new IllegalArgumentException("%s is no JDK: it has no file `release`".formatted(jdk), e);
+            throw new IllegalArgumentException("%s is not a JDK: it has no file `release`".formatted(jdk), e);
         }
         String version = plain(release, "JAVA_VERSION");
         String system = plain(release, "OS_NAME");
@@ -43,15 +43,15 @@ public final class JavaRuntime {
         }
         if (!system.equals("Linux")) {
             throw new IllegalArgumentException(
-                    "%s is a JDK for %s, and the platform runs Linux; publish on Linux, in a container, say"
+                    "%s is a JDK for %s, but the platform runs Linux; publish on Linux or in a Linux container"
                             .formatted(jdk, system));
         }
         if (!System.getProperty("os.name").equals("Linux")) {
             throw new IllegalArgumentException(
-                    "a Java for Linux is linked on Linux only; publish there, in a container, say");
+                    "the package needs a Java runtime for Linux; publish on Linux or in a Linux container");
         }
         if (!Files.isExecutable(jdk.resolve("bin/jlink"))) {
-            throw new IllegalArgumentException("%s has no bin/jlink; name a whole JDK".formatted(jdk));
+            throw new IllegalArgumentException("%s has no bin/jlink; specify a full JDK".formatted(jdk));
         }
         processor = plain(release, "OS_ARCH");
     }
@@ -88,13 +88,13 @@ public final class JavaRuntime {
                 .start();
         try {
             if (jlink.waitFor() != 0) {
-                throw new IOException("%s/bin/jlink has failed: %s".formatted(
+                throw new IOException("%s/bin/jlink failed: %s".formatted(
                         jdk, Files.readString(log, StandardCharsets.UTF_8).strip()));
             }
         } catch (InterruptedException e) {
             jlink.destroyForcibly();
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while a Java runtime was linked", e);
+            throw new IOException("interrupted while linking the Java runtime", e);
         }
     }
 }

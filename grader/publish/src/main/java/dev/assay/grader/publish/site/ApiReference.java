@@ -100,7 +100,7 @@ final class ApiReference {
             }
         }
         ToolProvider javadoc = ToolProvider.findFirst("javadoc")
-                .orElseThrow(() -> new IllegalStateException("this Java has no javadoc; start with a whole JDK"));
+                .orElseThrow(() -> new IllegalStateException("this Java has no javadoc tool; run Assay with a full JDK"));
         StringWriter said = new StringWriter();
         PrintWriter writer = new PrintWriter(said);
         int exitCode = javadoc.run(writer, writer, arguments.toArray(String[]::new));
@@ -110,7 +110,7 @@ final class ApiReference {
         List<String> errors = tree.withoutPlaces(said.toString()).lines()
                 .filter(line -> line.contains("error:"))
                 .toList();
-        problems.addAll(errors.isEmpty() ? List.of("javadoc has failed: " + said) : errors);
+        problems.addAll(errors.isEmpty() ? List.of("javadoc failed: " + said) : errors);
         return false;
     }
 

@@ -61,7 +61,7 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> with
         progress.accept("writing the API reference");
         ApiReference api = ApiReference.of(tree, shown, problems);
 
-        progress.accept("putting pages together");
+        progress.accept("writing the pages");
         Bundle files = new Bundle();
         List<MarkdownDocument> texts = new ArrayList<>(handouts);
         texts.addAll(guides);

@@ -87,7 +87,7 @@ final class MarkdownDocument {
         Element body = rendered().tagName("div");
         Element title = body.selectFirst("h1");
         if (title == null) {
-            problems.add("%s:1: a page needs a title; begin with \"# \"".formatted(path));
+            problems.add("%s:1: the page has no title; start it with \"# \"".formatted(path));
             return new Page(file(), kind, path, body);
         }
         title.remove();
@@ -158,7 +158,7 @@ final class MarkdownDocument {
         @Override
         public void visit(Image image) {
             if (image.getFirstChild() == null) {
-                problem(image, "a picture needs words for those who do not see it: ![words](...)");
+                problem(image, "an image needs alternative text: ![description](...)");
             }
             switch (map.show(path, image.getDestination())) {
                 case SiteMap.Way.To(String href) -> image.setDestination(href);
@@ -181,7 +181,7 @@ final class MarkdownDocument {
             if (COMMENT.matcher(html).replaceAll("").isBlank()) {
                 node.unlink();
             } else {
-                problem(node, "HTML is not published; say it in Markdown, or put code into `backticks`: "
+                problem(node, "HTML is not supported; use Markdown, and put code in `backticks`: "
                         + html.strip().lines().findFirst().orElse(""));
             }
         }

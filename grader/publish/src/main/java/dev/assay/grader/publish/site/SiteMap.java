@@ -1,6 +1,7 @@
 package dev.assay.grader.publish.site;
 
 import dev.assay.grader.publish.Bundle;
+import dev.assay.grader.publish.MovedPages;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -57,15 +58,18 @@ final class SiteMap {
         try {
             uri = URI.create(destination);
         } catch (IllegalArgumentException e) {
-            return new Way.Broken("\"%s\" is no address".formatted(destination));
+            return new Way.Broken("\"%s\" is not a valid URL".formatted(destination));
         }
         if (uri.getScheme() != null) {
             return OUTSIDE.contains(uri.getScheme())
                     ? new Way.To(destination)
-                    : new Way.Broken("links begin with https:, or lead to a file; \"%s\" does neither".formatted(
+                    : new Way.Broken("a link must start with https: or point to a file; \"%s\" does neither".formatted(
                             destination));
         }
         String path = uri.getPath().isEmpty() ? from : inCheckout(from, uri.getPath());
+        if (!path.isEmpty() && tree.find(path).isEmpty()) {
+            path = MovedPages.current(path);
+        }
         MarkdownDocument text = texts.get(path);
         if (text != null) {
             String fragment = uri.getFragment();
@@ -84,14 +88,14 @@ final class SiteMap {
     /** Takes a picture along. */
     Way show(String from, String destination) {
         if (!PICTURES.contains(destination.substring(destination.lastIndexOf('.') + 1)) || destination.contains(":")) {
-            return new Way.Broken("a picture is a file of the repository that ends with .svg, .png, .jpg or .webp; "
-                    + "\"%s\" is not one".formatted(destination));
+            return new Way.Broken("an image must be a .svg, .png, .jpg or .webp file in the repository; "
+                    + "\"%s\" is not".formatted(destination));
         }
         String path = inCheckout(from, destination);
         Optional<Path> picture =
                 path.startsWith("..") ? Optional.empty() : tree.find(path).filter(Files::isRegularFile);
         if (picture.isEmpty()) {
-            return new Way.Broken("there is no picture %s in the repository".formatted(path));
+            return new Way.Broken("there is no image %s in the repository".formatted(path));
         }
         if (!files.items().containsKey(path)) {
             files.add(path, bytes(picture.get()));

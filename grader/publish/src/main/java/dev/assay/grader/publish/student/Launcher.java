@@ -55,7 +55,7 @@ public final class Launcher {
             if (mark.matches()) {
                 if (isOurs == mark.group(1).equals("BEGIN")) {
                     throw new InvalidLab(
-                            List.of("%s:%d: this mark has no counterpart; BEGIN and END CHECKOUT take turns"
+                            List.of("%s:%d: unmatched marker; BEGIN CHECKOUT and END CHECKOUT must alternate"
                                     .formatted(place, number)));
                 }
                 isOurs = !isOurs;

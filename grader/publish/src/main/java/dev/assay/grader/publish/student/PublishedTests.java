@@ -89,8 +89,8 @@ final class PublishedTests {
                 .filter(test -> reachedFrom(Set.of(file(test))).stream().noneMatch(closed::contains))
                 .toList();
         if (openable.isEmpty()) {
-            throw new InvalidLab(List.of(("%s has no test that can be opened: each is closed, or shares a class with"
-                            + " a closed one. Move the closed tests into classes of their own")
+            throw new InvalidLab(List.of(("%s has no test that can be opened: every test is closed or shares a"
+                            + " class with a closed test. Move the closed tests into classes of their own")
                     .formatted(lab.id())));
         }
         return openable;

@@ -14,9 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.commons.codec.digest.DigestUtils;
 
@@ -31,6 +33,11 @@ public final class StudentPackage {
 
     private static final String TESTS = "src/test/java/";
     private static final String WRITING_TESTS = "docs/how-to/writing-tests.md";
+    private static final List<String> GUIDES = List.of(
+            "docs/how-to/reading-a-failure.md",
+            "docs/how-to/explore.md",
+            "docs/reference/submissions.md",
+            "docs/reference/what-you-may-use.md");
 
     private static final String WITHOUT_PLAYGROUND = """
             RandomStream random = schedule.stream("input");
@@ -38,9 +45,9 @@ public final class StudentPackage {
                         // Build an input of this size, pass it to `solution`, and check the result with Require.""";
     private static final String STRESS = "`./assay stress` searches for bugs that the tests miss, in about 30 seconds. ";
     private static final String HIDDEN_TESTS =
-            "They are graded by hidden tests, which ask more than the tests here; these give no points.";
-    private static final String OPEN_TESTS = "`./assay check` runs the graded tests and shows their points. That is"
-            + " practice: the real grade uses other random schedules, and may include tests that you do not have.";
+            "Your score comes from hidden tests, which check more than the tests here. These give no points.";
+    private static final String OPEN_TESTS = "`./assay check` runs the graded tests and shows a practice score."
+            + " A course grades with other random schedules, and may add tests that you do not have.";
 
     private final Installation installation;
     private final Lab lab;
@@ -131,12 +138,13 @@ public final class StudentPackage {
     /** What there is to read lies as it does in the checkout, so that its links lead somewhere. */
     private void addPages(Bundle bundle) throws IOException {
         Path checkout = installation.checkout();
-        for (String page : List.of("docs/how-to/reading-a-failure.md", "docs/reference/what-you-may-use.md", "docs/how-to/explore.md")) {
-            bundle.add(page, Files.readString(checkout.resolve(page)));
+        Map<String, String> pages = new TreeMap<>();
+        for (String page : GUIDES) {
+            pages.put(page, Files.readString(checkout.resolve(page)));
         }
-        bundle.add(WRITING_TESTS, writingTests(Files.readString(checkout.resolve(WRITING_TESTS)), bundle));
+        pages.put(WRITING_TESTS, writingTests(Files.readString(checkout.resolve(WRITING_TESTS)), bundle));
         if (hasHandout()) {
-            bundle.add(handout(), Files.readString(sources().resolve(handout())));
+            pages.put(handout(), Files.readString(sources().resolve(handout())));
             String figures = "handouts/figures/%s/".formatted(lab.manifest().id());
             if (Files.isDirectory(sources().resolve(figures))) {
                 bundle.addAll(figures, sources().resolve(figures));
@@ -149,6 +157,9 @@ public final class StudentPackage {
                 .toList();
         Bundle kit = new Bundle().addAll("contract/", checkout.resolve("labs/kit/src/main/java"));
         ContractSources.used(kit.items(), users).forEach((path, source) -> bundle.add(path, source.bytes()));
+        Set<String> files = new HashSet<>(bundle.items().keySet());
+        files.addAll(pages.keySet());
+        pages.forEach((path, text) -> bundle.add(path, PackageLinks.within(files, path, text)));
     }
 
     /** The page's example is for key-value-server; here it gets this lab's names. */
@@ -160,7 +171,7 @@ public final class StudentPackage {
         String fitting = hasPlayground
                 ? page
                 : page.replaceAll("import .*\\.(ClientMoves|Plays);\n", "")
-                        .replace("Three random requests break no rule", "Say here what the test shows")
+                        .replace("Three random requests break no rule", "Describe what this test checks")
                         .replaceFirst("(?s)ClientMoves clients = .*?checks the outcome", WITHOUT_PLAYGROUND);
         return fitting.replace("dev.assay.labs.keyvalue.KeyValueSolution", manifest.solution())
                 .replace("dev.assay.labs.keyvalue", manifest.contract())
@@ -203,7 +214,7 @@ public final class StudentPackage {
 
     private String filled(String template) {
         LabManifest manifest = lab.manifest();
-        return template.replace("@task@", hasHandout() ? "the task, [%1$s](%1$s), and ".formatted(handout()) : "")
+        return template.replace("@task@", hasHandout() ? "the [handout](%s) and ".formatted(handout()) : "")
                 .replace("@stress@", contents.hasStress() && !manifest.guidance().stress().isEmpty() ? STRESS : "")
                 .replace("@points@", contents.hasOpenTests() ? OPEN_TESTS : HIDDEN_TESTS)
                 .replace("@lab.id@", manifest.id())

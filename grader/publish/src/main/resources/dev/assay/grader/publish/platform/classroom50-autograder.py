@@ -1,7 +1,7 @@
-"""Practice for @lab.id@: runs the public tests, a point each.
+"""Practice for @lab.id@: runs the public tests, for one point each.
 
-Classroom 50 runs this in the student's repository, with the checkout as the working directory. Everybody can read this
-folder, so no hidden test is in it, and no grade comes out of it: that is made on the instructor's side.
+Classroom 50 runs this in the student's repository, with the checkout as the working directory. Students can read this
+folder, so it contains no hidden tests. The real grade is computed by the instructor.
 """
 
 import os
@@ -19,5 +19,5 @@ with tempfile.TemporaryDirectory() as out:
     command += ["--formats", "classroom50", "--out", out]
     status = subprocess.run(command, env={**os.environ, "ASSAY_ONCE": "yes"}, check=False).returncode
     if status not in (GRADED, NOT_GRADABLE):
-        sys.exit(f"assay: exit code {status}, so nothing is said about this submission")
+        sys.exit(f"assay: internal error (exit code {status}); this submission was not graded")
     shutil.copyfile(Path(out) / "classroom50-result.json", "result.json")

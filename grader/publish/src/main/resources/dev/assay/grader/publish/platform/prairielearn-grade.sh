@@ -24,5 +24,5 @@ status=$?
 
 case $status in
     0 | 3) cp "$scratch/prairielearn-results.json" "$results.new" && mv "$results.new" "$results" ;;
-    *) echo "assay: exit code $status, so there is no verdict" >&2 ;;
+    *) echo "assay: internal error (exit code $status); this submission was not graded" >&2 ;;
 esac

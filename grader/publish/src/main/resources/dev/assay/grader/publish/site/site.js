@@ -85,7 +85,7 @@
     found.hidden = words().length === 0;
     if (found.hidden || !index) return;
     const all = matches();
-    count.textContent = all.length === 0 ? 'Nothing found' : all.length === 1 ? '1 place' : `${all.length} places`;
+    count.textContent = all.length === 0 ? 'Nothing found' : all.length === 1 ? '1 result' : `${all.length} results`;
     list.replaceChildren(...all.slice(0, MOST).map((section) => {
       const link = element('a', '', element('strong', '', section.title));
       if (section.page !== section.title) link.append(element('span', 'where', section.page));

@@ -88,6 +88,15 @@ class HandoutSiteTest {
     }
 
     @Test
+    @DisplayName("follows a link that a handout of an earlier release has to a guide")
+    void movedGuide() throws IOException {
+        write("handouts/clocks.md", "# Clocks\nSee [the guide](../docs/reading-a-failure.md#steps).\n");
+        HandoutSite site = site();
+        assertEquals(List.of(), site.problems());
+        assertEquals("reading-a-failure.html#steps", page(site, "clocks.html").selectFirst(".text p a").attr("href"));
+    }
+
+    @Test
     @DisplayName("is not made while a text has something that leads nowhere or is no Markdown; file and line are said")
     void problems() throws IOException {
         write("handouts/clocks.md", """
@@ -106,13 +115,13 @@ class HandoutSiteTest {
                 List.of("handouts/clocks.md:2: there is no handouts/gone.md in the repository",
                         "handouts/clocks.md:4: docs/how-to/reading-a-failure.md has no heading \"#stops\"; "
                                 + "it has #steps",
-                        "handouts/clocks.md:5: links begin with https:, or lead to a file; "
+                        "handouts/clocks.md:5: a link must start with https: or point to a file; "
                                 + "\"javascript:alert(1)\" does neither",
-                        "handouts/clocks.md:6: a picture needs words for those who do not see it: ![words](...)",
-                        "handouts/clocks.md:6: there is no picture handouts/picture.svg in the repository",
-                        "handouts/clocks.md:7: a picture is a file of the repository that ends with .svg, .png, .jpg "
-                                + "or .webp; \"https://example.org/counter.png\" is not one",
-                        "handouts/clocks.md:9: HTML is not published; say it in Markdown, or put code into "
+                        "handouts/clocks.md:6: an image needs alternative text: ![description](...)",
+                        "handouts/clocks.md:6: there is no image handouts/picture.svg in the repository",
+                        "handouts/clocks.md:7: an image must be a .svg, .png, .jpg or .webp file in the "
+                                + "repository; \"https://example.org/counter.png\" is not",
+                        "handouts/clocks.md:9: HTML is not supported; use Markdown, and put code in "
                                 + "`backticks`: <script>alert(1)</script>"),
                 problems);
     }
@@ -202,7 +211,7 @@ class HandoutSiteTest {
         write("handouts/clock.svg/hand.txt", "");
         write("handouts/clocks.md", "# Clocks\n![A clock](clock.svg)\n");
         assertEquals(
-                List.of("handouts/clocks.md:2: there is no picture handouts/clock.svg in the repository"),
+                List.of("handouts/clocks.md:2: there is no image handouts/clock.svg in the repository"),
                 site().problems());
     }
 

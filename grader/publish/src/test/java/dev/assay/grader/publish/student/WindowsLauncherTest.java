@@ -158,17 +158,17 @@ class WindowsLauncherTest {
     void noneFits() {
         assertEquals(
                 """
-                assay: needs a JDK of release 25, exactly, with its compiler. Found:
+                assay: needs JDK 25. Other versions do not work, nor does a JRE. Found:
                   "ROOT\\jdk-17" is Java 17
                   "ROOT\\jre-25" is Java 25 without a compiler
                 To install it, run: winget install EclipseAdoptium.Temurin.25.JDK
-                You can download it from https://adoptium.net/temurin/releases/?version=25
+                Download: https://adoptium.net/temurin/releases/?version=25
                 If it is already installed elsewhere, set ASSAY_JAVA_HOME to its folder.
                 """.replace("ROOT", windows(folder)).lines().toList(),
                 linesOf("none fits"));
         assertEquals("  none", linesOf("none at all").get(1));
         assertEquals(
-                List.of("assay: \"ASSAY_JAVA_HOME=%s\\jdk-17\" is Java 17; it must name a JDK 25."
+                List.of("assay: \"ASSAY_JAVA_HOME=%s\\jdk-17\" is Java 17. Set it to the folder of a JDK 25, or unset it."
                         .formatted(windows(folder))),
                 linesOf("wrong choice"));
     }
@@ -183,6 +183,6 @@ class WindowsLauncherTest {
     @Test
     @DisplayName("says what to do where Assay itself is missing")
     void notWhole() {
-        assertTrue(linesOf("not whole").getFirst().endsWith("unpack the whole project once more."), output);
+        assertTrue(linesOf("not whole").getFirst().endsWith("Unpack the whole project again."), output);
     }
 }
