@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -47,22 +48,39 @@ final class PapersTest {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** The lines of code between the reference's solution markers, rounded to ten. */
+    private static long linesToWrite(String lab) throws IOException {
+        long lines = 0;
+        try (Stream<Path> files = Files.walk(ROOT.resolve("solutions/" + lab + "/reference/src/main/java"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                lines += Pattern.compile("(?s)// BEGIN SOLUTION(.*?)// END SOLUTION")
+                        .matcher(Files.readString(file))
+                        .results()
+                        .flatMap(region -> region.group(1).lines())
+                        .filter(line -> !line.strip().matches("|(//|/?\\*|import ).*"))
+                        .count();
+            }
+        }
+        return (lines + 5) / 10 * 10;
+    }
+
     @Test
-    @DisplayName("the README's table counts the hidden tests and the solutions that there are")
+    @DisplayName("the README's table counts the lines to write, the hidden tests and the solutions that there are")
     void table() throws IOException {
         List<String> rows = Files.readAllLines(ROOT.resolve("README.md")).stream()
                 .filter(line -> line.matches("\\| \\[[^]]*]\\(handouts/.*"))
-                .map(row -> row.replaceAll("^\\| \\[[^]]*]\\(handouts/(.*)\\.md\\) \\|[^|]*\\|", "$1:")
-                        .replaceAll(" flawed| unusual", ""))
+                .map(row -> row.replaceAll("^\\| \\[[^]]*]\\(handouts/(.*)\\.md\\) \\|[^|]*\\|[^|]*\\|", "$1:"))
                 .sorted()
                 .toList();
-        List<String> counted = labs().stream()
-                .map(lab -> "%s: %d | %d, %d |".formatted(
-                        lab,
-                        tests(lab, test -> test.visibility() == LabManifest.Visibility.HIDDEN).size(),
-                        solutions(lab, "flawed").size(),
-                        solutions(lab, "unusual").size()))
-                .toList();
+        List<String> counted = new ArrayList<>();
+        for (String lab : labs()) {
+            counted.add("%s: %d | %d | %d | %d |".formatted(
+                    lab,
+                    linesToWrite(lab),
+                    tests(lab, test -> test.visibility() == LabManifest.Visibility.HIDDEN).size(),
+                    solutions(lab, "flawed").size(),
+                    solutions(lab, "unusual").size()));
+        }
         assertEquals(counted, rows);
     }
 

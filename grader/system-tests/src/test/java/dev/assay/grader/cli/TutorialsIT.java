@@ -1,0 +1,165 @@
+package dev.assay.grader.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Follows the tutorials as a reader does, and compares the output that they show. With {@code -Dassay.tutorials=write}
+ * it writes the actual output into the pages instead.
+ *
+ * <p>In a {@code console} block, a line that starts with {@code $} is run in a shell. The comment {@code paragraphs: N}
+ * before the block cuts each output after N paragraphs. The comment {@code edit: FILE} before a {@code java} block
+ * replaces the methods of that file that have the same first lines.
+ */
+@DisplayName("The tutorial")
+@DisabledOnOs(OS.WINDOWS)
+class TutorialsIT {
+    private static final Pattern BLOCK =
+            Pattern.compile("(?ms)(?:^<!-- (?:edit|paragraphs): (\\S+) -->\n)?^```(console|java)\n(.*?)^```$");
+    private static final Pattern METHOD = Pattern.compile("(?ms)^( {4}public [^\n]*\\{\n).*?^ {4}}\n");
+    private static final long TIMEOUT_SECONDS = 240;
+
+    @TempDir
+    private Path temporary;
+
+    private Path clone;
+
+    /** The {@code cd} and {@code export} commands so far, which each new shell repeats. */
+    private String shellState = "";
+
+    /** The checkout's own launcher could start Maven, so the clone gets one that only starts the built program. */
+    @BeforeEach
+    void cloned() throws IOException {
+        clone = Files.createDirectory(temporary.toRealPath().resolve("assay"));
+        Files.createSymbolicLink(clone.resolve("docs"), Checkout.root().resolve("docs"));
+        Path launcher = Files.writeString(clone.resolve("assay"), """
+                #!/bin/sh
+                exec "$ASSAY_JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \\
+                    --enable-native-access=ALL-UNNAMED -Dassay.home="$BUILT" -Dassay.root="$CHECKOUT" \\
+                    -Dassay.name=assay -Dassay.terminals= -cp "$BUILT/lib/*" dev.assay.grader.cli.Assay "$@"
+                """);
+        assertTrue(launcher.toFile().setExecutable(true));
+    }
+
+    /** JUnit warns about links that lead out of a temporary folder. */
+    @AfterEach
+    void unlinked() throws IOException {
+        Files.delete(clone.resolve("docs"));
+    }
+
+    @Test
+    @DisplayName("for students leads from a failure to full points in two parts")
+    void firstLab() throws Exception {
+        follow("first-lab.md", "REPRODUCED", "FIXED", "38 / 100");
+    }
+
+    @Test
+    @DisplayName("for instructors leads to a gradebook with a late penalty and a correction")
+    void firstTerm() throws Exception {
+        follow("first-term.md", "student-1,A,100\n", "student-2,A,80\n", "student-6,A,90\n", "student-7,A,\n");
+    }
+
+    /** The milestones are what the page's prose relies on, so they must appear even when the page is rewritten. */
+    private void follow(String name, String... milestones) throws Exception {
+        Path page = Checkout.root().resolve("docs/tutorials").resolve(name);
+        String text = Files.readString(page);
+        StringBuilder actual = new StringBuilder();
+        int copied = 0;
+        for (Matcher block = BLOCK.matcher(text); block.find(); ) {
+            if (block.group(2).equals("java")) {
+                edit(Path.of(run("pwd").strip(), block.group(1)), block.group(3));
+            } else {
+                int paragraphs = block.group(1) == null ? Integer.MAX_VALUE : Integer.parseInt(block.group(1));
+                actual.append(text, copied, block.start(3)).append(transcript(block.group(3), paragraphs));
+                copied = block.end(3);
+            }
+        }
+        String followed = actual.append(text, copied, text.length()).toString();
+        if ("write".equals(System.getProperty("assay.tutorials"))) {
+            Files.writeString(page, followed);
+        } else {
+            assertEquals(
+                    normalized(text),
+                    normalized(followed),
+                    name + " is out of date; run this test with -Dassay.tutorials=write");
+        }
+        for (String milestone : milestones) {
+            assertTrue(followed.contains(milestone), name + " no longer shows " + milestone);
+        }
+    }
+
+    private static void edit(Path file, String methods) throws IOException {
+        String source = Files.readString(file);
+        for (Matcher method = METHOD.matcher(methods); method.find(); ) {
+            String edited = source.replaceFirst(
+                    "(?ms)^" + Pattern.quote(method.group(1)) + ".*?^ {4}}\n",
+                    Matcher.quoteReplacement(method.group()));
+            assertNotEquals(source, edited, file + " has no method " + method.group(1));
+            source = edited;
+        }
+        Files.writeString(file, source);
+    }
+
+    private String transcript(String block, int paragraphs) throws Exception {
+        StringBuilder transcript = new StringBuilder();
+        for (String line : block.lines().filter(one -> one.startsWith("$ ")).toList()) {
+            String command = line.substring(2);
+            List<String> output = List.of(run(command).replace(clone.toString(), "~/assay").split("\n\n", -1));
+            transcript.append(line).append('\n');
+            transcript.append(String.join("\n\n", output.subList(0, Math.min(paragraphs, output.size()))));
+            transcript.append(output.size() > paragraphs ? "\n...\n" : "");
+            if (command.startsWith("cd ") || command.startsWith("export ")) {
+                shellState += command + " || exit 9\n";
+            }
+        }
+        return transcript.toString();
+    }
+
+    /** Returns both output streams, without the notices that only a machine's first run prints. */
+    private String run(String command) throws Exception {
+        Path log = temporary.resolve("output");
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", shellState + command)
+                .directory(clone.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        shell.environment().keySet().removeIf(name -> name.startsWith("ASSAY_"));
+        shell.environment().put("ASSAY_JAVA_HOME", System.getProperty("java.home"));
+        shell.environment().put("BUILT", System.getProperty("assay.home"));
+        shell.environment().put("CHECKOUT", Checkout.root().toString());
+        shell.environment().put("XDG_CACHE_HOME", temporary.resolve("caches").toString());
+        shell.environment().put("JDK_JAVA_OPTIONS", "-Dassay.aot=off");
+        shell.environment().put("LC_ALL", "C.UTF-8");
+        Process process = shell.start();
+        process.getOutputStream().close();
+        if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly();
+            throw new AssertionError(command + " did not finish");
+        }
+        String output = Files.readString(log);
+        // Exit code 1 reports a failed test, which the student's tutorial is about.
+        assertTrue(process.exitValue() <= 1, command + ": " + output);
+        return output.replaceAll("(?m)^(NOTE: Picked up|assay: preparing) .*\n", "");
+    }
+
+    /** Masks what changes with the machine or the build: durations, sizes and digests. */
+    private static String normalized(String page) {
+        return page.replaceAll("\\b\\d+(\\.\\d+)? (s|MB)\\b", "N $2").replaceAll("\\b[0-9a-f]{12}\\b", "DIGEST");
+    }
+}
