@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -100,10 +101,27 @@ class InstalledProgramIT {
     }
 
     @Test
+    @DisplayName("has the manual, and every file that it links to")
+    void manual() throws IOException {
+        assertTrue(Files.exists(installed.resolve("share/docs/tutorials/first-term.md")));
+        Pattern link = Pattern.compile("]\\(([\\w./-]+)[#)]");
+        List<String> dead = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(installed)) {
+            for (Path page : files.filter(file -> file.toString().endsWith(".md")).toList()) {
+                link.matcher(Files.readString(page)).results()
+                        .filter(target -> !Files.exists(page.resolveSibling(target.group(1))))
+                        .forEach(target -> dead.add(installed.relativize(page) + ": " + target.group(1)));
+            }
+        }
+        assertEquals(List.of(), dead);
+    }
+
+    @Test
     @DisplayName("has no solution in it, and says so to who wants to prove its labs")
     void noSolutions() throws Exception {
         try (Stream<Path> files = Files.walk(installed.resolve("share"))) {
-            assertFalse(files.anyMatch(file -> file.endsWith("reference") || file.endsWith("flawed")));
+            assertFalse(files.filter(file -> !file.endsWith("docs/reference"))
+                    .anyMatch(file -> file.endsWith("reference") || file.endsWith("flawed")));
         }
         Run verify = assay("verify", "raft-election");
         assertEquals(2, verify.exitCode(), verify.output());

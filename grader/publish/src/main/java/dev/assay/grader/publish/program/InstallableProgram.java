@@ -20,6 +20,15 @@ public final class InstallableProgram {
     /** Stands in for the checkout when the installed program publishes something. */
     private static final String SHARE = "share/";
 
+    private static final List<String> LINKED_FROM_MANUAL = List.of(
+            "ARCHITECTURE.md",
+            "CHANGELOG.md",
+            "CONTRIBUTING.md",
+            "grader/course/src/main/resources/dev/assay/grader/course/gradebook/course-v1.schema.json",
+            "grader/reports/src/main/resources/dev/assay/grader/report/run-v1.schema.json",
+            "grader/reports/src/main/resources/dev/assay/grader/report/score-v1.schema.json",
+            "grader/reports/src/main/resources/dev/assay/grader/report/trace-v1.schema.json");
+
     private final Installation installation;
 
     /** @param installation the built program, with its checkout */
@@ -55,7 +64,10 @@ public final class InstallableProgram {
         for (String file : List.of("assay", "assay.cmd", "LICENSE", "README.md")) {
             bundle.add(SHARE + file, Files.readAllBytes(checkout.resolve(file)));
         }
-        for (String folder : List.of("docs", "handouts", "labs/kit/src/main/java")) {
+        for (String file : LINKED_FROM_MANUAL) {
+            bundle.add(SHARE + file, Files.readAllBytes(checkout.resolve(file)));
+        }
+        for (String folder : List.of("docs", "handouts", "grader/course/deploy", "labs/kit/src/main/java")) {
             bundle.addAll(SHARE + folder + "/", checkout.resolve(folder));
         }
         for (String id : installation.labFolders().ids()) {
