@@ -23,6 +23,11 @@
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-csv</artifactId>
     </dependency>
+    <!-- The class report's templates. -->
+    <dependency>
+      <groupId>com.samskivert</groupId>
+      <artifactId>jmustache</artifactId>
+    </dependency>
     <!-- What Gradescope says about submissions. -->
     <dependency>
       <groupId>org.yaml</groupId>
