@@ -108,7 +108,7 @@ class InstalledProgramIT {
         List<String> dead = new ArrayList<>();
         try (Stream<Path> files = Files.walk(installed)) {
             for (Path page : files.filter(file -> file.toString().endsWith(".md")).toList()) {
-                link.matcher(Files.readString(page)).results()
+                link.matcher(Files.readString(page).replaceAll("(?s)```.*?```", "")).results()
                         .filter(target -> !Files.exists(page.resolveSibling(target.group(1))))
                         .forEach(target -> dead.add(installed.relativize(page) + ": " + target.group(1)));
             }
