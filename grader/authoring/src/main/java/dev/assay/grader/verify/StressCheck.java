@@ -59,8 +59,8 @@ final class StressCheck {
             found.trouble().ifPresent(why -> findings.troubles.add(one.place() + ": " + why));
             if (one.role() != Role.FLAWED) {
                 found.failure()
-                        .ifPresent(what -> findings.problems.add(one.place() + ": should pass every test,"
-                                + " but fails " + what));
+                        .ifPresent(what -> findings.problems.add(
+                                one.place() + ": should pass every test," + " but fails " + what));
                 continue;
             }
             flawed++;

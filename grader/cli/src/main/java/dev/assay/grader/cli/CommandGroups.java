@@ -70,7 +70,8 @@ final class CommandGroups {
      * @param firstArgument if it names a command that needs no others, only that one is added
      */
     void addTo(CommandLine root, String firstArgument) {
-        List<AssayCommand> all = commands.values().stream().flatMap(List::stream).toList();
+        List<AssayCommand> all =
+                commands.values().stream().flatMap(List::stream).toList();
         List<AssayCommand> named = all.stream()
                 .filter(command -> !(command instanceof ReferenceCommand))
                 .filter(command ->

@@ -23,8 +23,8 @@ import picocli.CommandLine.Model.OptionSpec;
         footer = "  assay reference > docs/reference/commands.md")
 final class ReferenceCommand extends AssayCommand {
     /** Code spans, which stay as they are, and the words that Markdown would alter or that read better as code. */
-    private static final Pattern CODE = Pattern.compile(
-            "`[^`]*`|<[^>]*>|\\{ .* }|git:DIR@REF|postgresql:\\S+|(?<![\\w-])--[a-z][a-z-]*");
+    private static final Pattern CODE =
+            Pattern.compile("`[^`]*`|<[^>]*>|\\{ .* }|git:DIR@REF|postgresql:\\S+|(?<![\\w-])--[a-z][a-z-]*");
 
     private static final Pattern PAGE = Pattern.compile("docs/([\\w/-]+\\.md)");
 
@@ -64,7 +64,8 @@ final class ReferenceCommand extends AssayCommand {
             page.append('\n').append(markdown(paragraph)).append('\n');
         }
         for (String alias : command.aliases()) {
-            page.append("\n`%s %s` is the same command.\n".formatted(command.parent().qualifiedName(), alias));
+            page.append("\n`%s %s` is the same command.\n"
+                    .formatted(command.parent().qualifiedName(), alias));
         }
         List<CommandSpec> subcommands = command.subcommands().values().stream()
                 .map(CommandLine::getCommandSpec)
@@ -96,8 +97,7 @@ final class ReferenceCommand extends AssayCommand {
                 "Command | Purpose",
                 commands.stream()
                         .map(command -> row(
-                                "[`%s`](#%s)"
-                                        .formatted(command.qualifiedName(), command.qualifiedName("-")),
+                                "[`%s`](#%s)".formatted(command.qualifiedName(), command.qualifiedName("-")),
                                 markdown(command.usageMessage().description()[0])))
                         .toList());
     }

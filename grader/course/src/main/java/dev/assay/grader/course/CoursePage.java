@@ -52,8 +52,9 @@ public final class CoursePage {
                 "attentionCount", attention.size(),
                 "hasAttention", !attention.isEmpty(),
                 "attention",
-                        isAnonymous ? List.of(
-                                "The details contain student names, so this anonymous page omits them.") : attention,
+                        isAnonymous
+                                ? List.of("The details contain student names, so this anonymous page omits them.")
+                                : attention,
                 "labs",
                         term.labs().stream()
                                 .map(lab -> summary(lab, term.marks(lab)))

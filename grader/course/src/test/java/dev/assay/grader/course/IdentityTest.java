@@ -60,8 +60,7 @@ class IdentityTest {
 
         CanvasColumn filled = canvas(rows);
         assertTrue(text(filled).endsWith("klee2,S,\n\"Berg, Ola\",9005,,oberg,S,100\n"), text(filled));
-        assertTrue(
-                filled.notes().toString().contains("not in the export: 9001 (Kim Lee) [same name as canvas:9002"));
+        assertTrue(filled.notes().toString().contains("not in the export: 9001 (Kim Lee) [same name as canvas:9002"));
 
         course.importList("list.csv", "student,canvas\n9001,9002\n");
         assertTrue(text(canvas(rows)).contains("klee2,S,100"));
@@ -182,7 +181,12 @@ class IdentityTest {
         Ledger ledger = course.store.ledger();
         List<Attempt> compared = ledger.latestByGroup(FakeCourse.LAB);
         ClassReport report = new ClassReport(
-                "KV", ledger.attempts(FakeCourse.LAB), course.term().marks(), Optional.empty(), Optional.empty(), false);
+                "KV",
+                ledger.attempts(FakeCourse.LAB),
+                course.term().marks(),
+                Optional.empty(),
+                Optional.empty(),
+                false);
 
         assertEquals(
                 List.of("ann", "cy", "eve"),

@@ -25,9 +25,8 @@ record GitLocation(String folder, String ref, Path top, List<String> below) {
             String ref = text.substring(at + 1);
             if (Files.isDirectory(Path.of(folder))) {
                 if (ref.isEmpty() || ref.startsWith("-") || ref.chars().anyMatch(Character::isISOControl)) {
-                    throw Rejected.usage(
-                            "%s does not specify a revision; use git:DIR@REF, like git:%s@HEAD"
-                                    .formatted(name, folder));
+                    throw Rejected.usage("%s does not specify a revision; use git:DIR@REF, like git:%s@HEAD"
+                            .formatted(name, folder));
                 }
                 return inRepository(folder, ref);
             }
@@ -70,7 +69,7 @@ record GitLocation(String folder, String ref, Path top, List<String> below) {
 
     Rejected notInRevision() {
         return Rejected.usage(("%s: the repository %s has no folder %s in this revision; commit the folder, or give the"
-                + " path of a clone")
+                        + " path of a clone")
                 .formatted(at(ref), top, String.join("/", below)));
     }
 }

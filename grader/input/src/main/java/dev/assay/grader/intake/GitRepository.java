@@ -74,9 +74,8 @@ final class GitRepository implements AutoCloseable {
         }
         for (String elsewhere : List.of("commondir", "objects/info/alternates", "objects/info/http-alternates")) {
             if (Files.exists(gitDir.resolve(elsewhere), LinkOption.NOFOLLOW_LINKS)) {
-                throw Rejected.ungradable(
-                        "the repository borrows objects from another repository (%s); clone it again"
-                                .formatted(elsewhere));
+                throw Rejected.ungradable("the repository borrows objects from another repository (%s); clone it again"
+                        .formatted(elsewhere));
             }
         }
         if (Files.isSymbolicLink(gitDir)) {
@@ -248,8 +247,9 @@ final class GitRepository implements AutoCloseable {
         try {
             process = git.start();
         } catch (IOException e) {
-            throw Rejected.usage(("%s: git cannot be run on this machine; install git, or give the path of a folder"
-                    + " instead").formatted(name));
+            throw Rejected.usage(
+                    ("%s: git cannot be run on this machine; install git, or give the path of a folder" + " instead")
+                            .formatted(name));
         }
         answers = new BufferedInputStream(process.getInputStream());
         Process started = process;

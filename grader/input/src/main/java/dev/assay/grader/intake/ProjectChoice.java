@@ -46,7 +46,7 @@ final class ProjectChoice {
             if (isRival && !hasLab) {
                 throw Rejected.ungradable(
                         ("the submission has no sources in package %s, only other projects (%s, %s); add the project"
-                                + " for this lab")
+                                        + " for this lab")
                                 .formatted(studentPackage, chosen.shown(), other.shown()));
             }
             if (!hasLab || haveSameSources(chosen, other, limits)) {
@@ -61,7 +61,7 @@ final class ProjectChoice {
                 notes.add(Diagnostic.warning(
                         "",
                         ("the sources in %s were graded, and those in %s were ignored; delete the copy that should not"
-                                + " be graded")
+                                        + " be graded")
                                 .formatted(chosen.shown(), other.shown())));
             }
         }

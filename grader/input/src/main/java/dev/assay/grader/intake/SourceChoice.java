@@ -65,8 +65,7 @@ final class SourceChoice {
             } else if (entry.kind() == FileTree.Kind.LINK
                     && (SubmissionPaths.isSource(path) || path.lastIndexOf('.') <= path.lastIndexOf('/'))) {
                 errors.add(Diagnostic.error(
-                        SubmissionPaths.shown(path),
-                        "is a symbolic link; submit the file itself, or delete the link"));
+                        SubmissionPaths.shown(path), "is a symbolic link; submit the file itself, or delete the link"));
             }
         }
         Rejected.ifAny(errors);
@@ -110,8 +109,9 @@ final class SourceChoice {
                 SubmissionPaths.shown(sources.getFirst().path()),
                 "was ignored%s: only package %s is graded"
                         .formatted(
-                                sources.size() == 1 ? "" : " along with %d more in its folder"
-                                        .formatted(sources.size() - 1),
+                                sources.size() == 1
+                                        ? ""
+                                        : " along with %d more in its folder".formatted(sources.size() - 1),
                                 studentPackage))));
         return kept;
     }

@@ -77,10 +77,11 @@ public final class JsonValue {
         List<String> known = List.of(names);
         for (String name : names()) {
             if (!known.contains(name)) {
-                get(name).reject("is not a known field; "
-                        + Spelling.nearest(printable(name), known)
-                                .map("did you mean \"%s\"?"::formatted)
-                                .orElse("the fields are: " + String.join(", ", known)));
+                get(name)
+                        .reject("is not a known field; "
+                                + Spelling.nearest(printable(name), known)
+                                        .map("did you mean \"%s\"?"::formatted)
+                                        .orElse("the fields are: " + String.join(", ", known)));
             }
         }
         return this;
@@ -152,7 +153,8 @@ public final class JsonValue {
                 return value;
             }
         }
-        return placeholder(values[0], Arrays.stream(values).map(spelling).collect(Collectors.joining("\" or \"", "\"", "\"")));
+        return placeholder(
+                values[0], Arrays.stream(values).map(spelling).collect(Collectors.joining("\" or \"", "\"", "\"")));
     }
 
     /** Returns this boolean. */

@@ -28,7 +28,9 @@ class JsonValueTest {
     void aWrongObjectIsReportedOnceAndItsFieldsAreNot() {
         assertEquals(
                 List.of("f: late is 3; it must be an object in braces"),
-                problems("{\"late\": 3}", json -> json.get("late").only("days").get("days").string()));
+                problems(
+                        "{\"late\": 3}",
+                        json -> json.get("late").only("days").get("days").string()));
     }
 
     @Test
@@ -40,6 +42,9 @@ class JsonValueTest {
 
     @Test
     void theNumberOfProblemsIsLimited() {
-        assertEquals(100, problems("[" + "1,".repeat(500) + "1]", json -> json.list(JsonValue::string)).size());
+        assertEquals(
+                100,
+                problems("[" + "1,".repeat(500) + "1]", json -> json.list(JsonValue::string))
+                        .size());
     }
 }

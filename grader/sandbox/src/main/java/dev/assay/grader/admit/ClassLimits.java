@@ -13,6 +13,5 @@ package dev.assay.grader.admit;
  */
 record ClassLimits(
         int classes, int bytes, int methodBytes, int methodVariables, int stringBytes, int supertypes, long frameWork) {
-    static final ClassLimits STANDARD =
-            new ClassLimits(300, 1 << 20, 16 << 10, 256, 256 << 10, 1_000, 5_000_000_000L);
+    static final ClassLimits STANDARD = new ClassLimits(300, 1 << 20, 16 << 10, 256, 256 << 10, 1_000, 5_000_000_000L);
 }

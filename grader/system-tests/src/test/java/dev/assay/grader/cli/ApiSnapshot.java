@@ -25,12 +25,11 @@ import java.util.zip.ZipOutputStream;
 /** Writes the signatures of a build's classes, without their code, as the jar that {@link ApiTest} compares. */
 final class ApiSnapshot {
 
-    private static final ClassTransform SIGNATURES = ClassTransform.dropping(
-                    element -> switch (element) {
-                        case MethodModel method -> !isVisible(method.flags());
-                        case FieldModel field -> !isVisible(field.flags());
-                        default -> false;
-                    })
+    private static final ClassTransform SIGNATURES = ClassTransform.dropping(element -> switch (element) {
+                case MethodModel method -> !isVisible(method.flags());
+                case FieldModel field -> !isVisible(field.flags());
+                default -> false;
+            })
             .andThen(ClassTransform.transformingMethods((method, element) -> {
                 if (!(element instanceof CodeModel)) {
                     method.with(element);
@@ -41,7 +40,9 @@ final class ApiSnapshot {
 
     /** Takes the jar to write, then the jars and class folders to read. */
     public static void main(String[] arguments) throws IOException {
-        write(Path.of(arguments[0]), Arrays.stream(arguments).skip(1).map(Path::of).toList());
+        write(
+                Path.of(arguments[0]),
+                Arrays.stream(arguments).skip(1).map(Path::of).toList());
     }
 
     static void write(Path jar, List<Path> sources) throws IOException {
@@ -69,7 +70,8 @@ final class ApiSnapshot {
     private static void read(Path root, SortedMap<String, byte[]> classes) throws IOException {
         ClassFile files = ClassFile.of(ClassFile.ConstantPoolSharingOption.NEW_POOL);
         try (Stream<Path> all = Files.walk(root)) {
-            for (Path file : all.filter(path -> path.toString().endsWith(".class")).toList()) {
+            for (Path file :
+                    all.filter(path -> path.toString().endsWith(".class")).toList()) {
                 ClassModel type = files.parse(file);
                 String name = type.thisClass().asInternalName();
                 // A lab's public tests are in a package "open"; nothing is written against them.

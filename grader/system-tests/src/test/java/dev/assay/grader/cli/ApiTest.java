@@ -28,7 +28,8 @@ class ApiTest {
 
     private static final Pattern DECLARED = Pattern.compile("(?m)^\\| `(dev\\.assay\\.[\\w.*]+)` \\|");
     /** Public in f74a0db8, but only the grader's test process could use them. */
-    private static final String REMOVED = "dev.assay.exam.Sitting;dev.assay.exam.Submission#begin(dev.assay.exam.Sitting)";
+    private static final String REMOVED =
+            "dev.assay.exam.Sitting;dev.assay.exam.Submission#begin(dev.assay.exam.Sitting)";
 
     private static final String INTERNAL = "<p>Internal: not part of the supported API.";
 
@@ -47,10 +48,13 @@ class ApiTest {
         Pattern declared = declared();
 
         List<JApiClass> types = new JarArchiveComparator(JarArchiveComparatorOptions.of(options))
-                .compare(new JApiCmpArchive(released.toFile(), release), new JApiCmpArchive(current.toFile(), "now"))
-                .stream()
-                .filter(type -> declared.matcher(type.getFullyQualifiedName()).matches())
-                .toList();
+                        .compare(
+                                new JApiCmpArchive(released.toFile(), release),
+                                new JApiCmpArchive(current.toFile(), "now"))
+                        .stream()
+                        .filter(type ->
+                                declared.matcher(type.getFullyQualifiedName()).matches())
+                        .toList();
 
         assertTrue(types.size() > 300, "only " + types.size() + " types were compared");
         List<JApiClass> broken = new ArrayList<>(types);
@@ -68,11 +72,14 @@ class ApiTest {
         List<String> wrong = new ArrayList<>();
         for (String top : List.of("labs", "grader")) {
             try (Stream<Path> files = Files.walk(Checkout.root().resolve(top))) {
-                for (Path file : files.filter(path -> path.endsWith("package-info.java")).toList()) {
-                    String[] halves = file.getParent().toString().replace('\\', '/').split("/src/main/java/", 2);
+                for (Path file :
+                        files.filter(path -> path.endsWith("package-info.java")).toList()) {
+                    String[] halves =
+                            file.getParent().toString().replace('\\', '/').split("/src/main/java/", 2);
                     if (halves.length == 2) {
                         String name = halves[1].replace('/', '.');
-                        if (declared.matcher(name + ".Type").matches() == Files.readString(file).contains(INTERNAL)) {
+                        if (declared.matcher(name + ".Type").matches()
+                                == Files.readString(file).contains(INTERNAL)) {
                             wrong.add(name);
                         }
                     }

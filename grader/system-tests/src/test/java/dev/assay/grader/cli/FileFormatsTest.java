@@ -74,8 +74,8 @@ final class FileFormatsTest {
                 raft.tests().stream().filter(LabManifest.Test::isHidden).toList());
         assertEquals(List.of(), problems("lab-v1", raft.forStudents().json()));
         assertEquals(List.of(), problems("lab-v1", opened.json()));
-        assertFalse(problems("lab-v1", raft.json().replace("\"needs\"", "\"need\""))
-                .isEmpty());
+        assertFalse(
+                problems("lab-v1", raft.json().replace("\"needs\"", "\"need\"")).isEmpty());
     }
 
     @Test

@@ -45,6 +45,9 @@ class ModulesTest {
 
         assertEquals(
                 arrows,
-                ARROW.matcher(page).results().map(arrow -> arrow.group(1)).collect(Collectors.toCollection(TreeSet::new)));
+                ARROW.matcher(page)
+                        .results()
+                        .map(arrow -> arrow.group(1))
+                        .collect(Collectors.toCollection(TreeSet::new)));
     }
 }

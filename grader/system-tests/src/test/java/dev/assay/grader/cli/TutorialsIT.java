@@ -120,7 +120,8 @@ class TutorialsIT {
         StringBuilder transcript = new StringBuilder();
         for (String line : block.lines().filter(one -> one.startsWith("$ ")).toList()) {
             String command = line.substring(2);
-            List<String> output = List.of(run(command).replace(clone.toString(), "~/assay").split("\n\n", -1));
+            List<String> output =
+                    List.of(run(command).replace(clone.toString(), "~/assay").split("\n\n", -1));
             transcript.append(line).append('\n');
             transcript.append(String.join("\n\n", output.subList(0, Math.min(paragraphs, output.size()))));
             transcript.append(output.size() > paragraphs ? "\n...\n" : "");

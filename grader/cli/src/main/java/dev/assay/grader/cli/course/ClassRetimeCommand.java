@@ -19,9 +19,7 @@ import picocli.CommandLine.Parameters;
             "Change the recorded time of a submission.",
             "The new time is kept if you grade the same download again."
         },
-        footer = {
-            "  assay class retime student-1 --lab chat --to \"2026-10-09 23:40\" --reason \"Sent by email.\""
-        })
+        footer = {"  assay class retime student-1 --lab chat --to \"2026-10-09 23:40\" --reason \"Sent by email.\""})
 final class ClassRetimeCommand extends AssayCommand {
     @Parameters(paramLabel = "STUDENT", description = "The student's id, email address or name.")
     private String student;
@@ -50,10 +48,9 @@ final class ClassRetimeCommand extends AssayCommand {
                 if (grades.ledger()
                         .fact(one.labId(), one.person(), Fact.Kind.LOCAL_CLOCK)
                         .isPresent()) {
-                    throw usage(
-                            ("the submission times of %s have no time zone; first grade the download again with"
+                    throw usage(("the submission times of %s have no time zone; first grade the download again with"
                                     + " --time-zone")
-                                    .formatted(one.labId()));
+                            .formatted(one.labId()));
                 }
                 long number = grades.history().add(one.action(Action.Kind.RETIME, right.toString(), reason.text()));
                 ReasonOption.confirm(terminal, number, one.describe() + " now has the time " + right);

@@ -37,15 +37,8 @@ import picocli.CommandLine.Option;
                     + " needs your attention. If there is no course file, it also lists the submissions of every lab.",
             "With --lab, it lists each submission with its score, time and digest, and the student's final grade."
         },
-        exitCodeList = {
-            "0:The grades were listed.",
-            "2:The grade database does not exist.",
-            ExitCode.ERROR_HELP
-        },
-        footer = {
-            "  assay class status",
-            "  assay class status --lab raft-election"
-        })
+        exitCodeList = {"0:The grades were listed.", "2:The grade database does not exist.", ExitCode.ERROR_HELP},
+        footer = {"  assay class status", "  assay class status --lab raft-election"})
 final class ClassStatusCommand extends AssayCommand {
     private static final int MOST_CHARS = 90;
     private static final int DETAIL_INDENT = 37;
@@ -103,7 +96,8 @@ final class ClassStatusCommand extends AssayCommand {
             table.add(cells);
         }
         int[] widths = new int[table.getFirst().size()];
-        table.forEach(cells -> Arrays.setAll(widths, i -> Math.max(widths[i], cells.get(i).length())));
+        table.forEach(cells ->
+                Arrays.setAll(widths, i -> Math.max(widths[i], cells.get(i).length())));
         for (List<String> cells : table) {
             StringBuilder row = new StringBuilder();
             for (int i = 0; i < widths.length; i++) {
@@ -121,22 +115,24 @@ final class ClassStatusCommand extends AssayCommand {
     }
 
     private void list(Ledger ledger, Term term, String lab, ZoneId zone) {
-        Map<String, List<Attempt>> attempts =
-                ledger.attempts(lab).stream().collect(Collectors.groupingBy(attempt -> attempt.student().id()));
-        Map<String, Mark> finals = term.marks(lab).stream().collect(Collectors.toMap(mark -> mark.student().id(), mark -> mark));
+        Map<String, List<Attempt>> attempts = ledger.attempts(lab).stream()
+                .collect(Collectors.groupingBy(attempt -> attempt.student().id()));
+        Map<String, Mark> finals = term.marks(lab).stream()
+                .collect(Collectors.toMap(mark -> mark.student().id(), mark -> mark));
         Set<String> waiting = ledger.waiting(lab);
         List<Student> students = ledger.students();
         List<Student> missing = students.stream()
                 .filter(student -> !attempts.containsKey(student.id()) && !waiting.contains(student.id()))
                 .toList();
-        line("%s: %s, %s without one%s".formatted(
-                lab,
-                Wording.count(ledger.attempts(lab).size(), "submission"),
-                Wording.count(missing.size(), "student"),
-                waiting.isEmpty()
-                        ? ""
-                        : ", %s whose submission is not graded yet"
-                                .formatted(Wording.count(waiting.size(), "student"))));
+        line("%s: %s, %s without one%s"
+                .formatted(
+                        lab,
+                        Wording.count(ledger.attempts(lab).size(), "submission"),
+                        Wording.count(missing.size(), "student"),
+                        waiting.isEmpty()
+                                ? ""
+                                : ", %s whose submission is not graded yet"
+                                        .formatted(Wording.count(waiting.size(), "student"))));
         for (Student student : students) {
             List<Attempt> own = attempts.getOrDefault(student.id(), List.of());
             own.forEach(attempt -> list(attempt, finals.get(student.id()), zone));
@@ -155,22 +151,32 @@ final class ClassStatusCommand extends AssayCommand {
 
     private void list(Attempt attempt, Mark mark, ZoneId zone) {
         boolean counts = mark.attempt().equals(Optional.of(attempt));
-        line("  %-24s %8s  %s%s%s%s".formatted(
-                person(attempt.student()),
-                attempt.hasPoints() ? StoredScore.points(attempt.points()) : "-",
-                attempt.score().isGraded()
-                        ? ""
-                        : shown(Wording.firstLine(attempt.score().problem().orElse("cannot be graded"))) + "  ",
-                attempt.submittedAt().map(time -> time(time, zone) + "  ").orElse(""),
-                Submission.abbreviate(attempt.submission()),
-                counts ? "  final grade " + StoredScore.points(mark.points().orElseThrow()) : ""));
+        line("  %-24s %8s  %s%s%s%s"
+                .formatted(
+                        person(attempt.student()),
+                        attempt.hasPoints() ? StoredScore.points(attempt.points()) : "-",
+                        attempt.score().isGraded()
+                                ? ""
+                                : shown(Wording.firstLine(
+                                                attempt.score().problem().orElse("cannot be graded"))) + "  ",
+                        attempt.submittedAt()
+                                .map(time -> time(time, zone) + "  ")
+                                .orElse(""),
+                        Submission.abbreviate(attempt.submission()),
+                        counts
+                                ? "  final grade "
+                                        + StoredScore.points(mark.points().orElseThrow())
+                                : ""));
         if (!counts) {
             attempt.corrections().forEach(one -> detail(one.sentence(attempt.score())));
         }
     }
 
     private void remark(Mark mark) {
-        if (mark.daysLate() > 0 || mark.isExcused() || !mark.notes().isEmpty() || !mark.corrections().isEmpty()) {
+        if (mark.daysLate() > 0
+                || mark.isExcused()
+                || !mark.notes().isEmpty()
+                || !mark.corrections().isEmpty()) {
             detail(mark.remark());
         }
     }

@@ -76,9 +76,9 @@ final class ClassWithdrawCommand extends AssayCommand {
                 .filter(one -> run.equals(Long.toString(one.number()))
                         || (run.equals("last") && (one.submissions() > 0 || !one.isFinished())))
                 .findFirst()
-                .orElseThrow(() ->
-                        usage(("--run %s: this run does not exist or is already withdrawn; `assay class history`"
-                                + " lists the runs")
+                .orElseThrow(
+                        () -> usage(("--run %s: this run does not exist or is already withdrawn; `assay class history`"
+                                        + " lists the runs")
                                 .formatted(run)));
         long before = counted(grades, meant.labId());
         long number = grades.withdrawRun(meant.number(), reason.text());

@@ -53,9 +53,10 @@ final class RunWarnings {
         });
         outcome.replaced().forEach(row -> add("corrected by this run, so the earlier entry no longer counts", row));
         outcome.absent()
-                .forEach(row ->
-                        add("no longer in the CSV file, but still counted as an attempt; `assay class withdraw`"
-                                + " removes it", row));
+                .forEach(row -> add(
+                        "no longer in the CSV file, but still counted as an attempt; `assay class withdraw`"
+                                + " removes it",
+                        row));
         return Stream.concat(found.notes().stream(), Term.identityWarnings(ledger).stream())
                 .toList();
     }
@@ -83,8 +84,10 @@ final class RunWarnings {
                 && counted.get(counted.size() - 2)
                         .digest()
                         .equals(counted.getLast().digest())) {
-            found.add("identical sources are recorded with two submission times; `assay class withdraw` removes the"
-                    + " wrong one", student);
+            found.add(
+                    "identical sources are recorded with two submission times; `assay class withdraw` removes the"
+                            + " wrong one",
+                    student);
         }
     }
 

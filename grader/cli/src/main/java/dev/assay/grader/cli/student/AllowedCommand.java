@@ -13,11 +13,7 @@ import picocli.CommandLine.Command;
             "The list is printed as Markdown, and names a replacement for features that are not allowed."
         },
         footer = "  assay allowed",
-        exitCodeList = {
-            "0:The list was printed.",
-            ExitCode.USAGE_HELP,
-            ExitCode.ERROR_HELP
-        })
+        exitCodeList = {"0:The list was printed.", ExitCode.USAGE_HELP, ExitCode.ERROR_HELP})
 public final class AllowedCommand extends AssayCommand {
     @Override
     public Integer call() {

@@ -52,7 +52,7 @@ record FailurePage(Terminal terminal, OutputFolder folder, Path shown, String na
     private void warn(SortedMap<String, IOException> stuck) {
         if (!stuck.isEmpty()) {
             terminal.say(("could not replace %s in %s, so it still shows an earlier run; close any program that has"
-                    + " it open (%s)")
+                            + " it open (%s)")
                     .formatted(
                             String.join(", ", stuck.keySet()),
                             shown,

@@ -148,7 +148,7 @@ public final class StressCommand extends LabCommand {
         page.clear(lab.manifest().tests().stream().map(LabManifest.Test::id).toList());
         terminal.out()
                 .println(("No bug found in %d runs with seed %d. There may still be bugs: --seed %d tries different"
-                        + " runs.")
+                                + " runs.")
                         .formatted(runs, seed, seed + 1));
         return ExitCode.HOLDS;
     }
@@ -168,7 +168,7 @@ public final class StressCommand extends LabCommand {
         terminal.out().print(TerminalCard.render(card, terminal.style().of(path, out.toString())));
         terminal.out()
                 .println(("Run %d found this failure. `%s stress --seed %d --runs %d` repeats the search up to that"
-                        + " run.")
+                                + " run.")
                         .formatted(stop.run(), Terminal.program(), seed, stop.run()));
         terminal.out().flush();
         page.write(card, sources.files(), scorer.traces(outcomes));

@@ -283,7 +283,7 @@ public final class Term {
                 && marks(labId).stream()
                         .anyMatch(mark -> standing(labId, mark.student()).isLocalClock())) {
             warnings.add(("Moodle's timestamps are assumed to be in the deadline's time zone (%s); if they are not,"
-                    + " grade again with --time-zone")
+                            + " grade again with --time-zone")
                     .formatted(due.get().getZone()));
         }
         if (due.isEmpty() && policy.lossPerDay() > 0 && !ledger.attempts(labId).isEmpty()) {

@@ -118,8 +118,8 @@ public final class ClassListFile {
             }
         }
         throw new UnusableDataException(
-                ("%s has no column that identifies students; add a column named student, email, github"
-                        + " or canvas").formatted(file));
+                ("%s has no column that identifies students; add a column named student, email, github" + " or canvas")
+                        .formatted(file));
     }
 
     private List<Fact> facts(BiFunction<String, CSVRecord, Fact> membership) throws UnusableDataException {
@@ -138,7 +138,7 @@ public final class ClassListFile {
             if (earlier != null && !earlier.equals(student)) {
                 throw new UnusableDataException(
                         "%s: row %d has the id %s, which an earlier row gives to %s; correct one of the two rows"
-                        .formatted(table.place(), row.getRecordNumber(), key, earlier.name()));
+                                .formatted(table.place(), row.getRecordNumber(), key, earlier.name()));
             }
             facts.addAll(Fact.of(student));
             identifiers.stream()
