@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -236,20 +237,19 @@ public final class Compiler implements AutoCloseable {
          */
         private void watch(Duration backstop) throws InterruptedException {
             long begin = System.nanoTime();
-            Duration before = processorTime();
+            Optional<Duration> before = process.info().totalCpuDuration();
             while (System.nanoTime() - begin < MOST_WAITING * backstop.toNanos()) {
                 TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
-                if (processorTime().minus(before).compareTo(backstop) > 0) {
+                // Where the system reports no CPU time, the clock has to do. A process that has died is not at fault.
+                Duration used = before.isEmpty()
+                        ? Duration.ofNanos(System.nanoTime() - begin)
+                        : process.info().totalCpuDuration().orElse(Duration.ZERO).minus(before.get());
+                if (process.isAlive() && used.compareTo(backstop) > 0) {
                     killed.set(true);
                     break;
                 }
             }
             process.destroyForcibly();
-        }
-
-        /** What the process has used so far; where the system does not say, what a clock says. */
-        private Duration processorTime() {
-            return process.info().totalCpuDuration().orElseGet(() -> Duration.ofNanos(System.nanoTime()));
         }
 
         boolean wasKilled() {
