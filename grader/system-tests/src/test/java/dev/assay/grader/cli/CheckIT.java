@@ -65,6 +65,7 @@ class CheckIT {
         assertTrue(result.out().contains("rerun assay replay assay-out/traces/P4.json "), result.out());
         assertFalse(Files.exists(folder.resolve("scratch/assay-out/traces/P1.json")), "it has passed");
         String page = Files.readString(folder.resolve("scratch/assay-out/check.html"));
+        assertTrue(page.contains("assay replay assay-out/traces/"), "the command works in the project's folder");
         assertTrue(page.contains("What happened in P4") && !page.contains("Score by part"), page);
         assertTrue(result.err().contains("check.html to see a diagram"), result.err());
         Program.Result replay = assay.run("replay", "assay-out/traces/P4.json", path());

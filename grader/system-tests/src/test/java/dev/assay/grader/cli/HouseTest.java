@@ -86,6 +86,7 @@ class HouseTest {
 
     private static final JavaClasses GRADER = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+            .withImportOption(location -> !location.contains("-tests.jar"))
             .importPackages("dev.assay.grader");
 
     static final JavaClasses LABS = new ClassFileImporter().importPaths(outputsOfLabs());

@@ -30,7 +30,7 @@ record FailurePage(Terminal terminal, OutputFolder folder, Path shown, String na
         }
         SortedMap<String, IOException> stuck = TraceFiles.renew(folder, ids, traces);
         try {
-            folder.write(name, HtmlReport.ofCheck(card, sources, traces));
+            folder.write(name, HtmlReport.ofCheck(card, sources, traces, shown + "/"));
             terminal.say("open %s to see a diagram of each failure".formatted(shown.resolve(name)));
         } catch (IOException e) {
             stuck.put(name, e);

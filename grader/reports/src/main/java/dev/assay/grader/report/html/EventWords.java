@@ -89,7 +89,9 @@ final class EventWords {
         return switch (event.kind()) {
             case BOOT -> restarts.contains(event.id()) ? "restarts" : "starts";
             case RECEIVE -> "handles a message";
-            case TIMER -> "handles its timer";
+            case TIMER -> run.lanes().stream().anyMatch(lane -> lane.kind() == FailedRun.LaneKind.PORT)
+                    ? "continues:"
+                    : "handles its timer";
             case CRASH -> "crashes";
             case FAULT -> "The network changes:";
             case CALL -> "calls";

@@ -15,16 +15,19 @@ final class FailureSections {
     private static final int MOST_CHARS = 200_000;
 
     private final Map<String, TraceFile> traces;
+    private final String folder;
     private int chars;
 
-    FailureSections(Map<String, TraceFile> traces) {
+    /** @param folder precedes a trace's path in commands: empty, or ending with a slash */
+    FailureSections(Map<String, TraceFile> traces, String folder) {
         this.traces = traces;
+        this.folder = folder;
     }
 
     /** The story of a test's failure, if there is one and its score names it. To be asked in the order of the page. */
     Optional<Element> of(TestScore test) {
         return test.trace().flatMap(
-                file -> Optional.ofNullable(traces.get(test.id())).map(trace -> told(test, file, trace)));
+                file -> Optional.ofNullable(traces.get(test.id())).map(trace -> told(test, folder + file, trace)));
     }
 
     private Element told(TestScore test, String file, TraceFile trace) {

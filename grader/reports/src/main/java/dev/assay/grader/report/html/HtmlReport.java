@@ -45,7 +45,17 @@ public final class HtmlReport {
      * @param card of a submission whose tests have run
      */
     public static byte[] ofCheck(Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces) {
-        Tests tests = new Tests(card, new Excerpt(sources), new FailureSections(traces)::of);
+        return ofCheck(card, sources, traces, "");
+    }
+
+    /**
+     * The same, with commands that work in the student's project.
+     *
+     * @param folder the page's folder as seen from the project: empty, or ending with a slash
+     */
+    public static byte[] ofCheck(
+            Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces, String folder) {
+        Tests tests = new Tests(card, new Excerpt(sources), new FailureSections(traces, folder)::of);
         Element main = Element.of("main");
         tests.toMend().ifPresent(main::add);
         tests.notRun().ifPresent(main::add);
@@ -64,7 +74,7 @@ public final class HtmlReport {
             findings.diagnostics().ifPresent(main::add);
             findings.refusals().ifPresent(main::add);
         } else {
-            Tests tests = new Tests(card, excerpt, new FailureSections(traces)::of);
+            Tests tests = new Tests(card, excerpt, new FailureSections(traces, "")::of);
             main.add(masthead.parts());
             tests.toMend().ifPresent(main::add);
             tests.notRun().ifPresent(main::add);

@@ -38,7 +38,7 @@ final class ReportHeader {
     /** The same for a check, which has no points. */
     Element ofCheck() {
         return Element.of("header", "masthead").add(Element.of("div")
-                .text("p", "kicker", "Assay check")
+                .text("p", "kicker", "Assay practice run")
                 .add(Element.of("h1").text(card.lab().title()))
                 .text("p", "summary", summary()));
     }
