@@ -19,7 +19,8 @@ final class BatchReconciler implements Reconciler {
         if (config == null || rawLog == null || served == null || fromMs > toMs) {
             throw new IllegalArgumentException("a reconciliation from " + fromMs + " to " + toMs);
         }
-        // TODO What is the truth? Then compare, with what was served and with what was not.
+        // TODO Compute the true counts. Then compare them with the served counts, including keys that only one
+        // side has.
         throw new UnsupportedOperationException("BatchReconciler.reconcile");
     }
 }

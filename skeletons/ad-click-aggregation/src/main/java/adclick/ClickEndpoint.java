@@ -10,7 +10,7 @@ import dev.assay.labs.adclick.ClickResponse;
 import dev.assay.labs.adclick.Token;
 import java.util.function.ToIntFunction;
 
-/** Sends the browser on, and the click into the log. */
+/** Redirects the browser and appends the click to the log. */
 final class ClickEndpoint implements ClickProcessor {
     private static final long OLDEST_MS = 24 * 3_600_000L;
     private static final long MOST_AHEAD_MS = 5 * 60_000L;
@@ -29,8 +29,7 @@ final class ClickEndpoint implements ClickProcessor {
         if (request == null) {
             throw new IllegalArgumentException("there is no request");
         }
-        // TODO Where does the browser go? Is the token what it seems? What may fail between here and the
-        // answer?
+        // TODO Where does the browser go? Is the token valid? What can fail before you respond?
         throw new UnsupportedOperationException("ClickEndpoint.handle");
     }
 }

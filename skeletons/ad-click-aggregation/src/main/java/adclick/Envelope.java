@@ -2,7 +2,7 @@ package adclick;
 
 import dev.assay.labs.adclick.Estimates;
 
-/** The back of an envelope. */
+/** Back-of-the-envelope estimates. */
 final class Envelope implements Estimates {
     private static final double SECONDS_A_DAY = 86_400;
     private static final double MINUTES_A_DAY = 1_440;

@@ -15,10 +15,7 @@ final class Retry {
         this.time = time;
     }
 
-    /**
-     * Calls a port until it answers. Only for calls that may have their effect twice: reads, and whatever is the same
-     * when it is done again.
-     */
+    /** Retries a port call until it succeeds. Use it only for reads and other idempotent calls. */
     <T> T idempotent(Supplier<T> call) {
         while (true) {
             try {

@@ -31,6 +31,6 @@ final class RowWriter implements DbWriter {
         if (partition < 0 || partition >= ports.resultTopic().partitions()) {
             throw new IllegalArgumentException("there is no partition " + partition);
         }
-        // TODO From where? Then copy for ever; the key of a row is RowKey.rowId(partition).
+        // TODO Where do you resume? Then copy in an endless loop; the key of a row is RowKey.rowId(partition).
     }
 }

@@ -16,7 +16,7 @@ final class TopReducer implements Reducer {
     private final AdConfig config;
     private final int n;
     private final long[] watermarks;
-    // TODO What is known of windows that are not complete?
+    // TODO What must you remember about incomplete windows?
 
     TopReducer(AdConfig config, int partitions, int n) {
         if (config == null || partitions < 1 || n < 1) {
@@ -33,7 +33,7 @@ final class TopReducer implements Reducer {
         if (result == null || result.partition() < 0 || result.partition() >= watermarks.length) {
             throw new IllegalArgumentException("with " + watermarks.length + " partitions comes " + result);
         }
-        // TODO Add up what is final; tell what is complete.
+        // TODO Add up the FINAL rows, and return the windows that are complete.
         throw new UnsupportedOperationException("TopReducer.accept");
     }
 }

@@ -18,7 +18,7 @@ import dev.assay.labs.adclick.Verdict;
 final class WindowAggregator implements ClickAggregator {
     private final AdConfig config;
     private final int partition;
-    // TODO What has to be remembered? All of it belongs into a snapshot.
+    // TODO Which state do you need? All of it must go into a snapshot.
 
     WindowAggregator(AdConfig config, int partition) {
         if (config == null || partition < 0) {

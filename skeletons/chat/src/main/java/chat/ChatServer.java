@@ -38,7 +38,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** One server of the messenger. It keeps nothing in memory: what one of them knows all of them know. */
+/** One server of the messenger. It keeps no state in memory, so all servers see the same state. */
 final class ChatServer implements ChatService {
     private static final int MOST_DEVICES = 100;
     private final ChatPorts ports;
@@ -86,7 +86,7 @@ final class ChatServer implements ChatService {
 
     @Override
     public Reply add(String actor, String conversation, String user) {
-        // TODO The member and the message that says so come in one transaction.
+        // TODO Store the membership and its JOINED message in one transaction.
         throw new UnsupportedOperationException("ChatServer.add");
     }
 
@@ -100,7 +100,7 @@ final class ChatServer implements ChatService {
 
     @Override
     public Reply send(String user, String device, String conversation, String clientMessageId, String body) {
-        // TODO Who counts to seq, while others do the same? What if this very message has come before?
+        // TODO How do you assign seq while other requests do the same? What if this message is a retry?
         throw new UnsupportedOperationException("ChatServer.send");
     }
 
@@ -117,7 +117,8 @@ final class ChatServer implements ChatService {
         if (partition < 0 || partition >= ChatPorts.FANOUT.partitions()) {
             throw new IllegalArgumentException("there is no partition " + partition);
         }
-        // TODO For ever: read what was appended, push it to all who may see it, and remember how far you are.
+        // TODO In an endless loop: read new entries, push them to all who may see them, and save your
+        // position.
         throw new UnsupportedOperationException("ChatServer.fanout");
     }
 
@@ -152,7 +153,7 @@ final class ChatServer implements ChatService {
         if (!areNames(user, device, connection)) {
             return new Reply.Rejected(Code.INVALID);
         }
-        // TODO The device was seen now; and where does its user stand in each conversation?
+        // TODO Record that the device was seen now, and return its user's position in each conversation.
         throw new UnsupportedOperationException("ChatServer.beat");
     }
 
@@ -170,7 +171,7 @@ final class ChatServer implements ChatService {
         seen(user, device, connection, false);
     }
 
-    /** A connection was heard of: of an older one nobody wants to know, and what was closed stays closed. */
+    /** Records activity of a connection. Older connections are ignored, and a closed one stays closed. */
     private void seen(String user, String device, String connection, boolean isOpen) {
         String id = Tables.pair(user, device);
         try (Tx tx = ports.store().begin()) {

@@ -11,8 +11,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The messenger on one device. Frames are hints; what counts is the cursor of each conversation, and what was pulled up
- * to it.
+ * The messenger on one device. Frames are only notifications. The cursor of each conversation records how far its
+ * messages have been fetched.
  */
 final class Handset implements ChatDevice {
     private DeviceContext ctx;
@@ -63,7 +63,7 @@ final class Handset implements ChatDevice {
         if (failed == null || !isOnline) {
             return;
         }
-        // TODO It may have happened, or not.
+        // TODO The request may or may not have taken effect.
     }
 
     @Override

@@ -5,14 +5,14 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What one side of a double ratchet knows. Complete as it is; what goes into its fields is yours. */
+/** What one side of a double ratchet knows. Complete as it is; your code fills in its fields. */
 final class RatchetState {
     private static final String HEAD = "assay-ratchet";
     private static final int LINES = 9;
 
     byte[] root;
     byte[] ourPrivate;
-    /** Null until the other side is heard of. */
+    /** Null until the other side's key is known. */
     byte[] theirPublic;
     /** Null while there is none. */
     byte[] sendingChain;
@@ -27,7 +27,7 @@ final class RatchetState {
     /** Keys of messages that have not come, by {@link #name}. */
     final Map<String, byte[]> skipped = new TreeMap<>();
 
-    /** A copy: what happens to one does not happen to the other. */
+    /** An independent copy. */
     RatchetState copy() {
         RatchetState copy = new RatchetState();
         copy.root = root;
@@ -42,7 +42,7 @@ final class RatchetState {
         return copy;
     }
 
-    /** What a skipped message is found by. */
+    /** The lookup key of a skipped message. */
     static String name(byte[] ratchetKey, int number) {
         return HexFormat.of().formatHex(ratchetKey) + " " + number;
     }

@@ -37,7 +37,7 @@ final class Tables {
     record Conversation(
             String creator, List<String> founders, long createdAt, long lastSeq, Map<String, Long> members) {}
 
-    /** What became of a message that a device has sent. */
+    /** The stored result of a device's send request. */
     record Sent(String conversation, String body, long seq, long at) {}
 
     /** A user who is or was in a conversation. */

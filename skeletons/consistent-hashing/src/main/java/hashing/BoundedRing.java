@@ -17,13 +17,13 @@ final class BoundedRing implements BoundedLoad {
 
     @Override
     public long capacity(long keys, int nodes) {
-        // TODO Exactly, for any numbers: 1.1 is not a double.
+        // TODO Compute this exactly, for any numbers. A double cannot represent 1.1.
         throw new UnsupportedOperationException("BoundedRing.capacity");
     }
 
     @Override
     public String assign(String key) {
-        // TODO The first node that is not full, seen from the key.
+        // TODO Find the first node clockwise from the key that is not full.
         throw new UnsupportedOperationException("BoundedRing.assign");
     }
 

@@ -18,13 +18,14 @@ final class HashRing implements Ring {
 
     @Override
     public List<Arc> add(String node, int weight) {
-        // TODO Refuse first, change then. Which arcs does the node take, and from whom?
+        // TODO Check the arguments before you change anything. Which arcs does the node take, and from which
+        // owners?
         throw new UnsupportedOperationException("HashRing.add");
     }
 
     @Override
     public List<Arc> remove(String node) {
-        // TODO Whatever leaves needs a new owner.
+        // TODO Every arc of the leaving node needs a new owner.
         throw new UnsupportedOperationException("HashRing.remove");
     }
 
@@ -36,7 +37,7 @@ final class HashRing implements Ring {
 
     @Override
     public List<String> replicas(String key, int count) {
-        // TODO The owners that one meets walking on, each once.
+        // TODO Walk clockwise from the key, and collect each owner once.
         throw new UnsupportedOperationException("HashRing.replicas");
     }
 

@@ -15,13 +15,13 @@ final class HashSlots implements Slots {
 
     @Override
     public List<SlotMove> add(String node) {
-        // TODO How many slots is a fair share, and from whom do you take them?
+        // TODO How many slots is a fair share, and which nodes do you take them from?
         throw new UnsupportedOperationException("HashSlots.add");
     }
 
     @Override
     public List<SlotMove> remove(String node) {
-        // TODO Who needs a slot most?
+        // TODO Which node has the fewest slots?
         throw new UnsupportedOperationException("HashSlots.remove");
     }
 

@@ -7,7 +7,7 @@ import dev.assay.kit.port.Wake;
 import dev.assay.labs.filestorage.SyncAgent;
 import dev.assay.labs.filestorage.SyncEngine;
 
-/** Synchronises when it is told to, and now and then for what it was not told. */
+/** Synchronises when it is notified, and polls in case a notification was lost. */
 final class Agent implements SyncAgent {
     private static final long SAFETY_MS = 600_000;
     private static final long POLL_MS = 60_000;
@@ -25,7 +25,7 @@ final class Agent implements SyncAgent {
 
     @Override
     public void run() {
-        // TODO How long do you wait? What do you do when the wait ends, and why it ended?
+        // TODO How long do you wait? What do you do for each reason why the wait can end?
         throw new UnsupportedOperationException("Agent.run");
     }
 }

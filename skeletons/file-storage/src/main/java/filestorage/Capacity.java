@@ -37,7 +37,7 @@ final class Capacity implements Estimates {
 
     @Override
     public double log10CollisionProbability(double totalBytes, double averageChunk, int hashBits) {
-        // TODO The birthday problem; its probability fits into no double, its logarithm does.
+        // TODO The birthday problem. The probability can be too small for a double, but its logarithm is not.
         throw new UnsupportedOperationException("Capacity.log10CollisionProbability");
     }
 }

@@ -4,20 +4,18 @@ import dev.assay.labs.filestorage.CdcParams;
 import dev.assay.labs.filestorage.Chunker;
 import dev.assay.labs.filestorage.Gear;
 
-/**
- * Cuts where a rolling hash of the last bytes says so: the same bytes are cut in the same places, wherever they stand.
- */
+/** Cuts based on a rolling hash of the last bytes, so the same bytes are cut the same way at any offset. */
 final class CdcChunker implements Chunker {
     private final CdcParams params;
 
     CdcChunker(CdcParams params) {
-        // TODO What if there are none?
+        // TODO What if the parameters are null?
         this.params = params;
     }
 
     @Override
     public int[] cuts(byte[] data) {
-        // TODO Where does a chunk end, if nothing but the bytes around may decide?
+        // TODO Where does a chunk end, if only the nearby bytes may decide?
         throw new UnsupportedOperationException("CdcChunker.cuts");
     }
 }

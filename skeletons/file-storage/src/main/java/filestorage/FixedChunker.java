@@ -2,7 +2,7 @@ package filestorage;
 
 import dev.assay.labs.filestorage.Chunker;
 
-/** Cuts after every so many bytes. */
+/** Cuts chunks of a fixed size. */
 final class FixedChunker implements Chunker {
     private final int size;
 

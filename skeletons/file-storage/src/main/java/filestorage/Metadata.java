@@ -29,7 +29,7 @@ import dev.assay.labs.filestorage.UploadState;
 import java.util.List;
 import java.util.Set;
 
-/** Metadata of files. What a commit reads it checks again, all at once, in the transaction that writes. */
+/** Metadata of files. A commit checks everything that it has read again, in the transaction that writes. */
 final class Metadata implements FileService {
     private static final int TRIES = 8;
     private static final int LARGEST_PAGE = 500;
@@ -44,13 +44,13 @@ final class Metadata implements FileService {
 
     @Override
     public boolean openUpload(Caller who, String ns, String uploadId) {
-        // TODO Who may? What if it was opened before?
+        // TODO Who may open an upload? What if it was opened before?
         throw new UnsupportedOperationException("Metadata.openUpload");
     }
 
     @Override
     public Set<String> missing(Caller who, String uploadId, List<String> hashes) {
-        // TODO A chunk that is there: will it still be there when the upload is committed?
+        // TODO If a chunk is stored now, will it still be there when the upload is committed?
         throw new UnsupportedOperationException("Metadata.missing");
     }
 

@@ -8,7 +8,7 @@ import dev.assay.labs.filestorage.PartPlanner;
 import dev.assay.labs.filestorage.UploadPart;
 import java.util.List;
 
-/** Plans uploads in parts: the longest copy that there is, again and again, and what lies between is sent. */
+/** Plans multipart uploads: it repeatedly takes the longest possible copy, and uploads what is in between. */
 final class Parts implements PartPlanner {
     @Override
     public List<PartOp> plan(List<FileChunk> oldFile, List<FileChunk> newFile, PartLimits limits) {

@@ -18,9 +18,10 @@ import dev.assay.labs.filestorage.UploadRow;
 import dev.assay.labs.filestorage.UploadState;
 
 /**
- * Aborts what took too long, looks which chunks there are, looks which are needed, and deletes those that are not, are
- * old, and are still as it saw them. The order is the proof: a chunk that is old belongs to no open upload, for those
- * that old were aborted before it was listed; and whoever was faster is seen when files are read.
+ * Aborts old uploads, lists the chunks, and finds out which are in use. Then it deletes the chunks that are unused, old
+ * and unchanged since the listing. This order makes it safe. An old chunk cannot belong to an open upload, because
+ * uploads of that age were aborted before the listing. An upload that committed before it could be aborted is seen when
+ * the files are read.
  */
 final class Sweeper implements GarbageCollector {
     private static final int PAGE = 100;
@@ -39,7 +40,7 @@ final class Sweeper implements GarbageCollector {
 
     @Override
     public void collect() {
-        // TODO What may not be deleted? What can happen between your looking and your deleting?
+        // TODO What must not be deleted? What can happen between your check and your delete?
         throw new UnsupportedOperationException("Sweeper.collect");
     }
 }

@@ -7,10 +7,10 @@ import java.util.TreeMap;
 /**
  * What a device remembers.
  *
- * @param cursor the last entry of the journal that it has seen to
+ * @param cursor the last entry of the journal that it has processed
  * @param nextOp counts its requests
  * @param bases what it and the service last agreed on, by path
- * @param pending a commit that was sent, perhaps; null if none was
+ * @param pending a commit that may have been sent; null if there is none
  */
 record SyncState(long cursor, long nextOp, Map<String, Base> bases, Pending pending) {
     static final SyncState NEW = new SyncState(0, 1, Map.of(), null);

@@ -12,7 +12,7 @@ import dev.assay.labs.filestorage.Manifest;
 import dev.assay.labs.filestorage.SyncEngine;
 import dev.assay.labs.filestorage.SyncPorts;
 
-/** Compares base, here and there, path by path. */
+/** Compares the base, the local file and the remote version of each path. */
 final class ThreeWaySync implements SyncEngine {
     private static final int PAGE = 100;
     private static final int MOST_FETCHES = 5;
@@ -26,7 +26,7 @@ final class ThreeWaySync implements SyncEngine {
 
     @Override
     public void syncOnce() {
-        // TODO What was under way when this device died? What is new there? What has changed here?
+        // TODO Was a commit in flight when this device crashed? What has changed remotely, and what locally?
         throw new UnsupportedOperationException("ThreeWaySync.syncOnce");
     }
 }

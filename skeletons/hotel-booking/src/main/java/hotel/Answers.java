@@ -6,7 +6,7 @@ import dev.assay.labs.hotel.Estimates;
 final class Answers implements Estimates {
     @Override
     public double bookingsPerDay() {
-        // TODO As many guests come a day as go.
+        // TODO Arrivals per day equal departures per day.
         throw new UnsupportedOperationException("Answers.bookingsPerDay");
     }
 
@@ -18,13 +18,13 @@ final class Answers implements Estimates {
 
     @Override
     public double inventoryRows() {
-        // TODO One row a hotel, room type and night.
+        // TODO There is one row per hotel, room type and night.
         throw new UnsupportedOperationException("Answers.inventoryRows");
     }
 
     @Override
     public double nightRowsChangedPerDay() {
-        // TODO How many nights has a booking?
+        // TODO How many nights does a booking have?
         throw new UnsupportedOperationException("Answers.nightRowsChangedPerDay");
     }
 
@@ -48,13 +48,13 @@ final class Answers implements Estimates {
 
     @Override
     public double probabilityOfAWalk() {
-        // TODO Somebody finds no room if fewer than ten stay away.
+        // TODO A guest finds no room if fewer than ten fail to show up.
         throw new UnsupportedOperationException("Answers.probabilityOfAWalk");
     }
 
     @Override
     public double roomsBlockedByAbandonedHolds() {
-        // TODO Little: how many arrive in an hour, times how long each stays.
+        // TODO Little's law: the arrivals per hour times how long each one stays.
         throw new UnsupportedOperationException("Answers.roomsBlockedByAbandonedHolds");
     }
 }

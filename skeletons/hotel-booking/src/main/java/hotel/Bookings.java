@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * One instance of the booking service. It keeps nothing in memory. A reservation's row is the lock of all that belongs
- * to it: who wants to change its status, its payment or its rooms locks that row first and its nights last.
+ * One instance of the booking service. It keeps nothing in memory. A reservation's row is the lock for everything that
+ * belongs to the reservation. To change its status, payment or rooms, lock that row first and its nights last.
  */
 final class Bookings implements BookingService {
     private static final int MOST_TOTAL = 1_000_000_000;
@@ -46,7 +46,7 @@ final class Bookings implements BookingService {
         if (!isValid(request)) {
             return new HoldReply.Rejected(HoldReply.Code.INVALID);
         }
-        // TODO All nights or none, never one too many, and nobody is turned away while rooms are free.
+        // TODO Hold all nights or none. Never exceed the capacity, and never refuse while rooms are free.
         throw new UnsupportedOperationException("Bookings.hold");
     }
 
@@ -67,7 +67,7 @@ final class Bookings implements BookingService {
         if (!isId(reservationId)) {
             return new CancelReply.NotFound();
         }
-        // TODO Free the rooms, and see to the money. What if the capture is under way?
+        // TODO Release the rooms, and void or refund the payment. What if the capture is in flight?
         throw new UnsupportedOperationException("Bookings.cancel");
     }
 
@@ -76,7 +76,7 @@ final class Bookings implements BookingService {
         if (!isId(reservationId)) {
             return Optional.empty();
         }
-        // TODO Only what stands in the store counts.
+        // TODO Only what is in the store counts.
         throw new UnsupportedOperationException("Bookings.status");
     }
 
@@ -86,7 +86,7 @@ final class Bookings implements BookingService {
             throw new IllegalArgumentException("hotel " + hotelId + " type " + roomTypeId + " on " + night
                     + " cannot have " + newTotal + " rooms");
         }
-        // TODO Guests book this night at the same moment.
+        // TODO Guests may be booking this night at the same time.
         throw new UnsupportedOperationException("Bookings.adjust");
     }
 
@@ -95,13 +95,13 @@ final class Bookings implements BookingService {
         if (today == null) {
             throw new IllegalArgumentException("today is null");
         }
-        // TODO What is there stays as it is. Another instance may be doing the same.
+        // TODO Do not change existing nights. Another instance may be running the same job.
         throw new UnsupportedOperationException("Bookings.roll");
     }
 
     @Override
     public void tick() {
-        // TODO Which holds have ended, which payments has nobody finished? Look only at what is due.
+        // TODO Which holds have expired, and which payments are unfinished? Read only what is due.
         throw new UnsupportedOperationException("Bookings.tick");
     }
 

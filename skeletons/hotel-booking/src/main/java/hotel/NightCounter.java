@@ -9,13 +9,13 @@ import java.util.List;
 final class NightCounter implements Stays {
     @Override
     public int capacity(int total, int overbookBp) {
-        // TODO 115 % of 100 rooms are 115. What does 100 * 1.15 say?
+        // TODO 115 % of 100 rooms is 115. What does 100 * 1.15 give?
         throw new UnsupportedOperationException("NightCounter.capacity");
     }
 
     @Override
     public List<LocalDate> nights(LocalDate checkIn, LocalDate checkOut) {
-        // TODO Is the night of the check-out date slept in the hotel?
+        // TODO Is the night of the check-out date part of the stay?
         throw new UnsupportedOperationException("NightCounter.nights");
     }
 
@@ -33,7 +33,7 @@ final class NightCounter implements Stays {
 
     @Override
     public int overCapacityWalks(List<NightRow> nights) {
-        // TODO Who finds no room if everybody comes?
+        // TODO How many guests find no room if all of them show up?
         throw new UnsupportedOperationException("NightCounter.overCapacityWalks");
     }
 }

@@ -9,7 +9,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 
-/** The inventory as the stream of changes tells it: what is known of a night is what its largest version said. */
+/** The inventory according to the stream of changes. For each night, the highest version counts. */
 final class NightView implements SearchView {
     private final int overbookBp;
     private final Stays stays;
@@ -33,7 +33,7 @@ final class NightView implements SearchView {
 
     @Override
     public List<Long> hotelsWith(LocalDate checkIn, LocalDate checkOut, int rooms) {
-        // TODO One room type has to have them on every night.
+        // TODO A single room type must have enough rooms on every night.
         throw new UnsupportedOperationException("NightView.hotelsWith");
     }
 }

@@ -6,22 +6,22 @@ import dev.assay.kit.port.Table;
 import dev.assay.kit.port.Tx;
 
 /**
- * How far the payment of a reservation got: one row of the saga log, found by the reservation's id. It is changed only
- * by who has locked the reservation's row.
+ * The progress of a reservation's payment: one row of the saga log, keyed by the reservation's id. Change it only while
+ * you hold the lock on the reservation's row.
  *
  * @param step what is to be done next, or how it ended
  * @param cardToken the card
  * @param amountCents how much
  * @param pspId what the provider calls the payment; empty while it is not known
  * @param isFree whether the guest has canceled in time
- * @param dueAt when somebody else goes on, if nobody has until then
+ * @param dueAt when another instance takes over, unless the payment has advanced by then
  * @param beganAt since when the provider may know the payment's keys
  */
 record Payment(
         Step step, String cardToken, long amountCents, String pspId, boolean isFree, long dueAt, long beganAt) {
     private static final Table<Payment> TABLE = new Table<>("payments", Payment.class);
 
-    /** The first three are work, the others are ends. */
+    /** The first three steps still have work to do, and the others are final. */
     enum Step {
         AUTHORIZE,
         CAPTURE,
@@ -36,13 +36,13 @@ record Payment(
         }
     }
 
-    /** How the payment of a reservation stands; null if none was begun. */
+    /** The payment of a reservation; null if none was started. */
     static Payment of(Statements store, String reservationId) {
         Row<Payment> row = store.get(TABLE, reservationId);
         return row == null ? null : row.value();
     }
 
-    /** Writes down how it stands now. */
+    /** Stores the current state. */
     void write(Tx tx, String reservationId) {
         tx.put(TABLE, reservationId, this);
     }

@@ -13,9 +13,9 @@ import dev.assay.labs.hotel.Schema;
 import dev.assay.labs.hotel.Status;
 
 /**
- * Drives payments, one step after the other: ask the provider, then write down what it said. A step that was
- * interrupted is asked for again, with the same key. Until the card is authorized things can go back; from then on they
- * go forward, unless the bank says no.
+ * Runs payments step by step: call the provider, then record its response. An interrupted step is retried with the same
+ * key. Until the card is authorized, a payment can be rolled back. After that it only moves forward, unless the bank
+ * refuses.
  */
 final class PaymentSaga {
     private final HotelPorts ports;
@@ -28,25 +28,25 @@ final class PaymentSaga {
         this.rooms = rooms;
     }
 
-    /** Writes down that a payment begins, before anybody is asked. */
+    /** Records that a payment has started, before the provider is called. */
     void begin(Tx tx, String id, ReservationRow reservation, String cardToken) {
-        // TODO What has to stand in the store, should this process die right after?
+        // TODO What must be in the store if this process crashes right afterwards?
         throw new UnsupportedOperationException("PaymentSaga.begin");
     }
 
-    /** Writes down that the money is to be given back, or not to be taken. */
+    /** Records that the money must be refunded, or must not be captured. */
     void giveBack(Tx tx, String id, Payment payment) {
-        // TODO The capture may be under way at this moment.
+        // TODO The capture may be in flight at this moment.
         throw new UnsupportedOperationException("PaymentSaga.giveBack");
     }
 
-    /** Takes over a payment that is due, unless somebody else has; false if there is nothing to drive. */
+    /** Takes over a payment that is due, unless another instance has; false if there is nothing to do. */
     boolean takeOver(String dueId, String id) {
         // TODO Two instances find the same payment due.
         throw new UnsupportedOperationException("PaymentSaga.takeOver");
     }
 
-    /** Goes on until it ends or nobody answers; whatever is left then comes due later. */
+    /** Continues until the payment ends or the provider does not respond. The rest becomes due later. */
     void drive(String id) {
         // TODO Which calls may be repeated? With which key?
         throw new UnsupportedOperationException("PaymentSaga.drive");

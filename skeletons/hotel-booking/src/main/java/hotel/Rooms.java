@@ -9,10 +9,7 @@ import dev.assay.labs.hotel.Schema;
 import dev.assay.labs.hotel.Stays;
 import java.util.List;
 
-/**
- * Takes and gives back rooms: all nights of a stay in the order of dates, so that no two stays wait for each other in a
- * circle.
- */
+/** Reserves and releases rooms. It visits the nights of a stay in date order, so that two stays cannot deadlock. */
 final class Rooms {
     private final Stays stays;
 
@@ -26,7 +23,7 @@ final class Rooms {
         throw new UnsupportedOperationException("Rooms.of");
     }
 
-    /** Reserves rooms in each of these nights; false if somebody has changed one meanwhile. */
+    /** Reserves rooms in each of these nights; false if another transaction has changed one. */
     boolean take(Tx tx, List<Row<NightRow>> nights, int rooms) {
         // TODO How do you notice that a night has changed since it was read?
         throw new UnsupportedOperationException("Rooms.take");
@@ -34,7 +31,7 @@ final class Rooms {
 
     /** Gives the rooms of a reservation back. */
     void release(Tx tx, HoldRequest request) {
-        // TODO Others take rooms of the same nights at the same moment.
+        // TODO Other requests may be reserving the same nights at the same time.
         throw new UnsupportedOperationException("Rooms.release");
     }
 }

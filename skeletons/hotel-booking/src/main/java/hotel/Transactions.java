@@ -6,7 +6,7 @@ import dev.assay.kit.port.TxAborted;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Runs transactions, again and again for as long as they lose against others. */
+/** Runs transactions, and retries them whenever they lose a race. */
 final class Transactions {
     private final Store store;
 
@@ -17,10 +17,10 @@ final class Transactions {
     /**
      * Runs and commits a transaction.
      *
-     * @param work empty when somebody else was faster: then nothing of it stays, and it runs again
+     * @param work returns empty if it lost a race; its writes are then discarded, and it runs again
      */
     <R> R run(Function<Tx, Optional<R>> work) {
-        // TODO What if the work is empty? What if the database ends the transaction?
+        // TODO What if the work returns empty? What if the database aborts the transaction?
         throw new UnsupportedOperationException("Transactions.run");
     }
 }

@@ -8,9 +8,9 @@ import dev.assay.kit.port.Unavailable;
 import dev.assay.kit.port.Versioned;
 import dev.assay.labs.keyvalue.KeyValueServer;
 
-/** A client of the store: asks again until it has an answer, and says what it knows. */
+/** A client of the store. It retries until it has an answer, and reports only what it knows for certain. */
 final class Clerk implements KeyValues {
-    /** Between two tries. */
+    /** The pause between two attempts. */
     private static final long PAUSE_MILLIS = 50;
 
     private final KeyValueServer server;
@@ -29,7 +29,7 @@ final class Clerk implements KeyValues {
 
     @Override
     public PutResult put(String key, String value, long version) {
-        // TODO What does a refusal mean if an earlier try had no answer?
+        // TODO What does a refusal mean if an earlier attempt timed out?
         throw new UnsupportedOperationException("Clerk.put");
     }
 }

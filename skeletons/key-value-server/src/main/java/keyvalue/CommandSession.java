@@ -8,9 +8,9 @@ import dev.assay.labs.keyvalue.Command;
 import dev.assay.labs.keyvalue.CommandServer;
 import dev.assay.labs.keyvalue.Session;
 
-/** A client's commands: numbered, and sent again until there is an answer. */
+/** Numbers a client's commands, and resends each one until there is an answer. */
 final class CommandSession implements Session {
-    /** Between two tries. */
+    /** The pause between two attempts. */
     private static final long PAUSE_MILLIS = 50;
 
     private final CommandServer server;

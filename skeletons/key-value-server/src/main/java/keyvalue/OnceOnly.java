@@ -4,7 +4,7 @@ import dev.assay.labs.keyvalue.Application;
 import dev.assay.labs.keyvalue.Command;
 import dev.assay.labs.keyvalue.CommandServer;
 
-/** Executes each command at most once: it knows the number and the answer of each client's latest one. */
+/** Executes each command at most once, by remembering the number and answer of each client's latest command. */
 final class OnceOnly implements CommandServer {
     private final Application application;
 

@@ -7,10 +7,10 @@ import dev.assay.kit.port.Time;
 import dev.assay.kit.port.Versioned;
 import dev.assay.labs.keyvalue.Lock;
 
-/** A lock in the store: its key's value says who has it, and is empty while nobody has. */
+/** A lock in the store. Its key's value names the holder, and is empty while the lock is free. */
 final class StoreLock implements Lock {
     private static final String FREE = "";
-    /** Between two questions. */
+    /** The pause between two polls. */
     private static final long PAUSE_MILLIS = 50;
 
     private final KeyValues store;
@@ -27,13 +27,13 @@ final class StoreLock implements Lock {
 
     @Override
     public void acquire() {
-        // TODO Write a name into the free lock. What if nobody knows whether that was done?
+        // TODO Write a unique name into the free lock. What if the write returns MAYBE?
         throw new UnsupportedOperationException("StoreLock.acquire");
     }
 
     @Override
     public void release() {
-        // TODO Give back what acquire has taken.
+        // TODO Release the lock that acquire took.
         throw new UnsupportedOperationException("StoreLock.release");
     }
 }

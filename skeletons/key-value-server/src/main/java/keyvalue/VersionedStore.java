@@ -11,7 +11,7 @@ final class VersionedStore implements KeyValueServer {
 
     @Override
     public Versioned<String> get(String key) {
-        // TODO What is in the store, also for a key that was never written?
+        // TODO Return the value and version, even for a key that was never written.
         throw new UnsupportedOperationException("VersionedStore.get");
     }
 

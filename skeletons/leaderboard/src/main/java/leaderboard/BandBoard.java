@@ -24,7 +24,7 @@ final class BandBoard implements ShardedBoard {
         Ranges.name(userId);
         Ranges.totalBefore(oldTotal);
         Ranges.total(newTotal);
-        // TODO What does a reader see between the two calls? What if you die there?
+        // TODO What does a reader see between the two calls? What if the process crashes there?
         throw new UnsupportedOperationException("BandBoard.move");
     }
 

@@ -24,7 +24,7 @@ final class LiveBoard implements LeaderboardService {
     /** How far a partition has been read, under its number. */
     record Position(long next) {}
 
-    /** The last version that was given away, under {@code last}. */
+    /** The last version that was assigned, under {@code last}. */
     record Version(long last) {}
 
     private static final Table<Position> POSITION = new Table<>("position", Position.class);
@@ -48,7 +48,7 @@ final class LiveBoard implements LeaderboardService {
 
     @Override
     public void consume(int partition) {
-        // TODO What belongs in one transaction? What do you know when its commit gives no answer?
+        // TODO What belongs in one transaction? What do you know if its commit times out?
         throw new UnsupportedOperationException("LiveBoard.consume");
     }
 

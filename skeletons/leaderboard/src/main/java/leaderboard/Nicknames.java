@@ -24,7 +24,10 @@ final class Nicknames {
         this.ttl = ttlMillis;
     }
 
-    /** The nicknames of these users, in their order, and of no others any longer; an id where there is no nickname. */
+    /**
+     * The nicknames of these users, in their order; the id if a user has none. All other users are dropped from the
+     * cache.
+     */
     List<String> of(List<String> userIds) {
         for (String userId : userIds) {
             Known nickname = known.get(userId);

@@ -31,12 +31,12 @@ final class Ranges {
         return checked("a total", total, 0, LARGEST_TOTAL);
     }
 
-    /** Checks a total that there may not be yet. */
+    /** Checks a total that may be absent. */
     static long totalBefore(long total) {
         return checked("an old total", total, -1, LARGEST_TOTAL);
     }
 
-    /** Checks that something is there. */
+    /** Checks that a value is not null. */
     static <T> T given(T argument) {
         if (argument == null) {
             throw new IllegalArgumentException("an argument is null");

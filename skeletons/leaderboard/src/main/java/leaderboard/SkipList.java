@@ -66,7 +66,7 @@ final class SkipList implements RankedSet {
         Ranges.name(member);
         Ranges.count(above);
         Ranges.count(below);
-        // TODO At the ends the window is cut, not moved.
+        // TODO At the ends, truncate the window instead of shifting it.
         throw new UnsupportedOperationException("SkipList.around");
     }
 }

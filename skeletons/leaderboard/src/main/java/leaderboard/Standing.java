@@ -5,7 +5,7 @@ import dev.assay.labs.leaderboard.Ranked;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Ranks of what is sorted already. Complete as it is. */
+/** Assigns ranks to a sorted list. Complete as it is. */
 final class Standing {
     private Standing() {}
 

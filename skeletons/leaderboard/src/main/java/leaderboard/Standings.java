@@ -24,7 +24,7 @@ final class Standings {
 
     /** Counts an event that has not been counted. */
     void count(String eventId, UserScoreRow event) {
-        // TODO Whose month? Reached when?
+        // TODO Which month does the event belong to? When was the score reached?
         throw new UnsupportedOperationException("Standings.count");
     }
 

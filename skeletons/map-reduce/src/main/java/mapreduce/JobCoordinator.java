@@ -9,15 +9,15 @@ import dev.assay.labs.mapreduce.Task.ReduceTask;
 import dev.assay.labs.mapreduce.Task.Wait;
 import java.util.List;
 
-/** Hands out the maps, then the reduces, and a task again when nobody reports it. It knows tasks, not workers. */
+/** Hands out the maps, then the reduces, and reissues tasks that are not reported. It tracks tasks, not workers. */
 final class JobCoordinator implements Coordinator {
-    /** After so long without a report a task is handed out again. */
+    /** How long to wait for a report before a task is handed out again. */
     private static final long TIMEOUT_MILLIS = 10_000;
 
     private final List<String> inputs;
     private final List<String> outputs;
     private final Time time;
-    // TODO What do you have to know of each task, and what of each attempt?
+    // TODO What do you need to record about each task, and about each attempt?
 
     JobCoordinator(List<String> inputs, List<String> outputs, Time time) {
         this.inputs = inputs;
@@ -34,7 +34,7 @@ final class JobCoordinator implements Coordinator {
 
     @Override
     public void finished(long id, List<String> files) {
-        // TODO Which task is this an attempt of? What if that task is done already?
+        // TODO Which task does this attempt belong to? What if that task is already done?
         throw new UnsupportedOperationException("JobCoordinator.finished");
     }
 

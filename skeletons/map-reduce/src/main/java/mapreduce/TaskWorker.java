@@ -14,9 +14,9 @@ import dev.assay.labs.mapreduce.Task.ReduceTask;
 import dev.assay.labs.mapreduce.Task.Wait;
 import dev.assay.labs.mapreduce.Worker;
 
-/** Does one task after the other, in such a way that it may die between any two calls. */
+/** Runs one task after another, so that it is safe to crash between any two calls. */
 final class TaskWorker implements Worker {
-    /** Before the coordinator is called again, if it had nothing to do or gave no answer. */
+    /** The pause before the next call to the coordinator, after Wait or a failed call. */
     private static final long PAUSE_MILLIS = 500;
 
     private final Coordinator coordinator;

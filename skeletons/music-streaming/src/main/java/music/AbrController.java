@@ -13,18 +13,18 @@ final class AbrController implements Abr {
 
     @Override
     public void onDownload(long bytes, long elapsedMs) {
-        // TODO Do you need to know how fast the network is?
+        // TODO Do you need to track the network's throughput?
     }
 
     @Override
     public int choose(long bufferedMs, int lastRendition) {
-        // TODO From how fast the network was, or from what is buffered, or from both?
+        // TODO Will you decide by past throughput, by the buffer level, or by both?
         throw new UnsupportedOperationException("AbrController.choose");
     }
 
     @Override
     public boolean abandon(int rendition, long bytesDone, long bytesTotal, long elapsedMs, long bufferedMs) {
-        // TODO When will it be there? And when would the smallest one be there?
+        // TODO When will this segment arrive? When would the lowest rendition arrive instead?
         throw new UnsupportedOperationException("AbrController.abandon");
     }
 }

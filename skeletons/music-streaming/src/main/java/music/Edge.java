@@ -38,13 +38,13 @@ final class Edge implements EdgeServer {
 
     @Override
     public EdgeResponse get(EdgeRequest request) {
-        // TODO The path, the cookie, and only then the cache.
+        // TODO Check the path, then the cookie, and only then the cache.
         throw new UnsupportedOperationException("Edge.get");
     }
 
     @Override
     public OriginResponse fetch(String path, Optional<String> ifNoneMatch) {
-        // TODO The same without a cookie. How long is it still fresh?
+        // TODO Like get, but without a cookie. For how long does the entry stay fresh?
         throw new UnsupportedOperationException("Edge.fetch");
     }
 }

@@ -17,13 +17,13 @@ final class EdgeCache implements SegmentCache {
 
     @Override
     public Optional<CacheEntry> get(String path) {
-        // TODO This is a use.
+        // TODO This counts as a use of the entry.
         throw new UnsupportedOperationException("EdgeCache.get");
     }
 
     @Override
     public void put(String path, CacheEntry entry) {
-        // TODO Who goes, and who is not let in? A crawler asks for everything once.
+        // TODO Which entry do you evict, and which do you refuse to admit? A crawler requests everything once.
         throw new UnsupportedOperationException("EdgeCache.put");
     }
 

@@ -4,11 +4,11 @@ import dev.assay.kit.RandomSource;
 import dev.assay.labs.music.Shuffle;
 import java.util.List;
 
-/** Brings tracks into an order by chance. */
+/** Puts tracks into a random order. */
 final class FairShuffle implements Shuffle {
     @Override
     public <T> List<T> of(List<T> tracks, RandomSource random) {
-        // TODO n! orders, each as likely as any other. How many outcomes have your random numbers?
+        // TODO All n! orders must be equally likely. How many outcomes do your random numbers have?
         throw new UnsupportedOperationException("FairShuffle.of");
     }
 }

@@ -20,13 +20,13 @@ final class Hls implements HlsWriter {
 
     @Override
     public List<Long> durationsMicros(List<Integer> frames, AudioFormat format) {
-        // TODO Round boundaries, not durations: what rounding loses in one segment, the next one gets.
+        // TODO Round the boundaries, not the durations, so that rounding errors do not add up.
         throw new UnsupportedOperationException("Hls.durationsMicros");
     }
 
     @Override
     public String media(List<Segment> segments) {
-        // TODO The lines are in the contract, in this order.
+        // TODO Write the lines that the contract lists, in that order.
         throw new UnsupportedOperationException("Hls.media");
     }
 

@@ -15,7 +15,7 @@ import dev.assay.labs.music.Session;
 import dev.assay.labs.music.Tables;
 import java.util.List;
 
-/** An instance of the service of playlists. */
+/** An instance of the playlist service. */
 final class Playlists implements PlaylistService {
     private final Playlist empty = new Playlist(0, List.of(), List.of());
     private final Store primary;
@@ -28,7 +28,8 @@ final class Playlists implements PlaylistService {
 
     @Override
     public long edit(Session session, String playlistId, String opId, List<Edit> edits) {
-        // TODO To the newest revision, once, all or nothing. Which revision is in the row when you write?
+        // TODO Apply the edits once, atomically, to the newest revision. Which revision is in the row when you
+        // write?
         throw new UnsupportedOperationException("Playlists.edit");
     }
 

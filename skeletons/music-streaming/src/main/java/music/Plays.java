@@ -11,7 +11,7 @@ final class Plays implements PlayCounter {
 
     @Override
     public Optional<CountedPlay> accept(PlayEvent event) {
-        // TODO How long was it heard? Not: how far did it get.
+        // TODO Add up the listening time. The position in the track does not matter.
         throw new UnsupportedOperationException("Plays.accept");
     }
 }

@@ -39,8 +39,8 @@ final class Publisher implements PublishWorker {
 
     @Override
     public void handle(TranscodeJob job) {
-        // TODO What must be there before the row says READY? What if another worker was faster, or a newer
-        // revision?
+        // TODO What must be stored before the row says READY? What if another worker, or a newer revision,
+        // finished first?
         throw new UnsupportedOperationException("Publisher.handle");
     }
 }

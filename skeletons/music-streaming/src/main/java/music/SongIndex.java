@@ -4,6 +4,7 @@ import dev.assay.labs.music.CatalogSearch;
 import dev.assay.labs.music.Letters;
 import dev.assay.labs.music.Song;
 import java.util.List;
+import java.util.Map;
 
 /** An index of songs. */
 final class SongIndex implements CatalogSearch {
@@ -15,19 +16,19 @@ final class SongIndex implements CatalogSearch {
 
     @Override
     public void upsert(Song song) {
-        // TODO From words to songs. What if the song had another title before?
+        // TODO Map words to songs. What if the song had a different title before?
         throw new UnsupportedOperationException("SongIndex.upsert");
     }
 
     @Override
     public void remove(String id) {
-        // TODO It must be found no more.
+        // TODO Searches must no longer find it.
         throw new UnsupportedOperationException("SongIndex.remove");
     }
 
     @Override
     public List<Song> search(String query, int limit, int offset) {
-        // TODO Begin with the word that the fewest songs have.
+        // TODO Start with the word that occurs in the fewest songs.
         throw new UnsupportedOperationException("SongIndex.search");
     }
 }

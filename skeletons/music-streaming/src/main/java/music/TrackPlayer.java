@@ -31,25 +31,25 @@ final class TrackPlayer implements Player {
 
     @Override
     public void onFetched(long fetchId, SegmentData data) {
-        // TODO Is it the answer that you wait for?
+        // TODO Is this the response that you are waiting for?
         throw new UnsupportedOperationException("TrackPlayer.onFetched");
     }
 
     @Override
     public void onFetchFailed(long fetchId, FetchError error) {
-        // TODO Another rendition, or a wait?
+        // TODO Should you try another rendition, or wait and retry?
         throw new UnsupportedOperationException("TrackPlayer.onFetchFailed");
     }
 
     @Override
     public void onSeek(long positionMs) {
-        // TODO What is under way, what is buffered, what was wrong: all that is past.
+        // TODO The fetch in flight, the buffer and earlier failures no longer apply.
         throw new UnsupportedOperationException("TrackPlayer.onSeek");
     }
 
     @Override
     public void onPause() {
-        // TODO Buffering goes on. Does anything change for you?
+        // TODO Buffering continues. Does anything change for the player?
     }
 
     @Override
@@ -59,7 +59,7 @@ final class TrackPlayer implements Player {
 
     @Override
     public void onTimer(int tag) {
-        // TODO Which timer is it, and is it still of interest?
+        // TODO Which timer is it, and is it still relevant?
         throw new UnsupportedOperationException("TrackPlayer.onTimer");
     }
 }

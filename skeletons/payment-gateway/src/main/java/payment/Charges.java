@@ -20,8 +20,8 @@ import payment.Tables.Order;
 import payment.Tables.Outgoing;
 
 /**
- * One order's way: claimed, charged, recorded. Each step can be the last of this process; the next one goes on from
- * what is stored.
+ * Claims an order, charges it and records the result. The process can crash after any step, and the next one resumes
+ * from what is stored.
  */
 final class Charges {
     private final PaymentPorts ports;
@@ -36,24 +36,24 @@ final class Charges {
 
     /** Charges what is due. */
     void driveDue() {
-        // TODO Charges what is due, in the order in which it is. Written last: tick calls it from the
-        // beginning.
+        // TODO Charge the orders that are due, earliest first. You can write this last, but tick already calls
+        // it.
     }
 
     /**
-     * Charges an order, if nobody else is at it.
+     * Charges an order, unless another request is working on it.
      *
      * @param isMine whether this request has stored it
      */
     void drive(String orderId, boolean isMine) {
-        // TODO Claim it, so that others keep away for a while and know when to come; ask the provider; record
-        // what it says.
+        // TODO Claim the order, so that other instances keep away and know when to take over. Then call the
+        // provider, and record its response.
         throw new UnsupportedOperationException("Charges.drive");
     }
 
-    /** Records where a payment stands, as the provider's answer or event says; an unknown order is left alone. */
+    /** Records a payment's status from a response or event of the provider. An unknown order is ignored. */
     void finish(String orderId, PspPayment payment) {
-        // TODO Others do the same at the same time. What is final stays; what is SUCCESS has to reach the
+        // TODO Other requests do this concurrently. A final status never changes, and a SUCCESS must reach the
         // ledger.
         throw new UnsupportedOperationException("Charges.finish");
     }

@@ -9,11 +9,11 @@ import dev.assay.labs.payment.Reconciliation.Item;
 import dev.assay.labs.payment.SettlementLine;
 import java.util.List;
 
-/** Two books side by side. */
+/** Compares our books with the provider's. */
 final class Matching implements Reconciler {
     @Override
     public Reconciliation reconcile(List<OurCharge> ours, List<SettlementLine> theirs, long cutoff) {
-        // TODO Which lines are good? Which payments are charged? Then reference by reference.
+        // TODO Which lines are good? Which payments are charged? Then compare each reference.
         throw new UnsupportedOperationException("Matching.reconcile");
     }
 }

@@ -10,7 +10,7 @@ import dev.assay.labs.payment.WalletRow;
 import java.util.List;
 import payment.Tables.Outgoing;
 
-/** Carries over to the ledger and to the log what the payments database has decided. */
+/** Delivers the outbox rows of the payments database to the ledger and the log. */
 final class Outbox {
     private static final int AT_ONCE = 10;
 
@@ -20,11 +20,11 @@ final class Outbox {
         this.ports = ports;
     }
 
-    /** Tells what is to be told, and forgets it then. */
+    /** Delivers each pending row, and then deletes it. */
     void relay() {
         List<Row<Outgoing>> rows = ports.payments().scan(Tables.OUTBOX, "!", "~", AT_ONCE);
         Steps.each(rows, row -> {
-            // TODO This can end after any of its calls, and begin again.
+            // TODO The process can crash after any of these calls, and then start again.
             throw new UnsupportedOperationException("Outbox.relay");
         });
     }

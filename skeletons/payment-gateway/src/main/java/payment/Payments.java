@@ -26,7 +26,7 @@ import payment.Tables.Checkout;
 import payment.Tables.Due;
 import payment.Tables.Order;
 
-/** The gateway's front: requests and events come in here, and the clock ticks. */
+/** The gateway's entry point for requests, events and ticks. */
 final class Payments implements PaymentService {
     private final PaymentPorts ports;
     private final MoneyCodec money;
@@ -44,8 +44,8 @@ final class Payments implements PaymentService {
 
     @Override
     public PayReply pay(PaymentRequest request) {
-        // TODO Store first, together; then charge; then answer what is stored. Who comes second with the same
-        // name?
+        // TODO Store the checkout and its orders together, then charge them, then return what is stored. What
+        // if a second request uses the same name?
         throw new UnsupportedOperationException("Payments.pay");
     }
 
@@ -56,7 +56,7 @@ final class Payments implements PaymentService {
 
     @Override
     public WebhookReply webhook(long timestampMillis, String signatureHex, String body) {
-        // TODO Who says so, and when? Then: what may an event change, whatever came before it?
+        // TODO Check the signature and the time. Then: what may an event change, whatever came before it?
         throw new UnsupportedOperationException("Payments.webhook");
     }
 

@@ -18,7 +18,7 @@ import dev.assay.labs.payment.WalletRow;
 import payment.Tables.Due;
 import payment.Tables.Payout;
 
-/** Money that leaves: reserved first, then transferred, then settled. All of it lives beside the ledger. */
+/** Payouts are reserved, then transferred, then settled. All their state is in the ledger's database. */
 final class Payouts {
     private final PaymentPorts ports;
     private final PaymentConfig config;
@@ -30,12 +30,12 @@ final class Payouts {
 
     /** See {@link dev.assay.labs.payment.PaymentService#payout}. */
     PayoutStatus payout(String payoutId, String seller, String bankAccount, Money amount) {
-        // TODO Take it out of the wallet first. Until the bank has said no, for certain, it stays out.
+        // TODO Debit the wallet first. Return the money only if the bank has definitely rejected the transfer.
         throw new UnsupportedOperationException("Payouts.payout");
     }
 
-    /** Asks again for what is due. */
+    /** Retries the transfers that are due. */
     void driveDue() {
-        // TODO Asks again for payouts that are due.
+        // TODO Retry the payouts that are due.
     }
 }

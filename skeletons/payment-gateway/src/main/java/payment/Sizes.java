@@ -2,7 +2,7 @@ package payment;
 
 import dev.assay.labs.payment.Estimates;
 
-/** How big it has to be. */
+/** Answers to the capacity questions. */
 final class Sizes implements Estimates {
     @Override
     public double paymentsPerSecond() {

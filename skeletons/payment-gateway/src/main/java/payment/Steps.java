@@ -5,11 +5,11 @@ import dev.assay.kit.port.TxAborted;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Work of which one piece must not keep the next from being done. Given. */
+/** Runs steps so that one failure does not prevent the others. Complete as it is. */
 final class Steps {
     private Steps() {}
 
-    /** Does each; what the first failure was is thrown at the end. */
+    /** Runs every step, and then throws the first failure, if there was one. */
     static <T> void each(List<T> pieces, Consumer<T> work) {
         RuntimeException failure = null;
         for (T piece : pieces) {

@@ -13,9 +13,9 @@ final class Tables {
     /** In the payments database. */
     static final Table<Checkout> CHECKOUTS = new Table<>("checkouts", Checkout.class);
     static final Table<Order> ORDERS = new Table<>("orders", Order.class);
-    /** When somebody has to look at an order again: id = Keys.number(dueAt) + "|" + orderId. */
+    /** When an order is next due: id = Keys.number(dueAt) + "|" + orderId. */
     static final Table<Due> DUE = new Table<>("due", Due.class);
-    /** What has to be told to another system, written together with the change that it tells of. */
+    /** Messages for other systems, each written in the same transaction as the change that it reports. */
     static final Table<Outgoing> OUTBOX = new Table<>("outbox", Outgoing.class);
 
     /** In the ledger's database. */
@@ -26,7 +26,7 @@ final class Tables {
 
     record Checkout(PaymentRequest request) {}
 
-    /** dueAt is 0 when nobody has to look again. */
+    /** dueAt is 0 when nothing more is due. */
     record Order(
             String orderId,
             String buyer,

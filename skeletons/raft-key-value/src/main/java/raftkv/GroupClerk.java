@@ -13,7 +13,7 @@ import dev.assay.labs.raftkv.ReplyStatus;
 import dev.assay.labs.raftkv.ServerReply;
 import java.util.List;
 
-/** A client of the group: looks for the leader, asks until it has an answer, and says what it knows. */
+/** A client of the group. It finds the leader, retries until it has an answer, and reports only what it knows. */
 final class GroupClerk implements KeyValues {
     private final List<GroupMember> servers;
     private final Time time;
@@ -25,13 +25,13 @@ final class GroupClerk implements KeyValues {
 
     @Override
     public Versioned<String> get(String key) {
-        // TODO Whom do you ask first, whom next, and when do you pause?
+        // TODO Which server do you ask first, which one next, and when do you pause?
         throw new UnsupportedOperationException("GroupClerk.get");
     }
 
     @Override
     public PutResult put(String key, String value, long version) {
-        // TODO A try can fail in four ways. After which of them may the value be written?
+        // TODO An attempt can fail in four ways. After which of them might the value have been written?
         throw new UnsupportedOperationException("GroupClerk.put");
     }
 }

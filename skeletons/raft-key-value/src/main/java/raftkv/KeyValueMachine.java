@@ -5,7 +5,7 @@ import dev.assay.kit.port.Versioned;
 import dev.assay.labs.raftkv.KeyAnswer;
 import dev.assay.labs.raftkv.KeyCommand;
 
-/** Texts by key, each with a version. It knows nothing of Raft. */
+/** Stores strings by key, each with a version. It knows nothing about Raft. */
 final class KeyValueMachine implements StateMachine<KeyCommand, KeyAnswer> {
     // TODO The state, and a record for its snapshots.
 

@@ -6,7 +6,7 @@ import dev.assay.labs.raftkv.RaftReplica;
 import dev.assay.labs.raftkv.ReplicaContext;
 import dev.assay.labs.raftkv.ServerReply;
 
-/** Puts clients' commands into Raft's log, executes what is committed, and tells clients what it knows. */
+/** Puts clients' commands into Raft's log, executes the committed ones, and replies to the clients. */
 final class MachineReplica<C, A> implements RaftReplica<C, A> {
     /** An entry of the log. You may add to it. */
     private record Proposal<C>(C command) {}
@@ -22,23 +22,23 @@ final class MachineReplica<C, A> implements RaftReplica<C, A> {
 
     @Override
     public void request(int client, long id, C command) {
-        // TODO Submit a Proposal. How will you know it again when it is committed?
+        // TODO Submit a Proposal. How will you recognize it when it is committed?
     }
 
     @Override
     public void committed(LogPosition position, Record entry) {
         @SuppressWarnings("unchecked") // the log has only what replicas of this class have submitted
         Proposal<C> proposal = (Proposal<C>) entry;
-        // TODO Execute it. Does somebody wait for it here? Is it time for a snapshot?
+        // TODO Execute it. Is a request waiting for it on this server? Is it time for a snapshot?
     }
 
     @Override
     public void restored(long index, Record snapshot) {
-        // TODO The entries up to this index will not come.
+        // TODO The entries up to this index will not be delivered.
     }
 
     @Override
     public void leadership(long term, boolean leads) {
-        // TODO What can a server that leads no longer say to those who wait?
+        // TODO What can a server that is no longer the leader reply to the waiting requests?
     }
 }

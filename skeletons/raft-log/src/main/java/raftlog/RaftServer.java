@@ -44,7 +44,7 @@ public final class RaftServer implements RaftNode {
         HardState kept = disk.hardState();
         term = kept.term();
         votedFor = kept.votedFor();
-        // TODO What does the state machine know after a restart?
+        // TODO The state machine is empty after a restart. What does it need first?
         armElectionTimer();
     }
 
@@ -163,7 +163,7 @@ public final class RaftServer implements RaftNode {
         ctx.setTimer(HEARTBEAT, HEARTBEAT_MS);
     }
 
-    /** Sends a follower what it lacks, as far as this leader knows; that may be nothing. */
+    /** Sends a follower the entries that it lacks, as far as this leader knows. There may be none. */
     private void sendLog(int to) {
         ctx.send(to, new AppendEntries(term, 0, 0, List.of(), 0)); // TODO What does it lack?
     }
@@ -185,6 +185,6 @@ public final class RaftServer implements RaftNode {
 
     @Override
     public void compact(long index, String state) {
-        // TODO The log may forget what the state knows.
+        // TODO The log may discard the entries that this state includes.
     }
 }

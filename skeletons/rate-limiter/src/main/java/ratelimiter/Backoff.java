@@ -4,7 +4,7 @@ import dev.assay.kit.RandomSource;
 import dev.assay.labs.ratelimiter.RetryPolicy;
 import java.util.OptionalLong;
 
-/** When a polite client tries again. */
+/** Decides when a client retries. */
 final class Backoff implements RetryPolicy {
     private final long base;
     private final long cap;

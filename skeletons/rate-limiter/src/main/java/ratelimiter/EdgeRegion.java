@@ -23,7 +23,7 @@ final class EdgeRegion implements EdgeLimiter {
     @Override
     public void start(Context<EdgeMessage> context) {
         ctx = context;
-        // TODO Tell the others regularly.
+        // TODO Send your counts to the other regions periodically.
     }
 
     @Override
@@ -36,7 +36,7 @@ final class EdgeRegion implements EdgeLimiter {
     public void receive(int from, EdgeMessage message) {
         switch (message) {
             case Counts told -> {
-                // TODO It may be old, it may come twice, it may come after a newer one.
+                // TODO The message may be old, a duplicate, or arrive after a newer one.
             }
         }
     }

@@ -17,7 +17,7 @@ final class FixedWindow implements Limiter {
 
     @Override
     public Decision tryAcquire(long nowMs, long permits) {
-        // TODO In which window is this, and what has it admitted?
+        // TODO Which window is this request in, and how much has that window admitted?
         throw new UnsupportedOperationException("FixedWindow.tryAcquire");
     }
 }

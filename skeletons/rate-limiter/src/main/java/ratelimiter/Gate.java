@@ -7,11 +7,11 @@ import dev.assay.labs.ratelimiter.Rule;
 import dev.assay.labs.ratelimiter.Verdict;
 import java.util.Optional;
 
-/** Says a verdict in HTTP. */
+/** Translates a verdict into an HTTP response. */
 final class Gate implements HttpGate {
     @Override
     public Response respond(Optional<Rule> rule, Verdict verdict) {
-        // TODO Four cases. A client that waits a second too little comes back in vain.
+        // TODO There are four cases. A client that is told to wait too briefly is rejected again.
         throw new UnsupportedOperationException("Gate.respond");
     }
 }

@@ -11,7 +11,7 @@ import dev.assay.labs.ratelimiter.RuleSource;
 import java.util.List;
 import java.util.Optional;
 
-/** Keeps the rules at hand. */
+/** Caches the rules. */
 final class RefreshedRules implements RuleCache {
     private final RuleSource source;
     private final Time time;
@@ -27,7 +27,7 @@ final class RefreshedRules implements RuleCache {
 
     @Override
     public void run() {
-        // TODO Load, check, keep; wait; again. What if the source does not answer?
+        // TODO In a loop: load, validate, store, sleep. What if the source does not answer?
         throw new UnsupportedOperationException("RefreshedRules.run");
     }
 

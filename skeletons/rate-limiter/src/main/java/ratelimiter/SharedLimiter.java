@@ -27,7 +27,7 @@ final class SharedLimiter implements DistributedLimiter {
 
     @Override
     public Verdict check(List<Rule> rules, Rule rule, Request request) {
-        // TODO What must happen at the store, at one moment? By whose clock? What if no answer comes?
+        // TODO What must happen atomically at the store? Which clock do you use? What if no answer comes?
         throw new UnsupportedOperationException("SharedLimiter.check");
     }
 }

@@ -17,7 +17,7 @@ final class SlidingCounter implements Limiter {
 
     @Override
     public Decision tryAcquire(long nowMs, long permits) {
-        // TODO Roll the windows on, then weigh them, in whole numbers.
+        // TODO Advance the windows, then weight them, using integers.
         throw new UnsupportedOperationException("SlidingCounter.tryAcquire");
     }
 }

@@ -16,9 +16,9 @@ import dev.assay.labs.shards.GroupOperation.Get;
 import dev.assay.labs.shards.GroupOperation.Put;
 import dev.assay.labs.shards.Groups;
 
-/** A client of the service: finds the group that serves a key, and says only what it knows. */
+/** A client of the service. It finds the group that serves a key, and reports only what it knows for certain. */
 final class ShardClerk implements KeyValues {
-    /** Between two tries. */
+    /** The pause between two attempts. */
     private static final long PAUSE_MILLIS = 50;
 
     private final KeyValues store;
@@ -35,13 +35,13 @@ final class ShardClerk implements KeyValues {
 
     @Override
     public Versioned<String> get(String key) {
-        // TODO Ask the owner of the key's shard. What can tell you that it has another owner by now?
+        // TODO Ask the owner of the key's shard. How can you tell that the owner has changed?
         throw new UnsupportedOperationException("ShardClerk.get");
     }
 
     @Override
     public PutResult put(String key, String value, long version) {
-        // TODO What does a refusal mean if an earlier try, perhaps at another group, had no answer?
+        // TODO What does a refusal mean if an earlier attempt, perhaps at another group, timed out?
         throw new UnsupportedOperationException("ShardClerk.put");
     }
 }

@@ -19,7 +19,7 @@ import dev.assay.labs.shards.Groups;
 final class ShardController implements Controller {
     /** The key of the latest configuration that a controller has set out to publish. */
     private static final String PLAN = "plan";
-    /** Between two tries. */
+    /** The pause between two attempts. */
     private static final long PAUSE_MILLIS = 50;
 
     private final KeyValues store;

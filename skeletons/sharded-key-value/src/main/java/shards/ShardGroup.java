@@ -27,7 +27,7 @@ final class ShardGroup implements StateMachine<GroupOperation, GroupAnswer> {
 
     @Override
     public Record snapshot() {
-        // TODO A record of your own, with everything that later answers depend on.
+        // TODO Return a record that you define, with everything that later answers depend on.
         throw new UnsupportedOperationException("ShardGroup.snapshot");
     }
 
