@@ -20,9 +20,9 @@ import picocli.CommandLine.Parameters;
         name = "handouts",
         description = {
             "Regenerate the transcripts and diagrams in the handouts.",
-            "You write handouts/LAB.md by hand. For each comment such as <!-- run: check flawed/NAME -->, this"
-                    + " command runs the public tests on that buggy solution and inserts the output that a student"
-                    + " would see below the comment."
+            "You write handouts/LAB.md by hand. For each comment such as <!-- run: check flawed/NAME -->, this command"
+                    + " runs the public tests on that buggy solution. Below the comment, it inserts the output that a"
+                    + " student would see."
         },
         exitCodeList = {
             "0:The handouts were written, or (with --check) are up to date.",

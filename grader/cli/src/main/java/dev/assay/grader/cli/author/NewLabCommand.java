@@ -44,8 +44,8 @@ public final class NewLabCommand extends AssayCommand {
     @Option(
             names = "--dir",
             paramLabel = "PACK",
-            description = "Create the lab in this lab pack, a project outside the Assay repository. The pack is"
-                    + " created if needed. Pass it to other commands with --labs.")
+            description = "Create the lab in this lab pack, which is a project outside the Assay repository. The pack"
+                    + " is created if needed. Pass the pack to other commands with --labs.")
     private Path pack;
 
     @Override

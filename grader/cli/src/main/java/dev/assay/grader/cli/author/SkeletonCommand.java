@@ -16,12 +16,12 @@ import picocli.CommandLine.Parameters;
         name = "skeleton",
         description = {
             "Generate the skeleton projects that students start from.",
-            "skeletons/LAB is a Maven project with the public tests and the reference solution, minus the regions"
-                    + " marked for removal. It contains no hidden tests."
+            "It writes a Maven project to skeletons/LAB. The project has the public tests and a copy of the reference"
+                    + " solution without the regions that are marked for removal. It contains no hidden tests."
         },
         exitCodeList = {
             "0:The skeletons were written, or (with --check) are up to date.",
-            "1:With --check: a skeleton is out of date. The output says where.",
+            "1:You passed --check, and a skeleton is out of date. The output says where.",
             "2:The lab does not exist.",
             ExitCode.ERROR_HELP
         },

@@ -36,8 +36,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Validate a lab's tests against known correct and buggy solutions.",
             "The reference solution and every alternative solution must get full points. The skeleton must get the"
-                    + " score that the lab declares for it. Every buggy solution must fail the test that it names."
-                    + " The tests listed in lab.json must match their annotations."
+                    + " score that the lab declares for it. Every buggy solution must fail the test that is named in"
+                    + " its file. The tests listed in lab.json must match their annotations."
         },
         exitCodeList = {
             "0:All checks passed.",
@@ -62,7 +62,10 @@ public final class VerifyCommand extends LabCommand {
     @Parameters(paramLabel = "LAB", arity = "0..*", description = "Lab ids (default: all labs).")
     private List<String> labIds = List.of();
 
-    @Option(names = "--only", paramLabel = "NAME", description = "Verify only this solution. Can be repeated.")
+    @Option(
+            names = "--only",
+            paramLabel = "NAME",
+            description = "Verify only this solution. Repeat the option to select several solutions.")
     private List<String> only = List.of();
 
     @Option(
@@ -74,32 +77,33 @@ public final class VerifyCommand extends LabCommand {
     @Option(
             names = "--mutants",
             description = "Also run mutation testing on the reference solution. Each mutant must fail a test, unless"
-                    + " solutions/LAB/mutants.txt explains why its behavior cannot be told apart.")
+                    + " solutions/LAB/mutants.txt explains why no test can distinguish it from the reference solution.")
     private boolean mutants;
 
     @Option(
             names = "--mutant",
             paramLabel = "TEXT",
-            description = "Run only the reference solution and the mutants whose line in the --mutants output"
-                    + " contains TEXT, such as Server.java:57:. Can be repeated.")
+            description = "Run only the reference solution and selected mutants. A mutant is selected if its line in"
+                    + " the output of --mutants contains TEXT, such as `Server.java:57:`. You can repeat the option.")
     private List<String> onlyMutants = List.of();
 
     @Option(
             names = "--stress",
-            description = "Run the tests that students have instead of the graded tests, and report which buggy"
-                    + " solutions the public tests and `assay stress` catch. Every correct solution must pass.")
+            description = "Instead of the graded tests, run the public tests and the stress tests, which students have."
+                    + " Report which buggy solutions they catch. Every correct solution must pass.")
     private boolean stress;
 
     @Option(
             names = "--runs",
             paramLabel = "N",
-            description = "With --stress, the number of runs per solution (default: ${DEFAULT-VALUE}).")
+            description = "The number of runs per solution (default: ${DEFAULT-VALUE}). This option applies to"
+                    + " --stress.")
     private int runs = StressSearch.DEFAULT_RUNS;
 
     @Option(
             names = "--strict",
-            description = "Treat advice as a failure. Advice is given for a hidden test failure that has no statement"
-                    + " for students, and for a class that no public test covers.")
+            description = "Treat the advice that this command prints as a failure. It prints advice when a failure of a"
+                    + " hidden test has no statement for students, and when no public test covers a class.")
     private boolean strict;
 
     @Option(
@@ -113,8 +117,8 @@ public final class VerifyCommand extends LabCommand {
             names = "--root-seed",
             paramLabel = "N",
             split = ",",
-            description = "Derive all schedules from this seed instead of the standard one. With several seeds, all"
-                    + " checks must pass for each of them.")
+            description = "Derive all schedules from this seed instead of the default root seed. If you give several"
+                    + " seeds, separated by commas, all checks must pass for each seed.")
     private List<Long> rootSeeds = List.of();
 
     @Option(

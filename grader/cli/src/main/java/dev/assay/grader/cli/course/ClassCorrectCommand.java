@@ -27,13 +27,13 @@ import picocli.CommandLine.Parameters;
         name = "correct",
         description = {
             "Override the score of a submission or of one test.",
-            "The student sees your reason. Final grades, exports and reports use the override, and the computed score"
-                    + " is kept alongside it.",
-            "An override applies to one submission. It survives regrading, and does not carry over to the student's"
-                    + " later submissions. The latest override counts; earlier ones stay in the history."
+            "The student sees your reason. Final grades, exports and reports use your correction. The computed score is"
+                    + " also kept.",
+            "A correction applies to one submission. It survives regrading, but does not carry over to the student's"
+                    + " later submissions. The latest correction counts, and earlier ones stay in the history."
         },
         exitCodeList = {
-            "0:The override was recorded.",
+            "0:The correction was recorded.",
             "2:The grade database, student, submission or test does not exist, or the points are out of range.",
             ExitCode.ERROR_HELP
         },
@@ -67,14 +67,14 @@ final class ClassCorrectCommand extends AssayCommand {
                 names = "--points",
                 paramLabel = "N",
                 required = true,
-                description = "The new points, before any late penalty: 0 to 100, or 0 to the test's maximum with"
-                        + " --test. Either this option or --computed is required.")
+                description = "The new points, before any late penalty. The range is 0 to 100, or 0 to the test's"
+                        + " maximum if you pass --test. You must give either this option or --computed.")
         private String points;
 
         @Option(
                 names = "--computed",
                 required = true,
-                description = "Remove the override, so that the computed points count again.")
+                description = "Remove the correction, so that the computed points count again.")
         private boolean isComputed;
     }
 
@@ -82,7 +82,7 @@ final class ClassCorrectCommand extends AssayCommand {
             names = "--reason",
             paramLabel = "TEXT",
             required = true,
-            description = "The reason for the override. The student sees it.")
+            description = "The reason for the correction. The student sees it.")
     private String reason;
 
     @Option(
@@ -92,7 +92,7 @@ final class ClassCorrectCommand extends AssayCommand {
                     + " submission).")
     private String digest;
 
-    @Option(names = "--group", description = "Apply the override to every member of the student's group.")
+    @Option(names = "--group", description = "Apply the correction to every member of the student's group.")
     private boolean isForGroup;
 
     @Mixin

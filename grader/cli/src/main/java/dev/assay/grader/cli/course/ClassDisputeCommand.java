@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
         },
         exitCodeList = {
             "0:The two results are identical.",
-            "1:The results differ. The zip says what else has changed.",
+            "1:The results differ. The zip says whether the lab, Assay or the JDK has changed.",
             "2:The lab, grade database, student or test does not exist.",
             ExitCode.ERROR_HELP
         },

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         name = "erase",
         description = {
             "Permanently delete a student's data.",
-            "It deletes the student's ids, submissions, scores, overrides and history from the grade database. This"
+            "It deletes the student's ids, submissions, scores, corrections and history from the grade database. This"
                     + " cannot be undone.",
             "Source files are kept only if another student submitted the same ones. Your reason stays in the history,"
                     + " so do not name the student in it."

@@ -39,9 +39,9 @@ import picocli.CommandLine.Option;
         description = {
             "Export final grades for a spreadsheet or a learning platform.",
             "Final grades are computed from the scores and your course's rules for attempts and lateness.",
-            "With --into, it fills in a file that you downloaded: a Canvas gradebook (all labs, or one with --lab) or"
-                    + " a Moodle offline grading worksheet. The rest of the file is unchanged, and students without a"
-                    + " final grade keep their existing entry."
+            "With --into, the command fills in a Canvas gradebook or a Moodle offline grading worksheet that you"
+                    + " downloaded. In a Canvas gradebook, it fills in all labs unless you select one with --lab. The"
+                    + " rest of the file is unchanged, and students without a final grade keep their existing entry."
         },
         exitCodeList = {
             "0:The grades were exported.",
@@ -61,7 +61,7 @@ final class ClassExportCommand extends AssayCommand {
     @Option(
             names = "--lab",
             paramLabel = "LAB",
-            description = "Export only this lab. Required for the moodle and lti formats.")
+            description = "Export only this lab. The formats `moodle` and `lti` require this option.")
     private String labId;
 
     @Option(
@@ -87,8 +87,8 @@ final class ClassExportCommand extends AssayCommand {
     @Option(
             names = "--out-of",
             paramLabel = "N",
-            description = "With --format moodle, the assignment's maximum points in Moodle (default: 100). Canvas and"
-                    + " LTI do not need this.")
+            description = "The assignment's maximum points in Moodle (default: 100). This option applies to `--format"
+                    + " moodle`. Exports for Canvas and LTI do not need it.")
     private BigDecimal outOf = HUNDRED;
 
     @Option(
@@ -101,8 +101,8 @@ final class ClassExportCommand extends AssayCommand {
     @Option(
             names = "--at",
             paramLabel = "TIME",
-            description = "The timestamp to put in an lti export, such as 2026-10-09T23:59:00Z. A fixed time makes"
-                    + " the output reproducible (default: now).")
+            description = "The timestamp that `--format lti` writes, such as 2026-10-09T23:59:00Z (default: the current"
+                    + " time). A fixed time makes the output reproducible.")
     private String time;
 
     @Mixin

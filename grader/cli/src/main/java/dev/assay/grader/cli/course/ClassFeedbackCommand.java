@@ -30,8 +30,8 @@ import picocli.CommandLine.Option;
         description = {
             "Write a report and a short summary for each student.",
             "The summary gives the points, what to fix first, and the command that replays the failure. Feedback is"
-                    + " built from the grade database without regrading, and shows only what the lab allows about"
-                    + " hidden tests.",
+                    + " built from the grade database without regrading. It shows only the details of hidden tests that"
+                    + " the lab allows.",
             "With --submissions, it also writes a zip that you can upload to Canvas or Moodle. See"
                     + " docs/how-to/return-feedback.md."
         },
@@ -52,14 +52,16 @@ final class ClassFeedbackCommand extends LabCommand {
             names = "--submissions",
             paramLabel = "PATH",
             description = "The Canvas or Moodle download that you passed to `assay class grade`, or a CSV file whose"
-                    + " paths point into one. The platform uses its file names to match feedback to students.")
+                    + " paths point into such a download. The platform uses the download's file names to match feedback"
+                    + " to students.")
     private Path submissions;
 
     @Option(
             names = "--feedback",
             paramLabel = "LEVEL",
-            description = "The feedback level: standard, or full to add the values, source line and diagram of failed"
-                    + " hidden tests (default: the level in the course file, or standard).")
+            description = "The feedback level, `standard` or `full`. Full feedback adds the values, source line and"
+                    + " diagram of failed hidden tests. The default is the level in the course file, or `standard` if"
+                    + " none is set there.")
     private FeedbackLevel level;
 
     @Mixin
@@ -72,8 +74,8 @@ final class ClassFeedbackCommand extends LabCommand {
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "feedback",
-            description = "Output folder. It must be new, empty, or from an earlier run of this command (default:"
-                    + " ${DEFAULT-VALUE}).")
+            description = "Output folder (default: ${DEFAULT-VALUE}). It must be new, empty, or from an earlier run of"
+                    + " this command.")
     private Path out;
 
     @Override

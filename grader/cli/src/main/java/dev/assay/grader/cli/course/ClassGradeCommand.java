@@ -52,7 +52,8 @@ import picocli.CommandLine.Option;
             "0:Every submission has a result. That includes submissions that cannot be graded.",
             "1:A submission was regraded and got a different result. Both results are kept.",
             "2:The lab does not exist, its settings differ from those in the grade database, or no submissions were"
-                    + " found. Also used if a CSV file lists a missing path; the other submissions are still graded.",
+                    + " found. Assay also exits with this code if a CSV file lists a missing path, but it still grades"
+                    + " the other submissions.",
             "4:Some submissions have no result because of an internal error. Run the command again."
         },
         footer = {
@@ -73,10 +74,10 @@ final class ClassGradeCommand extends LabCommand {
             names = "--submissions",
             paramLabel = "PATH",
             required = true,
-            description = "A folder with one folder or archive per student; a download from Canvas, Moodle,"
-                    + " Blackboard, Gradescope, Google Forms, GitHub Classroom or Classroom 50; or a CSV file. The"
-                    + " CSV file needs the columns student and path, and may have name, email, submitted_at, commit"
-                    + " and group.")
+            description = "The submissions, as a folder, a download or a CSV file. A folder must contain one folder or"
+                    + " archive per student. A download can come from Canvas, Moodle, Blackboard, Gradescope, Google"
+                    + " Forms, GitHub Classroom or Classroom 50. A CSV file needs the columns `student` and `path`, and"
+                    + " may also have `name`, `email`, `submitted_at`, `commit` and `group`.")
     private Path submissions;
 
     @Option(
@@ -89,29 +90,29 @@ final class ClassGradeCommand extends LabCommand {
     @Option(
             names = "--groups",
             paramLabel = "FILE",
-            description = "A CSV file with the columns student and group. A submission by any member, or under the"
+            description = "A CSV file with the columns `student` and `group`. A submission by any member, or under the"
                     + " group's name, counts for every member. The groups are saved in the grade database.")
     private Path groups;
 
     @Option(
             names = "--time-zone",
             paramLabel = "ZONE",
-            description = "Time zone for timestamps without an offset, such as Europe/Berlin (default: the course's"
-                    + " time zone).")
+            description = "The time zone, such as Europe/Berlin, for timestamps without an offset (default: the"
+                    + " course's time zone).")
     private ZoneId timeZone;
 
     @Option(
             names = "--repository-prefix",
             paramLabel = "TEXT",
-            description = "The text before the student's account name in the names of git repositories.")
+            description = "The part of each git repository's name that comes before the student's account name.")
     private String repositoryPrefix;
 
     @Option(
             names = "--max-commits",
             paramLabel = "N",
             defaultValue = "100",
-            description = "For a git repository, count the latest N commits that change the sources as attempts"
-                    + " (default: ${DEFAULT-VALUE}).")
+            description = "The maximum number of attempts to take from a git repository (default: ${DEFAULT-VALUE})."
+                    + " Assay takes the latest N commits that change the sources.")
     private int maxCommits;
 
     @Mixin

@@ -21,10 +21,10 @@ import picocli.CommandLine.Parameters;
         name = "import",
         description = {
             "Import a class list.",
-            "The list can be an export from Canvas, Moodle, Gradescope, Blackboard or GitHub Classroom, or a CSV file"
-                    + " with any of the columns student, name, email, github and canvas.",
-            "Lists from several platforms are merged. Submissions are matched to students whether you grade them"
-                    + " before or after the import."
+            "The list can be an export from Canvas, Moodle, Gradescope, Blackboard or GitHub Classroom. It can also be"
+                    + " a CSV file with any of the columns `student`, `name`, `email`, `github` and `canvas`.",
+            "Lists from several platforms are merged. You can import a list before or after grading. Assay matches the"
+                    + " submissions to students in either case."
         },
         footer = {"  assay class import canvas-gradebook.csv classroom_roster.csv"})
 final class ClassImportCommand extends AssayCommand {

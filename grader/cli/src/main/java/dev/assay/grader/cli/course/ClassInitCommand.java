@@ -48,13 +48,13 @@ final class ClassInitCommand extends AssayCommand {
     @Option(
             names = "--lab",
             paramLabel = "LAB[=DUE]",
-            description = "A lab's id and, optionally, its deadline. Can be repeated.")
+            description = "A lab's id and, optionally, its deadline. Repeat the option for each lab.")
     private List<String> labs = List.of();
 
     @Option(
             names = "--time-zone",
             paramLabel = "ZONE",
-            description = "Time zone for timestamps without an offset, such as Europe/Berlin.")
+            description = "The time zone, such as Europe/Berlin, for timestamps without an offset.")
     private String zone;
 
     @Option(names = "--percent-per-day", paramLabel = "N", description = "The late penalty, in percent per day.")
@@ -69,7 +69,7 @@ final class ClassInitCommand extends AssayCommand {
     @Option(
             names = "--class-list",
             paramLabel = "FILE",
-            description = "A class list exported from your learning platform. Can be repeated.")
+            description = "A class list exported from your learning platform. Repeat the option for several lists.")
     private List<Path> classLists = List.of();
 
     @Option(names = "--course-key", paramLabel = "FILE", description = "The file that contains the course key.")

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Record that two ids belong to the same student.",
             "The student keeps the id TO and gets the submissions of both ids.",
-            "If FROM is not in the grade database yet, it becomes an alias of TO. It can be an id, an email address,"
+            "If FROM is not in the grade database yet, it becomes an alias of TO. FROM can be an id, an email address,"
                     + " canvas:NUMBER or github:ACCOUNT."
         },
         footer = {

@@ -22,18 +22,21 @@ import picocli.CommandLine.Parameters;
         name = "points",
         description = {
             "Add manual points, such as for a report or an oral exam.",
-            "The points are added after the late penalty. Students see the item and the reason. A later row for the"
-                    + " same student and item replaces the earlier one."
+            "The points are added after the late penalty. Students see the `item` and `reason` columns of FILE. A later"
+                    + " row for the same student and item replaces the earlier one."
         },
         footer = {"  assay class points reports.csv --lab chat"})
 final class ClassPointsCommand extends AssayCommand {
     @Parameters(
             paramLabel = "FILE",
-            description = "A CSV file with the columns student, item, points and reason. The student column can also"
-                    + " hold a group's name.")
+            description = "A CSV file with the columns `student`, `item`, `points` and `reason`. The `student` column"
+                    + " can also hold a group's name.")
     private Path file;
 
-    @Option(names = "--lab", paramLabel = "LAB", description = "The lab's id. Not needed if the file has a lab column.")
+    @Option(
+            names = "--lab",
+            paramLabel = "LAB",
+            description = "The lab's id. You can omit it if the file has a `lab` column.")
     private String labId = "";
 
     @Mixin

@@ -54,7 +54,7 @@ final class ClassQuestionsCommand extends LabCommand {
     @Option(
             names = "--student",
             paramLabel = "ID",
-            description = "Generate questions only for this student. Can be repeated.")
+            description = "Generate questions only for this student. Repeat the option to select several students.")
     private List<String> only = List.of();
 
     @Mixin
@@ -73,8 +73,8 @@ final class ClassQuestionsCommand extends LabCommand {
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "questions",
-            description = "Output folder. It must be new, empty, or from an earlier run of this command (default:"
-                    + " ${DEFAULT-VALUE}).")
+            description = "Output folder (default: ${DEFAULT-VALUE}). It must be new, empty, or from an earlier run of"
+                    + " this command.")
     private Path out;
 
     @Override

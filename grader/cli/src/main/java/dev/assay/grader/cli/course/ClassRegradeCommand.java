@@ -27,8 +27,9 @@ import picocli.CommandLine.Option;
         name = "regrade",
         description = {
             "Regrade stored submissions after the lab, Assay or the JDK has changed.",
-            "It uses the sources in the grade database, and prints one line for each changed score with the tests"
-                    + " that changed. The new scores count from then on; the old ones stay in the database."
+            "It uses the sources in the grade database. For each score that changes, it prints one line that lists the"
+                    + " tests with a different result. The new scores count from then on; the old ones stay in the"
+                    + " database."
         },
         exitCodeList = {
             "0:No score changed.",

@@ -31,7 +31,7 @@ final class ClassRetimeCommand extends AssayCommand {
             names = "--to",
             paramLabel = "TIME",
             required = true,
-            description = "The new submission time. Without an offset, it is in the course's time zone.")
+            description = "The new submission time. A time without an offset is read in the course's time zone.")
     private String time;
 
     @Mixin

@@ -33,8 +33,9 @@ import picocli.CommandLine.Option;
         name = "status",
         description = {
             "Show the grades of the course or of one lab.",
-            "Without --lab, it shows each student's grade in each lab, totals, free late days left, and anything that"
-                    + " needs your attention. If there is no course file, it also lists the submissions of every lab.",
+            "Without --lab, it shows each student's grades, total and remaining free late days. It also shows anything"
+                    + " that needs your attention. If there is no course file, it also lists the submissions of every"
+                    + " lab.",
             "With --lab, it lists each submission with its score, time and digest, and the student's final grade."
         },
         exitCodeList = {"0:The grades were listed.", "2:The grade database does not exist.", ExitCode.ERROR_HELP},

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "undo",
         description = {
-            "Undo a withdraw, retime, link, separate, drop or points action.",
+            "Undo `withdraw`, `retime`, `link`, `separate`, `drop` or `points`.",
             "The history keeps both the original action and the undo."
         },
         footer = {"  assay class undo 3 --reason \"It was the wrong student.\""})

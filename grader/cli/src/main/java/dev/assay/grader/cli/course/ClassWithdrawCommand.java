@@ -18,8 +18,9 @@ import picocli.CommandLine.Parameters;
         name = "withdraw",
         description = {
             "Stop a submission, or a whole grading run, from counting.",
-            "Nothing is deleted. A withdrawn submission stays withdrawn if you grade the same download again. The"
-                    + " submissions of a withdrawn run count again if another run includes them."
+            "Nothing is deleted. A withdrawn submission stays withdrawn if you grade the same download again. If you"
+                    + " withdraw a whole grading run instead, its submissions count again when another run includes"
+                    + " them."
         },
         footer = {
             "  assay class withdraw student-1 --lab chat --reason \"Uploaded for the wrong lab.\"",
@@ -29,7 +30,8 @@ final class ClassWithdrawCommand extends AssayCommand {
     @Parameters(
             paramLabel = "STUDENT",
             arity = "0..1",
-            description = "The student's id, email address or name. Give either STUDENT and --lab, or --run.")
+            description = "The student's id, email address or name. Give it together with --lab, or omit it and use"
+                    + " --run.")
     private String student;
 
     @Mixin
@@ -41,7 +43,8 @@ final class ClassWithdrawCommand extends AssayCommand {
     @Option(
             names = "--run",
             paramLabel = "N",
-            description = "Withdraw this grading run: its number in `assay class history`, or the word last.")
+            description = "Withdraw a whole grading run. N is the run's number in `assay class history`, or the word"
+                    + " `last`.")
     private String run;
 
     @Mixin

@@ -54,8 +54,8 @@ import picocli.CommandLine.TypeConversionException;
         description = {
             "Grade one submission.",
             "It prints the scorecard and writes score.json and report.html.",
-            "Only the Java sources under src/main/java are graded, or all Java sources if that folder does not exist."
-                    + " Submitted build files, tests and class files are ignored."
+            "Only the Java sources under src/main/java are graded. If that folder does not exist, Assay looks for them"
+                    + " in the rest of the submission. Submitted build files, tests and class files are ignored."
         },
         exitCodeList = {
             "0:The submission was graded, whatever its score.",
@@ -99,16 +99,16 @@ public final class GradeCommand extends LabCommand {
             converter = FormatReader.class,
             defaultValue = "html",
             description = {
-                "Comma-separated reports to write in addition to score.json (default: ${DEFAULT-VALUE}):",
+                "The reports to write in addition to score.json, separated by commas (default: ${DEFAULT-VALUE}):",
                 "json          score.json: always written",
                 "html          report.html: a self-contained page",
-                "junit         junit.xml: GitLab, Artemis, Jenkins",
+                "junit         junit.xml: for GitLab, Artemis and Jenkins",
                 "gradescope    gradescope-results.json: copy it to /autograder/results/results.json",
                 "classroom50   classroom50-result.json: the autograder's result.json",
                 "prairielearn  prairielearn-results.json: copy it to /grade/results/results.json",
-                "github        github-annotations.txt: in a workflow, also prints the annotations and writes a step"
-                        + " summary",
-                "sarif         assay.sarif: editors, code scanning",
+                "github        github-annotations.txt: in a workflow, Assay also prints the annotations and writes a"
+                        + " step summary",
+                "sarif         assay.sarif: for editors and code scanning",
                 "markdown      report.md: the report as Markdown"
             })
     private Set<ReportFormat> formats;
@@ -117,8 +117,8 @@ public final class GradeCommand extends LabCommand {
             names = "--audience",
             paramLabel = "WHO",
             defaultValue = "student",
-            description = "Who will read the results: student or instructor. Students see only what the lab allows"
-                    + " about hidden tests; instructors see everything (default: ${DEFAULT-VALUE}).")
+            description = "Who will read the results: `student` or `instructor` (default: ${DEFAULT-VALUE}). Students"
+                    + " see only the details of hidden tests that the lab allows. Instructors see everything.")
     private Reader reader;
 
     @Mixin
@@ -126,8 +126,8 @@ public final class GradeCommand extends LabCommand {
 
     @Option(
             names = "--after-due-date",
-            description = "With --feedback full and --formats gradescope: Gradescope shows the full feedback only"
-                    + " after the deadline. All other output has standard feedback.")
+            description = "Make Gradescope show the full feedback only after the deadline. All other output has"
+                    + " standard feedback. Use this option together with `--feedback full` and `--formats gradescope`.")
     private boolean afterDueDate;
 
     /** The values of {@code --audience}. */

@@ -63,8 +63,8 @@ public final class QuestionsCommand extends LabCommand {
     @Option(
             names = "--all-tests",
             description = "Run all tests to find the submission's first failure, which takes as long as grading."
-                    + " Without this option, a large program that fails late in a hidden test gets no question about"
-                    + " that failure.")
+                    + " Without this option, Assay runs only the start of each hidden test on a large program, and asks"
+                    + " no question about a failure that occurs later.")
     private boolean withAllTests;
 
     @Mixin

@@ -24,8 +24,8 @@ final class QuestionsOption {
             names = "--count",
             paramLabel = "N",
             defaultValue = "12",
-            description = "Number of questions, from 1 to 40. A short program may yield fewer (default:"
-                    + " ${DEFAULT-VALUE}).")
+            description = "Number of questions, from 1 to 40 (default: ${DEFAULT-VALUE}). A short program may yield"
+                    + " fewer questions.")
     private int count;
 
     @Option(
@@ -34,8 +34,8 @@ final class QuestionsOption {
             split = ",",
             defaultValue = "html",
             converter = ByWord.class,
-            description = "Comma-separated output formats: html, markdown, moodle (XML), gift or canvas (QTI). The"
-                    + " last three include the answers (default: ${DEFAULT-VALUE}).")
+            description = "The output formats, separated by commas (default: ${DEFAULT-VALUE}). Choose from `html`,"
+                    + " `markdown`, `moodle` (XML), `gift` and `canvas` (QTI). The last three include the answers.")
     private List<QuestionFormat> formats;
 
     /** Finds a format by its word. */

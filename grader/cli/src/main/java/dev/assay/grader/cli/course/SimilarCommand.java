@@ -27,8 +27,8 @@ import picocli.CommandLine.Parameters;
         name = "similar",
         description = {
             "Find similar submissions with JPlag.",
-            "It compares the students' latest submissions for a lab in pairs. The result also appears in `assay class"
-                    + " report` afterwards.",
+            "It compares each student's latest submission for a lab with that of every other student. The result also"
+                    + " appears in `assay class report` afterwards.",
             "JPlag is a separate program. Download the jar with dependencies (6.0 or newer) from"
                     + " https://github.com/jplag/JPlag/releases. Assay passes it numbers instead of students' names."
         },
@@ -55,8 +55,8 @@ public final class SimilarCommand extends LabCommand {
             names = "--out",
             paramLabel = "FILE",
             defaultValue = "similar",
-            description = "The file for JPlag's own report, which shows code side by side. The file extension is"
-                    + " added for you (default: ${DEFAULT-VALUE}).")
+            description = "The file name for JPlag's own report, which shows code side by side (default:"
+                    + " ${DEFAULT-VALUE}). The file extension is added for you.")
     private Path out;
 
     @Override

@@ -49,8 +49,9 @@ final class StoreOption {
             order = 70,
             paramLabel = "STORE",
             // Not shown as it is: there may be a password in it.
-            description = "The grade database: a file, or postgresql://HOST/DATABASE?user=...&password=... (default:"
-                    + " the environment variable ASSAY_STORE, then the course file's setting, then class.db).")
+            description = "The grade database: a file, or `postgresql://HOST/DATABASE?user=...&password=...`. Without"
+                    + " this option, Assay uses the environment variable ASSAY_STORE, or else the course file's"
+                    + " setting. If neither is set, it uses class.db.")
     private String place;
 
     private CourseFile course;

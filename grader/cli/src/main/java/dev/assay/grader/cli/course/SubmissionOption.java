@@ -32,7 +32,8 @@ final class SubmissionOption {
     @Option(
             names = "--submitted-at",
             paramLabel = "TIME",
-            description = "The submission's time. Needed only if the same sources were submitted twice.")
+            description = "Select the submission by its time. You need this only if the same sources were submitted"
+                    + " twice.")
     private String time;
 
     @Option(names = "--group", description = "Apply the change to every member of the student's group.")

@@ -31,11 +31,11 @@ import picocli.CommandLine.Option;
             "Any number of workers can share one grade database, which holds the submissions and the results. A"
                     + " worker runs until you stop it.",
             "You can kill a worker at any time: another worker takes over its submissions after 20 seconds, and no"
-                    + " result is recorded twice. A worker takes only submissions that were queued with the same"
-                    + " Assay version, JDK and course key as its own."
+                    + " result is recorded twice. A worker takes a submission only if it was queued with the worker's"
+                    + " own Assay version, JDK and course key."
         },
         exitCodeList = {
-            "0:With --until-empty: the queue is empty.",
+            "0:The queue is empty, and you passed --until-empty.",
             ExitCode.USAGE_HELP,
             "4:The grade database or the sandbox failed."
         },
@@ -52,8 +52,9 @@ public final class WorkerCommand extends LabCommand {
     @Option(
             names = "--lab",
             paramLabel = "LAB",
-            description = "Grade only submissions for this lab. Can be repeated (default: the labs in the course"
-                    + " file, or all labs).")
+            description = "Grade only submissions for this lab. Repeat the option to select several labs. By default, a"
+                    + " worker grades the labs in the course file, or all labs if there is no course file or it lists"
+                    + " none.")
     private List<String> labIds = List.of();
 
     @Option(names = "--until-empty", description = "Exit when the queue is empty.")

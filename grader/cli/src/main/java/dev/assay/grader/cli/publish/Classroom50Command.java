@@ -20,8 +20,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Build a practice autograder for Classroom 50.",
             "It writes one folder per lab. Copy that folder to CLASSROOM/autograders/ASSIGNMENT.",
-            "Anyone can read the autograder there, so it runs only the public tests, for one point each. Use it for"
-                    + " practice, and grade with `assay class grade`."
+            "Anyone can read the autograder there, so it runs only the public tests. Each test is worth one point. Use"
+                    + " it for practice, and grade with `assay class grade`."
         },
         exitCodeList = {
             "0:The autograders were written.",

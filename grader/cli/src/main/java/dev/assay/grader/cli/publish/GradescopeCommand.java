@@ -25,9 +25,9 @@ import picocli.CommandLine.Parameters;
         name = "gradescope",
         description = {
             "Build an autograder for Gradescope.",
-            "It writes one zip per lab. Upload the zip in Gradescope under Configure Autograder. It includes a Java"
-                    + " runtime, so Gradescope downloads nothing when it builds the image.",
-            "The zip contains the hidden tests, so keep it from students. They see only the feedback that the lab"
+            "It writes one zip per lab. Upload the zip in Gradescope under Configure Autograder. The zip includes a"
+                    + " Java runtime, so Gradescope downloads nothing when it builds the image.",
+            "The zip contains the hidden tests, so keep it from students. Students see only the feedback that the lab"
                     + " allows."
         },
         exitCodeList = {
@@ -51,7 +51,8 @@ final class GradescopeCommand extends LabCommand {
     @Option(
             names = "--jdk",
             paramLabel = "DIR",
-            description = "The JDK 25 for Linux to take the Java runtime from (default: the JDK that runs Assay).")
+            description = "The folder of a JDK 25 for Linux, from which Assay takes the Java runtime (default: the JDK"
+                    + " that runs Assay).")
     private Path jdk;
 
     @Mixin
@@ -59,8 +60,8 @@ final class GradescopeCommand extends LabCommand {
 
     @Option(
             names = "--after-due-date",
-            description = "With --feedback full: show the full feedback only after the deadline. Until then,"
-                    + " Gradescope also hides the total score from students who fail a hidden test.")
+            description = "Show the full feedback only after the deadline. Until then, Gradescope also hides the total"
+                    + " score from students who fail a hidden test. Use this option together with `--feedback full`.")
     private boolean afterDueDate;
 
     @Override

@@ -23,8 +23,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Build questions and an external grader for PrairieLearn.",
             "It writes one question per lab, and one grader that they share.",
-            "The grader contains the hidden tests. PrairieLearn does not show its folder to students, but the course"
-                    + " repository must be private."
+            "The grader contains the hidden tests. PrairieLearn does not show the grader's folder to students, but you"
+                    + " must keep the course repository private."
         },
         exitCodeList = {
             "0:The questions and the grader were written.",

@@ -23,8 +23,8 @@ import picocli.CommandLine.Option;
             "Build a static website from the handouts.",
             "The site has all handouts, the student guides, the API reference and a search function. It works from a"
                     + " local folder, without a web server or internet access.",
-            "The pages come from handouts/ and docs/, and the API reference from the sources of the kit and the labs'"
-                    + " contracts. The site contains no hidden tests."
+            "The pages come from handouts/ and docs/. The API reference is generated from the sources of dev.assay.kit"
+                    + " and of the labs' contracts. The site contains no hidden tests."
         },
         exitCodeList = {
             "0:The site was written.",
@@ -41,8 +41,8 @@ final class PublishHandoutsCommand extends LabCommand {
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "assay-out/handouts",
-            description = "Output folder. A site that was published there earlier is replaced (default:"
-                    + " ${DEFAULT-VALUE}).")
+            description = "Output folder (default: ${DEFAULT-VALUE}). A site that was published there earlier is"
+                    + " replaced.")
     private Path out;
 
     @Override

@@ -30,8 +30,9 @@ import picocli.CommandLine.Parameters;
             "It writes a folder and a zip for each lab, with the skeleton, the public tests, the contract, the"
                     + " handout and a copy of Assay. Students need only a JDK 25: they unpack the zip and run ./assay"
                     + " check.",
-            "A package contains no solutions and, by default, no hidden tests. The exception is raft-key-value, which"
-                    + " includes the compiled solution of raft-log. Release it after the raft-log deadline."
+            "A package contains no solutions and, by default, no hidden tests. However, the package for raft-key-value"
+                    + " includes the compiled solution to raft-log. Release that package only after the raft-log"
+                    + " deadline."
         },
         exitCodeList = {
             "0:The packages were written.",
@@ -58,9 +59,9 @@ final class StudentsCommand extends LabCommand {
 
     @Option(
             names = "--allow-own",
-            description = "For a lab that builds on an earlier one, as raft-key-value builds on raft-log: let"
-                    + " students run the public tests on top of their own earlier solution with `assay check --on`."
-                    + " This awards no points.")
+            description = "Let students use `assay check --on` to run the public tests on top of their own solution to"
+                    + " an earlier lab. This awards no points. The option applies to labs that build on another lab, as"
+                    + " raft-key-value builds on raft-log.")
     private boolean allowsOwn;
 
     @Option(

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
         name = "allowed",
         description = {
             "List the parts of the JDK that your code may use.",
-            "The list is printed as Markdown, and names a replacement for features that are not allowed."
+            "The list is printed as Markdown. It also suggests replacements for features that are not allowed."
         },
         footer = "  assay allowed",
         exitCodeList = {"0:The list was printed.", ExitCode.USAGE_HELP, ExitCode.ERROR_HELP})

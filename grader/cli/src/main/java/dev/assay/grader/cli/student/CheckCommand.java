@@ -78,7 +78,10 @@ public final class CheckCommand extends LabCommand {
                     + " (default: ${DEFAULT-VALUE}).")
     private Path out;
 
-    @Option(names = "--test", paramLabel = "ID", description = "Run only this test. Can be repeated.")
+    @Option(
+            names = "--test",
+            paramLabel = "ID",
+            description = "Run only this test. Repeat the option to run several tests.")
     private List<String> onlyTests = List.of();
 
     @Option(

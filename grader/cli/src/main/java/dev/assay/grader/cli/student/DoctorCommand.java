@@ -25,7 +25,7 @@ import picocli.CommandLine.Command;
         description = {
             "Check that this machine can run Assay, and report what is missing.",
             "It checks the JDK, Maven, git, the Assay installation, the labs, the test process, the temporary folder"
-                    + " and the sandbox. You must fix every line marked BAD. A note is only for information."
+                    + " and the sandbox. You must fix every problem marked BAD. Notes are only for your information."
         },
         footer = "  assay doctor",
         exitCodeList = {

@@ -19,8 +19,8 @@ final class EarlierSolutionOption {
             names = "--on",
             order = 60,
             paramLabel = "EARLIER",
-            description = "For a lab that builds on an earlier lab: use your own solution of the earlier lab instead"
-                    + " of the supplied one. EARLIER is a folder, an archive, or git:DIR@REF. Grading always uses the"
+            description = "If the lab builds on an earlier lab, use your own solution to the earlier lab instead of the"
+                    + " supplied solution. EARLIER is a folder, an archive, or git:DIR@REF. Grading always uses the"
                     + " supplied solution.")
     private String path;
 

@@ -46,8 +46,8 @@ public final class ExploreCommand extends LabCommand {
             index = "0",
             arity = "0..1",
             paramLabel = "LAB|FILE",
-            description = "The lab's id (default: the lab named in the project's pom.xml). You can instead give the"
-                    + " trace of a public test or a saved session, which opens at its last step.")
+            description = "The lab's id (default: the lab named in the project's pom.xml). You can instead give a saved"
+                    + " session, or the trace of a public test. Assay opens the file at its last step.")
     private String first;
 
     @Parameters(
@@ -60,8 +60,8 @@ public final class ExploreCommand extends LabCommand {
     @Option(
             names = "--scenario",
             paramLabel = "NAME|FILE",
-            description = "Open one of the lab's scenarios, or a saved session, at its first step and in large type"
-                    + " for lectures.")
+            description = "Open one of the lab's scenarios, or a saved session, for a lecture. The page starts at the"
+                    + " first step and uses large type.")
     private String scenario;
 
     @Option(
@@ -73,7 +73,7 @@ public final class ExploreCommand extends LabCommand {
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "assay-out",
-            description = "Sessions are saved in the plays/ subfolder of this folder (default: ${DEFAULT-VALUE}).")
+            description = "Output folder (default: ${DEFAULT-VALUE}). Sessions are saved in its plays/ subfolder.")
     private Path out;
 
     @Option(

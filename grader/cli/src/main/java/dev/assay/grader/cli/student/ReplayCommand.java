@@ -33,13 +33,14 @@ import picocli.CommandLine.Parameters;
         name = "replay",
         description = {
             "Rerun a recorded failure, on the same code or on a newer version.",
-            "The result is FIXED (this run no longer violates any rule), REPRODUCED (it fails in the same way), or"
-                    + " DIVERGED (it differs from the recording from some step on, and still fails).",
+            "There are three results. FIXED means that this run no longer violates any rule. REPRODUCED means that it"
+                    + " fails in the same way. DIVERGED means that it departs from the recording at some step but still"
+                    + " fails.",
             "FIXED applies to this one run only, so run `assay check` or `assay grade` afterwards."
         },
         exitCodeList = {
-            "0:The result is FIXED, or HOLDS (a saved explore session that violated no rule still violates none), or"
-                    + " the steps were only printed.",
+            "0:The result is FIXED or HOLDS, or Assay only printed the steps. HOLDS means that a saved explore session"
+                    + " passed when it was saved and still passes.",
             "1:The result is REPRODUCED or DIVERGED.",
             "2:The trace or path does not exist, or the trace belongs to a lab that is not installed.",
             "3:The code does not compile, or uses something that is not allowed.",
@@ -76,7 +77,8 @@ public final class ReplayCommand extends LabCommand {
 
     @Option(
             names = "--steps",
-            description = "Print the run step by step. Without PATH, print the recorded run and do not run any code.")
+            description = "Print the run step by step. If you omit PATH, Assay prints the recorded steps without"
+                    + " running any code.")
     private boolean steps;
 
     @Option(

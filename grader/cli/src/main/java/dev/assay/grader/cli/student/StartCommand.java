@@ -27,10 +27,14 @@ import picocli.CommandLine.Parameters;
         },
         footer = "  assay start raft-election ~/my-raft")
 public final class StartCommand extends LabCommand {
-    @Parameters(index = "0", paramLabel = "LAB", description = "A lab's id, as `assay labs` lists them.")
+    @Parameters(index = "0", paramLabel = "LAB", description = "The lab's id, as listed by `assay labs`.")
     private String labId;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "DIR", description = "A new folder (default: my-LAB).")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "DIR",
+            description = "The folder to create for the project (default: my-LAB).")
     private Path dir;
 
     @Override

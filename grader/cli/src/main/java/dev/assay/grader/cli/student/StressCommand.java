@@ -38,9 +38,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "stress",
         description = {
-            "Search your project for bugs with random requests and injected faults.",
-            "Every run is checked against the lab's general rules. The search stops at the first failing run, shrinks"
-                    + " it, explains the failure and draws a diagram.",
+            "Use random requests and injected faults to find bugs in your project.",
+            "Every run is checked against the lab's general rules. The search stops at the first failing run. Assay"
+                    + " then shrinks that run, explains the failure and draws a diagram.",
             "The search is deterministic: the same code and options give the same result. It awards no points."
         },
         exitCodeList = {
@@ -71,14 +71,14 @@ public final class StressCommand extends LabCommand {
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description = "Seed for the search. A different seed tries different runs (default: ${DEFAULT-VALUE}).")
+            description = "Seed for the search (default: ${DEFAULT-VALUE}). A different seed produces different runs.")
     private long seed = StressSearch.DEFAULT_SEED;
 
     @Option(
             names = "--runs",
             paramLabel = "N",
-            description = "Number of runs. Each one executes all stress tests with new random choices (default:"
-                    + " ${DEFAULT-VALUE}).")
+            description = "Number of runs (default: ${DEFAULT-VALUE}). Each run executes all stress tests with new"
+                    + " random choices.")
     private int runs = StressSearch.DEFAULT_RUNS;
 
     @Option(

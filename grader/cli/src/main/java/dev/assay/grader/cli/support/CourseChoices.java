@@ -24,19 +24,19 @@ public final class CourseChoices {
             names = "--course-key",
             order = 80,
             paramLabel = "FILE",
-            description = "File with the course key, a secret from which the schedules of hidden tests are derived."
-                    + " It needs at least 32 bytes (`openssl rand -hex 32`) and must be readable only by instructors."
-                    + " Changing the file changes the key. You can also set the environment variable ASSAY_COURSE_KEY"
-                    + " to its path.")
+            description = "File with the course key, a secret from which the schedules of hidden tests are derived. The"
+                    + " file must have at least 32 bytes and be readable only by instructors. You can generate a key"
+                    + " with `openssl rand -hex 32`. Changing the file changes the key. You can also give the path in"
+                    + " the environment variable ASSAY_COURSE_KEY.")
     private Path courseKey;
 
     @Option(
             names = "--overrides",
             order = 80,
             paramLabel = "FILE",
-            description = "JSON file that changes the weights of parts or turns tests off; the total is scaled to 100"
-                    + " points. Example: { \"schema\": \"assay/overrides/v1\", \"lab\": \"chat\", \"parts\": { \"A\":"
-                    + " 40 }, \"off\": [\"D2\"] }")
+            description = "JSON file that changes the weights of parts or turns tests off. The total is then scaled to"
+                    + " 100 points. Example: { \"schema\": \"assay/overrides/v1\", \"lab\": \"chat\", \"parts\": {"
+                    + " \"A\": 40 }, \"off\": [\"D2\"] }")
     private Path overrides;
 
     /** Whether a key is given, in either way. */

@@ -9,9 +9,9 @@ public final class FeedbackOption {
     @Option(
             names = "--feedback",
             paramLabel = "LEVEL",
-            description = "How much students see of failed hidden tests. The default, standard, shows the rule, what"
-                    + " it requires, and a hint. full adds the values, the source line and the diagram, which student"
-                    + " code can use to reveal hidden test input.")
+            description = "How much students see of failed hidden tests (default: standard). The level `standard` shows"
+                    + " the violated rule, what it requires, and a hint. The level `full` adds the values, the source"
+                    + " line and the diagram. Student code can use these details to reveal hidden test input.")
     private FeedbackLevel level = FeedbackLevel.STANDARD;
 
     public FeedbackLevel level() {

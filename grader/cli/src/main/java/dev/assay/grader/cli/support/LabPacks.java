@@ -25,9 +25,10 @@ final class LabPacks {
             names = "--labs",
             order = 90,
             paramLabel = "PACK",
-            description = "Load additional labs from a lab pack: a project created by `assay new-lab --dir`, or the"
-                    + " labs built from one. A lab in a pack replaces a built-in lab with the same id. Can be"
-                    + " repeated. You can also list packs in the environment variable ASSAY_LABS.")
+            description = "Load additional labs from a lab pack. PACK is a project created by `assay new-lab --dir`, or"
+                    + " the labs built from such a project. A lab in a pack replaces a built-in lab with the same id."
+                    + " Repeat the option to load several packs. You can also list packs in the environment variable"
+                    + " ASSAY_LABS.")
     private List<Path> packs = List.of();
 
     /**

@@ -13,8 +13,9 @@ public final class SandboxLevelOption {
             names = "--require-level",
             paramLabel = "LEVEL",
             defaultValue = "0",
-            description = "Stop with exit code 4 if this machine's sandbox level is below LEVEL, from 0 (no isolation)"
-                    + " to 3. `assay doctor` shows the level (default: ${DEFAULT-VALUE}).")
+            description = "Stop with exit code 4 if this machine's sandbox level is below LEVEL (default:"
+                    + " ${DEFAULT-VALUE}). Levels range from 0 (no isolation) to 3. `assay doctor` shows this machine's"
+                    + " level.")
     private int level;
 
     /** Throws a {@link ParameterException} if there is no such level. */
