@@ -446,11 +446,12 @@
   </build>
 
   <profiles>
-    <!-- `mvn verify -Plong` runs the tests that `mvn verify` leaves out, and no others. -->
+    <!-- `mvn verify -Plong` runs the tests that `mvn verify` leaves out, and no others. Those with
+         @Tag("nightly") also need -DexcludedGroups=none. -->
     <profile>
       <id>long</id>
       <properties>
-        <excludedGroups>none</excludedGroups>
+        <excludedGroups>nightly</excludedGroups>
         <skipITs>false</skipITs>
       </properties>
       <build>

@@ -28,6 +28,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - run: ./mvnw -B verify -Plong -DexcludedGroups=none
       - run: ./assay verify --seed-factor 10 --root-seed "$GITHUB_RUN_ID"
       - run: ./assay verify --only reference --root-seed "$(seq -s, "${GITHUB_RUN_ID}01" "${GITHUB_RUN_ID}60")"
       - run: ./assay verify --mutants --only reference

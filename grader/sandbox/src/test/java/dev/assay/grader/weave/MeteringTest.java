@@ -87,6 +87,7 @@ class MeteringTest {
 
     /** With ten times the budget more of them get as far as memory and depth. */
     @Tag("slow")
+    @Tag("nightly")
     @ParameterizedTest
     @CsvSource({"Attacks, 130", "BorderAttacks, 115", "LabAttacks, 18"})
     void everyAttackIsStoppedByALargeBudgetToo(String program, int least) throws Exception {
