@@ -68,7 +68,9 @@ final class Sentences {
     static String passed(Scorecard card) {
         long passed = passedCount(card);
         int run = run(card).size();
-        return passed == run ? "All %d tests passed.".formatted(run) : "%d of %d tests passed.".formatted(passed, run);
+        return passed == run && run != 1
+                ? "All %d tests passed.".formatted(run)
+                : "%d of %d tests passed.".formatted(passed, run);
     }
 
     static boolean allPassed(Scorecard card) {

@@ -61,7 +61,7 @@ final class ReportHeader {
                 .filter(test -> test.status() != TestStatus.UNGRADED && !test.isStretchGoal())
                 .toList();
         long passed = run.stream().filter(test -> test.status() == TestStatus.PASSED).count();
-        if (passed == run.size()) {
+        if (passed == run.size() && passed != 1) {
             return "All %d tests passed.".formatted(run.size());
         }
         String sentence = "%d of %d tests passed.".formatted(passed, run.size());
