@@ -109,7 +109,7 @@ class CheckIT {
         project.with("public void timer(String name)", "System.currentTimeMillis();");
         Program.Result result = assay.run("check", path());
         assertEquals(1, result.exitCode(), result.out() + result.err());
-        assertTrue(result.out().contains("something that is not allowed"), result.out());
+        assertTrue(result.out().contains("something that a submission may not use"), result.out());
         assertTrue(result.out().contains("not allowed raft/RaftServer.java:"), result.out());
     }
 
