@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,6 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,13 +60,17 @@ class StudentPackageIT {
 
     /** Runs {@code ./assay} as from a terminal of one's own. */
     private Run assay(String... words) throws Exception {
+        return assay(folder.resolve("caches"), "-Dassay.aot=off", words);
+    }
+
+    private Run assay(Path caches, String javaOptions, String... words) throws Exception {
         List<String> command = new ArrayList<>(List.of("./assay"));
         command.addAll(List.of(words));
         ProcessBuilder shell = new ProcessBuilder(command).directory(project.toFile()).redirectErrorStream(true);
         shell.environment().put("ASSAY_JAVA_HOME", System.getProperty("java.home"));
         shell.environment().put("HOME", folder.toString());
-        shell.environment().put("XDG_CACHE_HOME", folder.resolve("caches").toString());
-        shell.environment().put("JDK_JAVA_OPTIONS", "-Dassay.aot=off");
+        shell.environment().put("XDG_CACHE_HOME", caches.toString());
+        shell.environment().put("JDK_JAVA_OPTIONS", javaOptions);
         Process process = shell.start();
         process.getOutputStream().close();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -83,6 +91,38 @@ class StudentPackageIT {
         assertTrue(replay.output().contains("REPRODUCED"), replay.output());
         assertFalse(replay.output().contains("different build"), replay.output());
         assertFalse(Files.exists(project.resolve(".assay/cache")), "what is handed in would be large");
+    }
+
+    @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    @DisplayName("gets the first verdict without waiting for the start-up caches, which are made afterwards")
+    void background() throws Exception {
+        Path caches = folder.resolve("first caches");
+        Run check = assay(caches, "-Dassay.aot=on", "check", "--out", folder.resolve("first check").toString());
+        assertEquals(1, check.exitCode(), check.output());
+        assertFalse(check.output().contains("building a start-up cache"), check.output());
+        Path cache;
+        try (Stream<Path> programs = Files.list(caches.resolve("assay"))) {
+            cache = programs.findFirst().orElseThrow();
+        }
+        Path log = cache.resolve("prepare.log");
+        while (!Files.readString(log).contains("building a start-up cache")) {
+            Thread.sleep(200);
+        }
+        // The background process holds this lock until it has finished.
+        try (FileChannel lock = FileChannel.open(cache.resolve("prepare.lock"), StandardOpenOption.WRITE)) {
+            lock.lock();
+        }
+        try (Stream<Path> files = Files.list(cache)) {
+            assertEquals(
+                    List.of("child", "grader", "javac"),
+                    files.map(file -> file.getFileName().toString())
+                            .filter(name -> name.endsWith(".aot"))
+                            .map(name -> name.substring(0, name.indexOf('-')))
+                            .sorted()
+                            .toList(),
+                    Files.readString(log));
+        }
     }
 
     @Test
