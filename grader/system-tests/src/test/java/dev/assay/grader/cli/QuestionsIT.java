@@ -20,6 +20,7 @@ import java.util.regex.MatchResult;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +49,7 @@ class QuestionsIT {
 
     @Test
     @DisplayName("ask about a failure late in a long test, where a grade or all tests have shown it")
+    @Tag("nightly")
     void lateFailure() throws Exception {
         Path code = folder.resolve("in/ada");
         for (SourceFile file : flawed("payment-gateway", "OutboxAfterCommit").files()) {
