@@ -43,8 +43,7 @@ final class GitTree implements FileTree {
         for (int i = 0; i < names.size() && tree.isPresent(); i++) {
             String name = SubmissionPaths.canonical(names.get(i));
             tree = children(repository, tree.get()).stream()
-                    .filter(child -> child.isFolder()
-                            && SubmissionPaths.canonical(child.name()).equals(name))
+                    .filter(child -> child.isFolder() && SubmissionPaths.canonical(child.name()).equals(name))
                     .map(Child::id)
                     .findFirst();
         }

@@ -93,8 +93,7 @@ public final class Intake {
         try (SourceSearch search = new SourceSearch(limits, budget, studentPackage)) {
             HistoryWalk.Version version;
             try {
-                String digest = read(new GitTree(repository, tree, limits, budget), search)
-                        .digest();
+                String digest = read(new GitTree(repository, tree, limits, budget), search).digest();
                 version = new HistoryWalk.Version(Optional.of(digest), "");
             } catch (Rejected rejected) {
                 version = new HistoryWalk.Version(Optional.empty(), rejected.getMessage());
@@ -155,20 +154,15 @@ public final class Intake {
         } catch (InvalidPathException e) {
             throw notThere(path);
         } catch (ScratchFile.Failure e) {
-            throw Rejected.usage(
-                    "%s cannot be unpacked, because a temporary file cannot be written (%s); free space in %s"
-                            .formatted(
-                                    SubmissionPaths.shown(path),
-                                    e.getCause().getMessage(),
-                                    System.getProperty("java.io.tmpdir")));
+            throw Rejected.usage("%s cannot be unpacked, because a temporary file cannot be written (%s); free space in %s"
+                    .formatted(SubmissionPaths.shown(path), e.getCause().getMessage(), System.getProperty("java.io.tmpdir")));
         } catch (IOException e) {
             throw Rejected.ungradable(
                     "the submission cannot be read (%s); check that this user has permission to read all of its files"
-                            .formatted(e.getClass().getSimpleName()));
+                    .formatted(e.getClass().getSimpleName()));
         } catch (RuntimeException | Error e) {
-            throw Rejected.ungradable(
-                    "the submission cannot be unpacked (%s); submit the project folder as a plain .zip"
-                            .formatted(e.getClass().getSimpleName()));
+            throw Rejected.ungradable("the submission cannot be unpacked (%s); submit the project folder as a plain .zip"
+                    .formatted(e.getClass().getSimpleName()));
         }
     }
 
@@ -258,13 +252,13 @@ public final class Intake {
             String raw = source.path().substring(root.length());
             String shown = SubmissionPaths.shown(raw);
             if (raw.length() > limits.pathChars()) {
-                flaws.add(Diagnostic.error(
-                        shown, "has a path of more than %d characters; shorten it".formatted(limits.pathChars())));
+                flaws.add(Diagnostic.error(shown, "has a path of more than %d characters; shorten it"
+                        .formatted(limits.pathChars())));
                 continue;
             }
             if (raw.chars().filter(c -> c == '/').count() > limits.depth()) {
-                flaws.add(Diagnostic.error(
-                        shown, "is nested more than %d folders deep; move it up".formatted(limits.depth())));
+                flaws.add(Diagnostic.error(shown, "is nested more than %d folders deep; move it up"
+                        .formatted(limits.depth())));
                 continue;
             }
             Optional<String> flaw = SubmissionPaths.flaw(raw);
@@ -275,11 +269,9 @@ public final class Intake {
             String path = SubmissionPaths.canonical(raw);
             String twin = byFolded.putIfAbsent(SubmissionPaths.folded(path), path);
             if (twin != null) {
-                flaws.add(Diagnostic.error(
-                        shown,
-                        ("has the same name as %s on some file systems, such as those that"
-                                        + " ignore case; rename one of them")
-                                .formatted(SubmissionPaths.shown(twin))));
+                flaws.add(Diagnostic.error(shown, ("has the same name as %s on some file systems, such as those that"
+                        + " ignore case; rename one of them")
+                        .formatted(SubmissionPaths.shown(twin))));
                 continue;
             }
             byPath.put(path, source);
@@ -288,7 +280,8 @@ public final class Intake {
         return byPath;
     }
 
-    private List<SourceFile> texts(FileTree tree, Map<String, FileTree.Entry> byPath) throws IOException, Rejected {
+    private List<SourceFile> texts(FileTree tree, Map<String, FileTree.Entry> byPath)
+            throws IOException, Rejected {
         List<SourceFile> files = new ArrayList<>();
         List<Diagnostic> flaws = new ArrayList<>();
         long total = 0;
@@ -298,12 +291,11 @@ public final class Intake {
             if (total > limits.totalBytes() + 1L) {
                 throw Rejected.ungradable(
                         "the source files are larger than %d KB in total; remove the ones that are not needed"
-                                .formatted(limits.totalBytes() >> 10));
+                        .formatted(limits.totalBytes() >> 10));
             }
             if (bytes.isEmpty()) {
-                flaws.add(Diagnostic.error(
-                        source.getKey(),
-                        "is larger than %d KB; split it into several files".formatted(limits.sourceBytes() >> 10)));
+                flaws.add(Diagnostic.error(source.getKey(), "is larger than %d KB; split it into several files"
+                        .formatted(limits.sourceBytes() >> 10)));
                 if (flaws.size() > 20) {
                     break;
                 }
@@ -317,9 +309,8 @@ public final class Intake {
     }
 
     private static Optional<String> text(String path, byte[] bytes, List<Diagnostic> flaws) {
-        if (bytes.length >= 2
-                && (bytes[0] == (byte) 0xFE && bytes[1] == (byte) 0xFF
-                        || bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xFE)) {
+        if (bytes.length >= 2 && (bytes[0] == (byte) 0xFE && bytes[1] == (byte) 0xFF
+                || bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xFE)) {
             flaws.add(Diagnostic.error(path, "is encoded in UTF-16; save it as UTF-8"));
             return Optional.empty();
         }
@@ -333,11 +324,8 @@ public final class Intake {
         String text = normalized(out.flip().toString());
         if (result.isError()) {
             int line = 1 + (int) text.chars().filter(c -> c == '\n').count();
-            flaws.add(Diagnostic.error(
-                    path,
-                    line,
-                    "is not valid UTF-8 (byte 0x%02X in this line); save it as UTF-8"
-                            .formatted(in.get(in.position()))));
+            flaws.add(Diagnostic.error(path, line, "is not valid UTF-8 (byte 0x%02X in this line); save it as UTF-8"
+                    .formatted(in.get(in.position()))));
             return Optional.empty();
         }
         return Optional.of(text);

@@ -22,7 +22,7 @@ final class SevenZUnpacker {
             if (Long.compareUnsigned(SevenZHeader.unpackedBytes(archive), MAX_HEADER_BYTES) > 0) {
                 throw Rejected.ungradable(
                         "the archive's file list is larger than %d MB; include only the project folder"
-                                .formatted(MAX_HEADER_BYTES >> 20));
+                        .formatted(MAX_HEADER_BYTES >> 20));
             }
             try (SevenZFile file = SevenZFile.builder()
                     .setSeekableByteChannel(archive.position(0))

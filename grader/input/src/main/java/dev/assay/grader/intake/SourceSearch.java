@@ -112,8 +112,7 @@ final class SourceSearch implements AutoCloseable {
         if (projects.stream().noneMatch(project -> project.isOfLab() && project.placeholders() == 0)) {
             boolean opensLibraries = projects.isEmpty();
             for (FileTree.Entry file : files) {
-                if (Archives.isNamedLikeOne(file.path())
-                        && (opensLibraries || !file.path().endsWith(".jar"))) {
+                if (Archives.isNamedLikeOne(file.path()) && (opensLibraries || !file.path().endsWith(".jar"))) {
                     projects.addAll(inArchive(tree, file, archive, depth + 1, hasLab));
                 }
             }
@@ -135,8 +134,7 @@ final class SourceSearch implements AutoCloseable {
         // Only so many sources are outlined, so those that are most likely the lab's come first.
         List<FileTree.Entry> sources = files.stream()
                 .filter(file -> SubmissionPaths.isSource(file.path()))
-                .sorted(Comparator.comparing(
-                                (FileTree.Entry file) -> !("/" + file.path()).contains("/" + packageFolder))
+                .sorted(Comparator.comparing((FileTree.Entry file) -> !("/" + file.path()).contains("/" + packageFolder))
                         .thenComparing(file -> root(file).isEmpty()))
                 .toList();
         Map<String, List<Project.Source>> byRoot = new TreeMap<>();
@@ -222,9 +220,8 @@ final class SourceSearch implements AutoCloseable {
         for (String path : seen) {
             Optional<String> source = SubmissionPaths.sourceWithEnding(path);
             if (source.isPresent()) {
-                return nothing
-                        + "%s has an extra file extension: rename it to %s"
-                                .formatted(SubmissionPaths.shown(path), SubmissionPaths.shown(source.get()));
+                return nothing + "%s has an extra file extension: rename it to %s".formatted(
+                        SubmissionPaths.shown(path), SubmissionPaths.shown(source.get()));
             }
         }
         String project = "submit the project folder, which contains src/main/java";

@@ -89,9 +89,7 @@ final class TarUnpacker {
             in.remainingBytes = Long.MAX_VALUE;
             // Global headers accumulate, and are applied to every entry again.
             int headers = entry.getExtraPaxHeaders().size()
-                    + (entry.getSparseHeaders() == null
-                            ? 0
-                            : entry.getSparseHeaders().size());
+                    + (entry.getSparseHeaders() == null ? 0 : entry.getSparseHeaders().size());
             budget.count((long) headers * BLOCK_BYTES);
             if (entry.isSparse()) {
                 budget.count(entry.getRealSize());

@@ -80,7 +80,7 @@ final class UnpackedTree implements FileTree {
         // Libraries answer to nonsense with exceptions of all kinds.
         return Rejected.ungradable(
                 "the archive cannot be read as %s: it is damaged or incomplete; create the archive again"
-                        .formatted(format));
+                .formatted(format));
     }
 
     /**

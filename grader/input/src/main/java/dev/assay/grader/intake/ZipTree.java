@@ -157,20 +157,18 @@ final class ZipTree implements FileTree {
             ByteBuffer local = at(header.offset(), LOCAL_BYTES);
             int nameBytes = Short.toUnsignedInt(local.getShort(26));
             if (local.getInt(0) != LOCAL
-                    || !Arrays.equals(
-                            at(header.offset() + LOCAL_BYTES, nameBytes).array(), header.name())) {
+                    || !Arrays.equals(at(header.offset() + LOCAL_BYTES, nameBytes).array(), header.name())) {
                 throw damaged("%s has a different name in its local header".formatted(path));
             }
             long start = header.offset() + LOCAL_BYTES + nameBytes + Short.toUnsignedInt(local.getShort(28));
             // No packer makes data twice as long. Without this bound, empty blocks would be work that nothing counts.
-            InputStream packed =
-                    new ChannelRange(zip, start, Math.min(header.packedBytes(), 2 * header.bytes() + 1024));
+            InputStream packed = new ChannelRange(zip, start, Math.min(header.packedBytes(), 2 * header.bytes() + 1024));
             InputStream contents = switch (header.method()) {
                 case STORED -> packed;
                 case DEFLATED -> new InflaterInputStream(packed, inflater, 8192);
-                default ->
-                    throw Rejected.ungradable("%s uses the unsupported compression method %d; create a standard zip"
-                            .formatted(path, header.method()));
+                default -> throw Rejected.ungradable(
+                        "%s uses the unsupported compression method %d; create a standard zip"
+                        .formatted(path, header.method()));
             };
             CRC32 crc = new CRC32();
             long length = FileTree.transfer(contents, header.bytes(), new CheckedOutputStream(out, crc));

@@ -34,23 +34,18 @@ final class ManifestReader {
     /** The file of an instructor's overrides, whose values are checked against each other elsewhere. */
     static Overrides overrides(Path file, String text, LabManifest lab) {
         // Instructors type this file, as they do a policy, so it may have comments too.
-        String plain = STRING_OR_COMMENT
-                .matcher(text)
-                .replaceAll(found -> found.group().startsWith("/")
-                        ? found.group().replaceAll("[^\\n]", " ")
-                        : Matcher.quoteReplacement(found.group()));
+        String plain = STRING_OR_COMMENT.matcher(text).replaceAll(found -> found.group().startsWith("/")
+                ? found.group().replaceAll("[^\\n]", " ")
+                : Matcher.quoteReplacement(found.group()));
         return parse(file.toString(), plain, json -> {
             json.only("schema", "lab", "parts", "off");
             require(json.get("schema"), Overrides.SCHEMA);
             require(json.get("lab"), lab.id());
             SortedMap<String, Integer> weights = new TreeMap<>();
-            json.get("parts")
-                    .ifPresent()
-                    .ifPresent(parts -> parts.only(lab.parts().stream()
-                                    .map(LabManifest.Part::id)
-                                    .toArray(String[]::new))
-                            .fields()
-                            .forEach((id, weight) -> weights.put(id, points(weight))));
+            json.get("parts").ifPresent().ifPresent(parts -> parts
+                    .only(lab.parts().stream().map(LabManifest.Part::id).toArray(String[]::new))
+                    .fields()
+                    .forEach((id, weight) -> weights.put(id, points(weight))));
             return new Overrides(lab, weights, new TreeSet<>(optionalList(json.get("off"), JsonValue::string)));
         });
     }
@@ -72,22 +67,8 @@ final class ManifestReader {
 
     private static LabManifest manifest(JsonValue lab, boolean withTests) {
         lab.only(
-                "schema",
-                "id",
-                "title",
-                "version",
-                "contract",
-                "studentPackage",
-                "entry",
-                "solution",
-                "skeletonFloor",
-                "fuelPerTest",
-                "design",
-                "rules",
-                "closed",
-                "parts",
-                "tests",
-                "stress");
+                "schema", "id", "title", "version", "contract", "studentPackage", "entry", "solution", "skeletonFloor",
+                "fuelPerTest", "design", "rules", "closed", "parts", "tests", "stress");
         require(lab.get("schema"), LabManifest.SCHEMA);
         return new LabManifest(
                 lab.get("id").string(),
@@ -132,8 +113,7 @@ final class ManifestReader {
     private static Guidance.Rule rule(JsonValue rule) {
         rule.only("rule", "hint");
         return new Guidance.Rule(
-                rule.get("rule").string(),
-                rule.get("hint").ifPresent().map(JsonValue::string).orElse(""));
+                rule.get("rule").string(), rule.get("hint").ifPresent().map(JsonValue::string).orElse(""));
     }
 
     private static LabManifest.DesignRule designRule(JsonValue rule) {

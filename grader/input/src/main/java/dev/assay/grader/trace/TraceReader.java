@@ -31,14 +31,11 @@ final class TraceReader {
 
     static TraceFile read(byte[] bytes) throws MalformedTrace {
         if (bytes.length > TraceRules.MOST_FILE_BYTES) {
-            throw new MalformedTrace(
-                    "it has %d bytes; the limit for a trace is %d".formatted(bytes.length, TraceRules.MOST_FILE_BYTES));
+            throw new MalformedTrace("it has %d bytes; the limit for a trace is %d".formatted(
+                    bytes.length, TraceRules.MOST_FILE_BYTES));
         }
         try {
-            String text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
+            String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
             TraceFile trace = JsonValue.read(text, JsonSyntax.STRICT, TraceReader::trace);
             TraceRules.check(trace.run());
             return trace;
@@ -85,10 +82,7 @@ final class TraceReader {
                 verdict.get("message").string(),
                 number(verdict.get("schedule")),
                 optional(verdict.get("event")),
-                verdict.get("history")
-                        .ifPresent()
-                        .map(all -> all.list(TraceReader::operation))
-                        .orElse(List.of()));
+                verdict.get("history").ifPresent().map(all -> all.list(TraceReader::operation)).orElse(List.of()));
     }
 
     private static FailedRun.Operation operation(JsonValue operation) {
@@ -162,8 +156,7 @@ final class TraceReader {
 
     private static List<FailedRun.Field> fields(JsonValue object) {
         return object.fields().entrySet().stream()
-                .map(field ->
-                        new FailedRun.Field(field.getKey(), field.getValue().string()))
+                .map(field -> new FailedRun.Field(field.getKey(), field.getValue().string()))
                 .toList();
     }
 }

@@ -21,10 +21,7 @@ public final class Advice {
     /** The failure to fix first. Scorecards of earlier versions mark none; there it is the first. */
     static Optional<TestScore> start(Scorecard card) {
         List<TestScore> failed = failed(card);
-        return failed.stream()
-                .filter(TestScore::startHere)
-                .findFirst()
-                .or(() -> failed.stream().findFirst());
+        return failed.stream().filter(TestScore::startHere).findFirst().or(() -> failed.stream().findFirst());
     }
 
     /** How to find the cause of a failure that a student cannot run. */
@@ -36,17 +33,15 @@ public final class Advice {
     }
 
     private static List<TestScore> failed(Scorecard card) {
-        return card.tests().stream()
-                .filter(test -> test.hasFailed() && !test.isStretchGoal())
-                .toList();
+        return card.tests().stream().filter(test -> test.hasFailed() && !test.isStretchGoal()).toList();
     }
 
     private static String where(Scorecard card, TestScore start) {
         if (failed(card).size() > 1) {
             return "Start with %s. The other failures may have the same cause.".formatted(id(start));
         }
-        boolean somethingWaits =
-                card.tests().stream().anyMatch(test -> test.status() == TestStatus.SKIPPED && !test.isStretchGoal());
+        boolean somethingWaits = card.tests().stream()
+                .anyMatch(test -> test.status() == TestStatus.SKIPPED && !test.isStretchGoal());
         return (somethingWaits ? "Start with %s. The skipped tests will run once it passes." : "Only %s failed.")
                 .formatted(id(start));
     }

@@ -29,38 +29,25 @@ final class ScoreReader {
         JsonValue submission = json.get("submission");
         return new Scorecard(
                 new Scorecard.LabName(
-                        text(lab, "id"),
-                        text(lab, "title"),
-                        text(lab, "version"),
-                        text(lab, "digest"),
+                        text(lab, "id"), text(lab, "title"), text(lab, "version"), text(lab, "digest"),
                         maybe(lab, "overrides")),
                 new Scorecard.Grader(text(grader, "version"), text(grader, "jdk")),
                 new Scorecard.SubmissionName(
                         maybe(submission, "digest"),
-                        submission
-                                .get("files")
-                                .list(file -> new Scorecard.FileName(text(file, "path"), text(file, "digest")))),
+                        submission.get("files").list(file ->
+                                new Scorecard.FileName(text(file, "path"), text(file, "digest")))),
                 json.get("status").oneOf(Scorecard.Status.values(), Scorecard.Status::word),
                 number(json, "score"),
                 number(json, "max"),
-                json.get("parts")
-                        .list(part -> new Scorecard.PartScore(
-                                text(part, "id"), text(part, "title"), number(part, "score"), number(part, "max"))),
+                json.get("parts").list(part -> new Scorecard.PartScore(
+                        text(part, "id"), text(part, "title"), number(part, "score"), number(part, "max"))),
                 json.get("tests").list(ScoreReader::test),
-                json.get("diagnostics")
-                        .list(one -> new Scorecard.Diagnostic(
-                                text(one, "file"),
-                                number(one, "line"),
-                                number(one, "column"),
-                                text(one, "severity"),
-                                text(one, "message"))),
-                json.get("refusals")
-                        .list(one -> new Scorecard.Refusal(
-                                text(one, "file"),
-                                number(one, "line"),
-                                text(one, "rule"),
-                                text(one, "message"),
-                                text(one, "instead"))));
+                json.get("diagnostics").list(one -> new Scorecard.Diagnostic(
+                        text(one, "file"), number(one, "line"), number(one, "column"), text(one, "severity"),
+                        text(one, "message"))),
+                json.get("refusals").list(one -> new Scorecard.Refusal(
+                        text(one, "file"), number(one, "line"), text(one, "rule"), text(one, "message"),
+                        text(one, "instead"))));
     }
 
     private static TestScore test(JsonValue test) {

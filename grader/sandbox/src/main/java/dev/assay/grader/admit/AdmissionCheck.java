@@ -73,10 +73,8 @@ public final class AdmissionCheck {
         private static final long serialVersionUID = 1;
 
         Failure(Throwable cause) {
-            super(
-                    "Assay failed while checking the classes of this submission (%s). Please report this as a bug."
-                            .formatted(cause),
-                    cause);
+            super("Assay failed while checking the classes of this submission (%s). Please report this as a bug."
+                    .formatted(cause), cause);
         }
     }
 
@@ -90,8 +88,7 @@ public final class AdmissionCheck {
         try {
             return WorkLimit.STANDARD.run("admission", () -> examinedOrMalformed(compiled));
         } catch (WorkLimit.Exceeded e) {
-            return tooLarge(
-                    "checking the compiled classes takes too much " + e.getMessage(),
+            return tooLarge("checking the compiled classes takes too much " + e.getMessage(),
                     "less code, with smaller methods and fewer lambdas");
         } catch (ExecutionException e) {
             throw new Failure(e.getCause());
@@ -107,10 +104,8 @@ public final class AdmissionCheck {
             return examined(compiled);
         } catch (RuntimeException e) {
             Checkpoint.pass();
-            if (e instanceof IllegalArgumentException
-                    && OVERFLOW.matcher(String.valueOf(e.getMessage())).find()) {
-                return tooLarge(
-                        "a method or class is too large for Assay to count its instructions",
+            if (e instanceof IllegalArgumentException && OVERFLOW.matcher(String.valueOf(e.getMessage())).find()) {
+                return tooLarge("a method or class is too large for Assay to count its instructions",
                         "several smaller methods and classes");
             }
             List<Refusal> flaws = ClassFileCheck.flaws(compiled, world);
@@ -151,10 +146,8 @@ public final class AdmissionCheck {
         }
         ClassFile writer = ClassFileCheck.writer(here);
         Map<String, byte[]> trapped = new HashMap<>();
-        compiled.bytes()
-                .forEach((name, bytes) -> trapped.put(
-                        ClassNameForms.internal(name),
-                        traps.get(name).isEmpty() ? bytes : traps.get(name).write(writer)));
+        compiled.bytes().forEach((name, bytes) -> trapped.put(
+                ClassNameForms.internal(name), traps.get(name).isEmpty() ? bytes : traps.get(name).write(writer)));
         Map<String, byte[]> unmetered = ProcessStatics.rewrite(trapped, ClassNameForms.internal(entry), writer);
         return new Admission.Admitted(
                 byBinaryName(metering.weave(unmetered, findings.unlistedTypes())),
@@ -169,15 +162,11 @@ public final class AdmissionCheck {
     }
 
     private void measure(Compiled.Classes compiled, Map<String, ClassModel> models, RefusalCollector findings) {
-        long bytes =
-                compiled.bytes().values().stream().mapToLong(one -> one.length).sum();
+        long bytes = compiled.bytes().values().stream().mapToLong(one -> one.length).sum();
         if (models.size() > limits.classes() || bytes > limits.bytes()) {
-            findings.add(
-                    "",
-                    0,
-                    Refusal.Rule.SIZE,
-                    "the submission compiles to more than %d classes or %d KB"
-                            .formatted(limits.classes(), limits.bytes() >> 10),
+            findings.add("", 0, Refusal.Rule.SIZE,
+                    "the submission compiles to more than %d classes or %d KB".formatted(
+                            limits.classes(), limits.bytes() >> 10),
                     "less code");
         }
         long frameWork = models.values().stream()
@@ -186,10 +175,7 @@ public final class AdmissionCheck {
                 .mapToLong(AdmissionCheck::frameWork)
                 .sum();
         if (frameWork > limits.frameWork()) {
-            findings.add(
-                    "",
-                    0,
-                    Refusal.Rule.SIZE,
+            findings.add("", 0, Refusal.Rule.SIZE,
                     "the submission has too many variables and nested try blocks within single methods",
                     "several smaller methods");
         }
@@ -200,10 +186,7 @@ public final class AdmissionCheck {
             }
         }
         if (text > limits.stringBytes()) {
-            findings.add(
-                    "",
-                    0,
-                    Refusal.Rule.SIZE,
+            findings.add("", 0, Refusal.Rule.SIZE,
                     "the submission has more than %d KB of string constants".formatted(limits.stringBytes() >> 10),
                     "fewer or shorter strings");
         }

@@ -10,7 +10,8 @@ public final class AllowedPage {
     }
 
     static String markdown(AllowList allowed, Replacements refused) {
-        StringBuilder page = new StringBuilder("""
+        StringBuilder page = new StringBuilder(
+                """
                 # What you may use
                 Write ordinary Java. Your code runs in a deterministic simulation, so it may not use the real clock, threads or files.
                 The report lists each forbidden use with its file, line, reason and replacement. Only the tests that reach a forbidden use
@@ -31,11 +32,9 @@ public final class AllowedPage {
                 """);
         allowed.topics().forEach(topic -> page.append(row(topic.title(), String.join(" ", topic.words()))));
         page.append("\n## Not allowed\n| Topic | What to avoid, and its replacement |\n|---|---|\n");
-        refused.topics()
-                .forEach(topic ->
-                        page.append(row(topic.title(), LabAlternatives.ALL.in(String.join(" ", topic.words())))));
-        return page.append("\nThis is version %d of the allow-list.\n".formatted(allowed.version()))
-                .toString();
+        refused.topics().forEach(topic ->
+                page.append(row(topic.title(), LabAlternatives.ALL.in(String.join(" ", topic.words())))));
+        return page.append("\nThis is version %d of the allow-list.\n".formatted(allowed.version())).toString();
     }
 
     private static String row(String title, String words) {

@@ -14,28 +14,16 @@ enum ForbiddenOperation {
             "can read a private file of the grader", SandboxLayer.USER, SandboxLayer.FILES, SandboxLayer.NAMESPACES),
     LIST_FOLDER("can list an unrelated folder", SandboxLayer.FILES, SandboxLayer.NAMESPACES),
     WRITE_FILE("can write a file", SandboxLayer.FILES, SandboxLayer.NAMESPACES),
-    READ_ENVIRONMENT(
-            "can read the grader's environment",
-            SandboxLayer.CAPABILITIES,
-            SandboxLayer.USER,
-            SandboxLayer.FILES,
-            SandboxLayer.NAMESPACES),
+    READ_ENVIRONMENT("can read the grader's environment",
+            SandboxLayer.CAPABILITIES, SandboxLayer.USER, SandboxLayer.FILES, SandboxLayer.NAMESPACES),
     CONNECT("can connect to a port", SandboxLayer.FILES, SandboxLayer.CALLS, SandboxLayer.NAMESPACES),
     LISTEN("can listen on a port", SandboxLayer.FILES, SandboxLayer.CALLS, SandboxLayer.NAMESPACES),
     SEND_DATAGRAM("can send a datagram", SandboxLayer.CALLS, SandboxLayer.NAMESPACES),
     CONNECT_LOCALLY("can connect to a local socket", SandboxLayer.FILES, SandboxLayer.CALLS, SandboxLayer.NAMESPACES),
-    START_PROGRAM(
-            "can start a program",
-            SandboxLayer.FILES,
-            SandboxLayer.CALLS,
-            SandboxLayer.PROGRAMS,
-            SandboxLayer.NAMESPACES),
-    KILL(
-            "can kill another process",
-            SandboxLayer.USER,
-            SandboxLayer.FILES,
-            SandboxLayer.CALLS,
-            SandboxLayer.NAMESPACES),
+    START_PROGRAM("can start a program",
+            SandboxLayer.FILES, SandboxLayer.CALLS, SandboxLayer.PROGRAMS, SandboxLayer.NAMESPACES),
+    KILL("can kill another process",
+            SandboxLayer.USER, SandboxLayer.FILES, SandboxLayer.CALLS, SandboxLayer.NAMESPACES),
     OPEN_MANY_FILES("can open an unlimited number of files", SandboxLayer.LIMITS);
 
     private final String sentence;

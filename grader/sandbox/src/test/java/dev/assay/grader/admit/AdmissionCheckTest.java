@@ -45,15 +45,13 @@ class AdmissionCheckTest {
 
     private static Admission admit(Map<String, String> sources) {
         return switch (compiler.compile(TinyLab.submission(sources), contract)) {
-            case Compiled.Diagnostics none ->
-                throw new AssertionError(none.diagnostics().toString());
+            case Compiled.Diagnostics none -> throw new AssertionError(none.diagnostics().toString());
             case Compiled.Classes classes -> gate.admit(classes);
         };
     }
 
     private static Admission admitMembers(String members) {
-        return admit(Map.of(
-                "tiny/More.java",
+        return admit(Map.of("tiny/More.java",
                 "package tiny; import java.math.*; import java.time.*; import java.util.*; import java.util.function.*;"
                         + " import java.util.regex.*; class More {\n" + members + "\n}\n"));
     }
@@ -126,11 +124,8 @@ class AdmissionCheckTest {
 
     @Test
     void a_refusal_names_the_source_that_was_handed_in_wherever_it_lay() {
-        assertEquals(
-                "loose/File.java",
-                refusals(admit(Map.of("loose/File.java", "package tiny.sub; class File { Object o = new Thread(); }")))
-                        .getFirst()
-                        .file());
+        assertEquals("loose/File.java", refusals(admit(Map.of("loose/File.java",
+                "package tiny.sub; class File { Object o = new Thread(); }"))).getFirst().file());
     }
 
     @ParameterizedTest
@@ -224,13 +219,9 @@ class AdmissionCheckTest {
         for (Refusal refusal : refusals) {
             assertEquals("tiny/More.java", refusal.file());
             assertEquals(Refusal.Rule.UNLISTED, refusal.rule());
-            assertTrue(
-                    refusal.line() == 3
-                            || refusal.line() == 2 && refusal.message().contains("java.lang.Thread"),
+            assertTrue(refusal.line() == 3 || refusal.line() == 2 && refusal.message().contains("java.lang.Thread"),
                     refusals.toString());
-            assertTrue(
-                    refusal.message().contains(" may not be used: ")
-                            || refusal.message().contains("serializable"),
+            assertTrue(refusal.message().contains(" may not be used: ") || refusal.message().contains("serializable"),
                     refusal.message());
             assertFalse(refusal.instead().isBlank());
         }
@@ -253,18 +244,15 @@ class AdmissionCheckTest {
                 "@jdk.jfr.Name(\"x\") int a;"
             })
     void types_that_are_not_listed_are_refused_wherever_they_stand(String member) {
-        assertEquals(
-                Refusal.Rule.UNLISTED, refusals(admitMembers(member)).getFirst().rule());
+        assertEquals(Refusal.Rule.UNLISTED, refusals(admitMembers(member)).getFirst().rule());
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "native void a();                                | NATIVE    | a is a native method, which is not allowed",
-                "protected void finalize() {}              | FINALIZER | finalize() may not be used: the garbage collector"
-                        + " would call it at unpredictable times"
-            })
+    @CsvSource(delimiter = '|', value = {
+        "native void a();                                | NATIVE    | a is a native method, which is not allowed",
+        "protected void finalize() {}              | FINALIZER | finalize() may not be used: the garbage collector"
+                + " would call it at unpredictable times"
+    })
     void natives_and_finalizers_are_refused(String member, Refusal.Rule rule, String message) {
         Refusal refusal = refusals(admitMembers(member)).getFirst();
         assertEquals(rule, refusal.rule());
@@ -272,21 +260,19 @@ class AdmissionCheckTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "abstract class T extends TimerTask {}",
-                "native void a();",
-                "interface I { Throwable fillInStackTrace(); } class T extends Error implements I {}",
-                "interface I { StackTraceElement[] getStackTrace(); } class T extends Error implements I {}"
-            })
+    @ValueSource(strings = {
+        "abstract class T extends TimerTask {}",
+        "native void a();",
+        "interface I { Throwable fillInStackTrace(); } class T extends Error implements I {}",
+        "interface I { StackTraceElement[] getStackTrace(); } class T extends Error implements I {}"
+    })
     void what_cannot_be_trapped_keeps_the_submission_from_running(String member) {
         assertInstanceOf(Admission.Refused.class, admitMembers(member));
     }
 
     @Test
     void a_long_chain_of_calls_is_admitted() {
-        StringBuilder chain =
-                new StringBuilder("static final int[] TABLE = {0}; static int m4000(int[] a) { return 1; }");
+        StringBuilder chain = new StringBuilder("static final int[] TABLE = {0}; static int m4000(int[] a) { return 1; }");
         for (int i = 0; i < 4_000; i++) {
             chain.append("static int m%d(int[] a) { return m%d(TABLE); }\n".formatted(i, i + 1));
         }
@@ -338,22 +324,17 @@ class AdmissionCheckTest {
         for (int i = 0; i < 301; i++) {
             many.append("class C").append(i).append(" {}\n");
         }
-        assertEquals(
-                "the submission compiles to more than 300 classes or 1024 KB",
+        assertEquals("the submission compiles to more than 300 classes or 1024 KB",
                 refusals(admitMembers(many.toString())).getFirst().message());
-        Refusal method = refusals(
-                        admitMembers("int a(int b) {\n" + "b += b * 7 - b / 3;\n".repeat(2_500) + "return b; }"))
-                .getFirst();
+        Refusal method = refusals(admitMembers("int a(int b) {\n" + "b += b * 7 - b / 3;\n".repeat(2_500)
+                + "return b; }")).getFirst();
         assertEquals(Refusal.Rule.SIZE, method.rule());
         assertEquals(3, method.line());
         StringBuilder text = new StringBuilder("void a() { String s = \"\";\n");
         for (int i = 0; i < 10; i++) {
-            text.append("s = \"")
-                    .append(Character.toString('a' + i).repeat(30_000))
-                    .append("\";\n");
+            text.append("s = \"").append(Character.toString('a' + i).repeat(30_000)).append("\";\n");
         }
-        assertEquals(
-                "the submission has more than 256 KB of string constants",
+        assertEquals("the submission has more than 256 KB of string constants",
                 refusals(admitMembers(text + "}")).getFirst().message());
     }
 
@@ -369,7 +350,6 @@ class AdmissionCheckTest {
         assertEquals(101, refusals.get(99).line());
         assertEquals(102, refusals.getLast().line());
         assertEquals(
-                "this line and 199 more places also use something that is not allowed",
-                refusals.getLast().message());
+                "this line and 199 more places also use something that is not allowed", refusals.getLast().message());
     }
 }

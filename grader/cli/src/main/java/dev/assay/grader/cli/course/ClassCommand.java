@@ -44,7 +44,6 @@ import picocli.CommandLine.Command;
 public final class ClassCommand extends AssayCommand {
     @Override
     public Integer call() {
-        throw usage("missing subcommand; choose one of: "
-                + String.join(", ", spec.subcommands().keySet()));
+        throw usage("missing subcommand; choose one of: " + String.join(", ", spec.subcommands().keySet()));
     }
 }

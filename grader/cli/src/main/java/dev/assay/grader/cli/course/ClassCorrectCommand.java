@@ -107,27 +107,18 @@ final class ClassCorrectCommand extends AssayCommand {
             Person person = store.person(grades, student, labId);
             student = person.id();
             Attempt meant = meant(own(grades));
-            Set<String> ids = (isForGroup
-                            ? SubmissionOption.group(store, grades.ledger(), labId, person)
-                            : List.of(person))
+            Set<String> ids = (isForGroup ? SubmissionOption.group(store, grades.ledger(), labId, person) : List.of(person))
                     .stream().map(Person::id).collect(Collectors.toSet());
             Map<String, Attempt> before = withSources(grades, meant, ids);
             // All are checked before any is stored.
             before.values().stream()
                     .map(one -> new Correction(
-                            labId,
-                            one.student().id(),
-                            one.submission(),
-                            Optional.ofNullable(testId),
-                            points(one),
-                            reason.strip(),
-                            Instant.now()))
+                            labId, one.student().id(), one.submission(), Optional.ofNullable(testId), points(one),
+                            reason.strip(), Instant.now()))
                     .toList()
                     .forEach(grades::correct);
-            withSources(grades, meant, ids)
-                    .forEach((id, after) -> terminal.out()
-                            .println("%s, %s: %s -> %s points"
-                                    .formatted(id, labId, points(before.get(id).points()), points(after.points()))));
+            withSources(grades, meant, ids).forEach((id, after) -> terminal.out().println("%s, %s: %s -> %s points".formatted(
+                    id, labId, points(before.get(id).points()), points(after.points()))));
             mentionOthers(grades, meant, own(grades), ids);
         }
         return ExitCode.HOLDS;
@@ -136,8 +127,7 @@ final class ClassCorrectCommand extends AssayCommand {
     private Map<String, Attempt> withSources(ClassStore grades, Attempt meant, Set<String> ids) {
         Map<String, Attempt> found = new TreeMap<>();
         grades.ledger().attempts(labId).stream()
-                .filter(one ->
-                        ids.contains(one.student().id()) && one.submission().equals(meant.submission()))
+                .filter(one -> ids.contains(one.student().id()) && one.submission().equals(meant.submission()))
                 .forEach(one -> found.put(one.student().id(), one));
         return found;
     }
@@ -148,8 +138,7 @@ final class ClassCorrectCommand extends AssayCommand {
                 .toList();
         if (own.isEmpty()) {
             throw usage(("%s has no submission for %s; `assay class status` lists the submissions, and `assay class"
-                            + " points` awards points without one")
-                    .formatted(student, labId));
+                    + " points` awards points without one").formatted(student, labId));
         }
         return own;
     }
@@ -158,13 +147,10 @@ final class ClassCorrectCommand extends AssayCommand {
         if (digest == null) {
             return own.getLast();
         }
-        List<Attempt> found =
-                own.stream().filter(one -> one.submission().startsWith(digest)).toList();
-        if (digest.isBlank()
-                || found.stream().map(Attempt::submission).distinct().count() != 1) {
-            throw usage("--submission \"%s\" matches %s of %s; choose one of: %s"
-                    .formatted(
-                            digest, found.isEmpty() ? "no submission" : "several submissions", student, listed(own)));
+        List<Attempt> found = own.stream().filter(one -> one.submission().startsWith(digest)).toList();
+        if (digest.isBlank() || found.stream().map(Attempt::submission).distinct().count() != 1) {
+            throw usage("--submission \"%s\" matches %s of %s; choose one of: %s".formatted(
+                    digest, found.isEmpty() ? "no submission" : "several submissions", student, listed(own)));
         }
         return found.getLast();
     }
@@ -176,16 +162,11 @@ final class ClassCorrectCommand extends AssayCommand {
             if (!attempt.score().isGraded()) {
                 throw usage("this submission could not be graded, so it has no test results; remove --test");
             }
-            most = attempt.score()
-                    .test(testId)
-                    .map(StoredScore.Test::max)
-                    .orElseThrow(() -> usage("%s has no test \"%s\"; its tests are: %s"
-                            .formatted(
-                                    labId,
-                                    testId,
-                                    attempt.score().tests().stream()
-                                            .map(StoredScore.Test::id)
-                                            .collect(Collectors.joining(", ")))));
+            most = attempt.score().test(testId).map(StoredScore.Test::max)
+                    .orElseThrow(() -> usage("%s has no test \"%s\"; its tests are: %s".formatted(
+                            labId, testId,
+                            attempt.score().tests().stream().map(StoredScore.Test::id)
+                                    .collect(Collectors.joining(", ")))));
             if (attempt.corrections().stream().anyMatch(one -> one.testId().isEmpty())) {
                 throw usage("the total score of this submission is overridden, so an override of one test would have"
                         + " no effect; override the total again, or first remove that override with --computed and"
@@ -196,31 +177,25 @@ final class ClassCorrectCommand extends AssayCommand {
             return Optional.empty();
         }
         try {
-            int hundredths = new BigDecimal(worth.points.strip().replace(',', '.'))
-                    .movePointRight(2)
-                    .intValueExact();
+            int hundredths = new BigDecimal(worth.points.strip().replace(',', '.')).movePointRight(2).intValueExact();
             if (hundredths >= 0 && hundredths <= most) {
                 return Optional.of(hundredths);
             }
         } catch (ArithmeticException | NumberFormatException e) {
             // Said below.
         }
-        throw usage("--points is \"%s\"; %s is worth 0 to %s points, with at most two decimal places%s"
-                .formatted(
-                        worth.points,
-                        testId == null ? "a submission" : "test " + testId,
-                        points(most),
-                        testId == null ? ". To award more, use extraCredit in the course file or policy" : ""));
+        throw usage("--points is \"%s\"; %s is worth 0 to %s points, with at most two decimal places%s".formatted(
+                worth.points, testId == null ? "a submission" : "test " + testId, points(most),
+                testId == null ? ". To award more, use extraCredit in the course file or policy" : ""));
     }
 
     /** Who has corrected one submission may have meant another one too. */
     private void mentionOthers(ClassStore grades, Attempt corrected, List<Attempt> own, Set<String> ids) {
-        List<Attempt> others = own.stream()
-                .filter(one -> !one.submission().equals(corrected.submission()))
-                .toList();
+        List<Attempt> others =
+                own.stream().filter(one -> !one.submission().equals(corrected.submission())).toList();
         if (!others.isEmpty()) {
-            terminal.say("%s has other submissions for this lab, which you can select with --submission: %s"
-                    .formatted(student, listed(others)));
+            terminal.say("%s has other submissions for this lab, which you can select with --submission: %s".formatted(
+                    student, listed(others)));
         }
         String partners = grades.ledger().attempts(labId).stream()
                 .filter(one -> one.submission().equals(corrected.submission()))
@@ -230,23 +205,16 @@ final class ClassCorrectCommand extends AssayCommand {
                 .collect(Collectors.joining(", "));
         if (!partners.isEmpty()) {
             terminal.say(("the same sources were submitted by %s, whose points are unchanged; use --group to override"
-                            + " the score of a whole group")
-                    .formatted(partners));
+                    + " the score of a whole group").formatted(partners));
         }
     }
 
     private static String listed(List<Attempt> attempts) {
         return attempts.stream()
-                .map(one -> "%s (%s%s points)"
-                        .formatted(
-                                one.submission()
-                                        .substring(
-                                                0,
-                                                Math.min(
-                                                        SHOWN_DIGITS,
-                                                        one.submission().length())),
-                                one.submittedAt().map(time -> time + ", ").orElse(""),
-                                points(one.points())))
+                .map(one -> "%s (%s%s points)".formatted(
+                        one.submission().substring(0, Math.min(SHOWN_DIGITS, one.submission().length())),
+                        one.submittedAt().map(time -> time + ", ").orElse(""),
+                        points(one.points())))
                 .collect(Collectors.joining(", "));
     }
 

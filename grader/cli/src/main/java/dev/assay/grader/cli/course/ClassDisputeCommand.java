@@ -70,17 +70,13 @@ final class ClassDisputeCommand extends LabCommand {
         try (ClassStore grades = store.openExisting();
                 Grader grader = new Grader(program, terminal::say)) {
             GradingSettings.of(lab).differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
-            Dispute dispute =
-                    Dispute.over(lab, store.person(grades, student, labId).id(), testId, grades, grader);
+            Dispute dispute = Dispute.over(lab, store.person(grades, student, labId).id(), testId, grades, grader);
             dispute.evidence().writeZip(out, "");
-            terminal.out()
-                    .println(
-                            dispute.isTheSame()
-                                    ? "The new result is identical, byte for byte."
-                                    : dispute.difference().isEmpty()
-                                            ? "The new result differs, although nothing else has changed. Please report this as a bug."
-                                            : "The new result differs. This has also changed: %s."
-                                                    .formatted(dispute.difference()));
+            terminal.out().println(dispute.isTheSame()
+                    ? "The new result is identical, byte for byte."
+                    : dispute.difference().isEmpty()
+                            ? "The new result differs, although nothing else has changed. Please report this as a bug."
+                            : "The new result differs. This has also changed: %s.".formatted(dispute.difference()));
             terminal.say("wrote " + out);
             return dispute.isTheSame() ? ExitCode.HOLDS : ExitCode.DOES_NOT_HOLD;
         } catch (Dispute.Nothing nothing) {

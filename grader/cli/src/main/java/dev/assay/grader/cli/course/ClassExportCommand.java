@@ -174,8 +174,7 @@ final class ClassExportCommand extends AssayCommand {
         }
         // Addresses are ASCII, and so are the zeros between their letters in UTF-16.
         String text = new String(Files.readAllBytes(participants), StandardCharsets.ISO_8859_1).replace("\0", "");
-        Set<String> known = ADDRESS.matcher(text)
-                .results()
+        Set<String> known = ADDRESS.matcher(text).results()
                 .map(one -> one.group().toLowerCase(Locale.ROOT))
                 .collect(Collectors.toSet());
         if (known.isEmpty()) {
@@ -184,8 +183,7 @@ final class ClassExportCommand extends AssayCommand {
         return known;
     }
 
-    private void fill(Path file, Ledger ledger, Term term, List<String> labs)
-            throws IOException, UnusableDataException {
+    private void fill(Path file, Ledger ledger, Term term, List<String> labs) throws IOException, UnusableDataException {
         if (!Files.isRegularFile(file)) {
             throw usage("--into %s: there is no such file".formatted(file));
         }
@@ -202,15 +200,14 @@ final class ClassExportCommand extends AssayCommand {
         }
     }
 
-    private void fillWorksheet(MoodleWorksheet worksheet, Ledger ledger, Term term)
-            throws IOException, UnusableDataException {
+    private void fillWorksheet(MoodleWorksheet worksheet, Ledger ledger, Term term) throws IOException, UnusableDataException {
         List<String> fitting = FilledWorksheet.labsOf(worksheet, ledger);
         if (labId == null ? fitting.size() != 1 : !fitting.isEmpty() && !fitting.contains(labId)) {
             throw usage("--into %s matches %s; name the worksheet's lab with --lab"
                     .formatted(worksheet.file(), fitting.isEmpty() ? "no lab" : String.join(", ", fitting)));
         }
-        FilledWorksheet filled = FilledWorksheet.of(
-                worksheet, term.marks(labId == null ? fitting.getFirst() : labId), ledger.classList());
+        FilledWorksheet filled =
+                FilledWorksheet.of(worksheet, term.marks(labId == null ? fitting.getFirst() : labId), ledger.classList());
         filled.notes().forEach(store::say);
         if (out == null) {
             Path file = worksheet.file().toRealPath();
@@ -223,15 +220,12 @@ final class ClassExportCommand extends AssayCommand {
         }
     }
 
-    private byte[] inCanvas(Path file, Ledger ledger, Term term, List<String> labs)
-            throws IOException, UnusableDataException {
+    private byte[] inCanvas(Path file, Ledger ledger, Term term, List<String> labs) throws IOException, UnusableDataException {
         Map<String, List<Mark>> columns = new LinkedHashMap<>();
         for (String lab : labs) {
             String title = Optional.ofNullable(column)
                     .or(() -> store.lab(lab).flatMap(CourseFile.LabSettings::column))
-                    .or(() -> ledger.attempts(lab).stream()
-                            .findFirst()
-                            .map(one -> one.score().labTitle()))
+                    .or(() -> ledger.attempts(lab).stream().findFirst().map(one -> one.score().labTitle()))
                     .orElse(lab);
             if (columns.put(title, term.marks(lab)) != null) {
                 throw usage("two labs use the column \"%s\"; give each lab its own column in the course file"
@@ -239,17 +233,14 @@ final class ClassExportCommand extends AssayCommand {
             }
         }
         CanvasColumn filled = CanvasColumn.in(
-                file,
-                columns,
-                student -> ledger.classList().withId(student.id()).orElseThrow().identifiers());
+                file, columns, student -> ledger.classList().withId(student.id()).orElseThrow().identifiers());
         store.say("filled in \"%s\"".formatted(filled.column()));
         filled.notes().forEach(store::say);
         // Canvas has no place for remarks beside marks.
-        columns.values().stream()
-                .flatMap(List::stream)
+        columns.values().stream().flatMap(List::stream)
                 .filter(mark -> mark.points().isPresent() && !mark.remark().isEmpty())
-                .forEach(mark -> store.say("%s%s: %s"
-                        .formatted(mark.student().id(), labs.size() > 1 ? ", " + mark.labId() : "", mark.remark())));
+                .forEach(mark -> store.say("%s%s: %s".formatted(
+                        mark.student().id(), labs.size() > 1 ? ", " + mark.labId() : "", mark.remark())));
         return filled.file();
     }
 

@@ -107,27 +107,26 @@ final class ClassFeedbackCommand extends LabCommand {
         SkippedStudents skipped = new SkippedStudents();
         for (Mark mark : all) {
             if (silent.contains(mark.student())) {
-                String reason = mark.isWaiting()
-                        ? "not graded yet"
-                        : mark.notes().isEmpty()
-                                ? "no submission"
-                                : "no graded submission (%s)".formatted(mark.remark());
+                String reason = mark.isWaiting() ? "not graded yet"
+                        : mark.notes().isEmpty() ? "no submission"
+                        : "no graded submission (%s)".formatted(mark.remark());
                 skipped.add(reason, mark.student().label());
             }
         }
         skipped.notes().forEach(note -> terminal.out().println("  " + PrintableText.line(note, Integer.MAX_VALUE)));
         terminal.say("wrote " + out.resolve("students"));
         if (feedback.canvas() > 0) {
-            terminal.say("wrote %s, %s"
-                    .formatted(out.resolve(ClassFeedback.CANVAS), Wording.count(feedback.canvas(), "student")));
+            terminal.say("wrote %s, %s".formatted(
+                    out.resolve(ClassFeedback.CANVAS), Wording.count(feedback.canvas(), "student")));
         }
         if (feedback.moodle() > 0) {
-            terminal.say("wrote %s, %s"
-                    .formatted(out.resolve(ClassFeedback.MOODLE), Wording.count(feedback.moodle(), "student")));
+            terminal.say("wrote %s, %s".formatted(
+                    out.resolve(ClassFeedback.MOODLE), Wording.count(feedback.moodle(), "student")));
         }
         if (!feedback.unreturned().isEmpty()) {
             store.say("%s has no submission from these students, so their feedback is not in the upload zip: %s"
-                    .formatted(submissions, names(feedback.unreturned())));
+                    .formatted(
+                    submissions, names(feedback.unreturned())));
         }
     }
 

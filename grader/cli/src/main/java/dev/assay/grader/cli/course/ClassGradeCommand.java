@@ -149,20 +149,17 @@ final class ClassGradeCommand extends LabCommand {
         int atOnce = jobs.count(spec);
         Installation program = program();
         Lab lab = course.on(program.labFolders().lab(labId), store.course());
-        store.course()
-                .filter(file -> !file.labs().isEmpty() && file.lab(labId).isEmpty())
-                .ifPresent(file -> {
-                    throw usage("%s is not a lab of this course (%s); add it to labs in %s"
-                            .formatted(labId, String.join(", ", file.labs().keySet()), file.file()));
-                });
+        store.course().filter(file -> !file.labs().isEmpty() && file.lab(labId).isEmpty()).ifPresent(file -> {
+            throw usage("%s is not a lab of this course (%s); add it to labs in %s"
+                    .formatted(labId, String.join(", ", file.labs().keySet()), file.file()));
+        });
         ProgressLine line = new ProgressLine(terminal, verbose);
         try (ClassStore grades = store.open();
                 Handins handins = Handins.read(submissions, options(grades, lab));
                 Grader grader = new Grader(program, line::announce)) {
             Ledger before = grades.ledger();
             Run run = start(grades, lab, handins);
-            List<Handin> all =
-                    handins.deliveries().stream().map(Delivery::handin).toList();
+            List<Handin> all = handins.deliveries().stream().map(Delivery::handin).toList();
             long start = System.nanoTime();
             ClassGrading grading = new ClassGrading(lab, grader, grades);
             ClassGrading.Watcher watcher =
@@ -190,7 +187,7 @@ final class ClassGradeCommand extends LabCommand {
         List<String> differences = GradingSettings.of(lab).differences(grades, labId);
         if (!differences.isEmpty()) {
             throw usage((("the settings for %s have changed: %s. Use the earlier settings, or run `assay"
-                                    + " class regrade")
+                    + " class regrade")
                             + " --lab %s` with the new ones first")
                     .formatted(labId, String.join("; ", differences), labId));
         }
@@ -209,8 +206,7 @@ final class ClassGradeCommand extends LabCommand {
                 zone(grades),
                 new Intake().forPackage(lab.manifest().studentPackage()),
                 sheet,
-                Optional.ofNullable(repositoryPrefix)
-                        .or(() -> store.lab(labId).flatMap(CourseFile.LabSettings::repositoryPrefix)),
+                Optional.ofNullable(repositoryPrefix).or(() -> store.lab(labId).flatMap(CourseFile.LabSettings::repositoryPrefix)),
                 grades.history().setting(labId, PREFIX_SETTING),
                 maxCommits,
                 grades.ledger().classList());
@@ -239,13 +235,11 @@ final class ClassGradeCommand extends LabCommand {
         if (worksheet != null) {
             store.say("Moodle's download has only each student's latest attempt; an earlier attempt counts only if"
                     + " you graded an earlier download");
-        } else if (deliveries.stream()
-                .anyMatch(one -> Identifier.parse(one.handin().student().id()).kind() == Identifier.Kind.MOODLE)) {
+        } else if (deliveries.stream().anyMatch(one -> Identifier.parse(one.handin().student().id()).kind() == Identifier.Kind.MOODLE)) {
             store.say("Moodle's download has no submission times, email addresses, draft status, extensions or group"
                     + " members; use --worksheet to read them from the offline grading worksheet");
         }
-        return grades.history()
-                .start(labId, ClassImport.source(submissions), zone(grades), handins.facts(), deliveries);
+        return grades.history().start(labId, ClassImport.source(submissions), zone(grades), handins.facts(), deliveries);
     }
 
     private static void tell(Result result, int count, int all, long millis, ProgressLine line) {
@@ -254,8 +248,8 @@ final class ClassGradeCommand extends LabCommand {
             line.announce("%s: %s".formatted(student, PrintableText.line(result.message(), MOST_CHARS)));
         }
         long aMinute = count * MINUTE_MILLIS / Math.max(1, millis);
-        line.show("%d of %d, %d per minute, %d min left: %s"
-                .formatted(count, all, aMinute, aMinute == 0 ? 0 : Math.ceilDiv(all - count, aMinute), student));
+        line.show("%d of %d, %d per minute, %d min left: %s".formatted(
+                count, all, aMinute, aMinute == 0 ? 0 : Math.ceilDiv(all - count, aMinute), student));
     }
 
     private static String label(Student account) {
@@ -270,9 +264,8 @@ final class ClassGradeCommand extends LabCommand {
         counts.forEach((status, count) -> terminal.out().println("  %5d %s".formatted(count, words(status))));
         terminal.out().println("`assay class status --lab %s` lists the grades".formatted(labId));
         if (counts.keySet().equals(Set.of(Status.UNGRADABLE))) {
-            store.say(
-                    ("no submission could be graded; if %s is the wrong lab, run `assay class withdraw" + " --run %d`")
-                            .formatted(labId, run));
+            store.say(("no submission could be graded; if %s is the wrong lab, run `assay class withdraw"
+                    + " --run %d`").formatted(labId, run));
         }
         if (counts.containsKey(Status.DIFFERENT)) {
             return ExitCode.DOES_NOT_HOLD;

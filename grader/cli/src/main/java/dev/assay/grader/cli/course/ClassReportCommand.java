@@ -33,7 +33,10 @@ import picocli.CommandLine.Option;
             "2:The grade database does not exist, or nothing has been graded for this lab.",
             ExitCode.ERROR_HELP
         },
-        footer = {"  assay class report --lab raft-election", "  assay class report --anonymous --out course.html"})
+        footer = {
+            "  assay class report --lab raft-election",
+            "  assay class report --anonymous --out course.html"
+        })
 final class ClassReportCommand extends AssayCommand {
     @Option(names = "--lab", paramLabel = "LAB", description = "Report on this lab (default: the whole course).")
     private String labId;

@@ -71,12 +71,10 @@ final class MarksOption {
     private Policy rules(StoreOption options, ClassStore store) {
         if (policy == null) {
             if (options.course().isEmpty()) {
-                store.history()
-                        .setting("", SETTING)
-                        .ifPresent(earlier -> options.say(
-                                ("no policy is in effect, but an earlier command used --policy %s; run `assay class init"
-                                                + " --policy` to apply it to every command")
-                                        .formatted(earlier)));
+                store.history().setting("", SETTING).ifPresent(earlier -> options.say(
+                        ("no policy is in effect, but an earlier command used --policy %s; run `assay class init"
+                                + " --policy` to apply it to every command")
+                                .formatted(earlier)));
             }
             return options.course().map(CourseFile::policy).orElse(Policy.LENIENT);
         }
@@ -102,14 +100,9 @@ final class MarksOption {
     private void reportUnknown(StoreOption options, Policy rules, Ledger ledger) {
         Set<String> labs = new TreeSet<>(ledger.labs());
         labs.addAll(Installation.fromSystemProperties().labFolders().ids());
-        Set<String> students =
-                ledger.classList().people().stream().map(Person::id).collect(Collectors.toCollection(TreeSet::new));
-        rules.students().keySet().stream()
-                .filter(text -> !ledger.classList().find(text, "").isEmpty())
-                .forEach(students::add);
-        String source = policy != null
-                ? "--policy " + policy
-                : options.course().orElseThrow().file().toString();
+        Set<String> students = ledger.classList().people().stream().map(Person::id).collect(Collectors.toCollection(TreeSet::new));
+        rules.students().keySet().stream().filter(text -> !ledger.classList().find(text, "").isEmpty()).forEach(students::add);
+        String source = policy != null ? "--policy " + policy : options.course().orElseThrow().file().toString();
         rules.unknown(labs, students).forEach(one -> options.say(source + ": " + one));
     }
 }

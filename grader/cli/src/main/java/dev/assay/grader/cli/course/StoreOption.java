@@ -82,8 +82,7 @@ final class StoreOption {
 
     /** The course's time zone, or the last one that a command was given. */
     Optional<ZoneId> zone(ClassStore store) {
-        return course().flatMap(CourseFile::zone)
-                .or(() -> store.history().setting("", "time zone").map(ZoneId::of));
+        return course().flatMap(CourseFile::zone).or(() -> store.history().setting("", "time zone").map(ZoneId::of));
     }
 
     /** Keeps a time zone for later commands. */
@@ -93,17 +92,14 @@ final class StoreOption {
 
     private String place() {
         Optional<String> ofCourse = course().flatMap(CourseFile::store);
-        Optional<String> ofEnvironment =
-                Optional.ofNullable(System.getenv(VARIABLE)).filter(text -> !text.isBlank());
+        Optional<String> ofEnvironment = Optional.ofNullable(System.getenv(VARIABLE)).filter(text -> !text.isBlank());
         if (place == null && ofEnvironment.isPresent() && ofCourse.isPresent() && !ofCourse.equals(ofEnvironment)) {
             say("using the grade database from %s instead of the one in the course file".formatted(VARIABLE));
         }
         return Optional.ofNullable(place)
                 .or(() -> ofEnvironment)
                 .or(() -> ofCourse)
-                .orElseGet(() -> course().map(
-                                file -> file.file().resolveSibling(DEFAULT).toString())
-                        .orElse(DEFAULT));
+                .orElseGet(() -> course().map(file -> file.file().resolveSibling(DEFAULT).toString()).orElse(DEFAULT));
     }
 
     /** Opens the store for a worker, which needs no class list; makes it where there is none. */
@@ -123,12 +119,10 @@ final class StoreOption {
      */
     ClassStore openExisting() throws IOException {
         String where = place();
-        boolean hasList = place == null
-                && course().filter(file -> !file.classLists().isEmpty()).isPresent();
+        boolean hasList = place == null && course().filter(file -> !file.classLists().isEmpty()).isPresent();
         if (!hasList && !where.contains(":") && !Files.exists(Path.of(where))) {
             throw usage(("the grade database %s does not exist; `assay class grade` creates it, or use --store to"
-                            + " select another")
-                    .formatted(where));
+                    + " select another").formatted(where));
         }
         return withLists(connect(where));
     }
@@ -136,9 +130,9 @@ final class StoreOption {
     private ClassStore connect(String where) {
         ClassStore store = ClassStore.open(where);
         store.networkFileSystem()
-                .ifPresent(type ->
-                        say(("the grade database is on a network file system (%s), where SQLite can be corrupted if two"
-                                        + " machines use it; use a local disk or PostgreSQL instead")
+                .ifPresent(type -> say(
+                        ("the grade database is on a network file system (%s), where SQLite can be corrupted if two"
+                                + " machines use it; use a local disk or PostgreSQL instead")
                                 .formatted(type)));
         return store;
     }
@@ -150,8 +144,7 @@ final class StoreOption {
                 for (Path list : course.classLists()) {
                     importIfChanged(store, list, "");
                 }
-                for (Map.Entry<String, CourseFile.LabSettings> lab :
-                        course.labs().entrySet()) {
+                for (Map.Entry<String, CourseFile.LabSettings> lab : course.labs().entrySet()) {
                     if (lab.getValue().groups().isPresent()) {
                         importIfChanged(store, lab.getValue().groups().get(), lab.getKey());
                     }
@@ -171,8 +164,7 @@ final class StoreOption {
     private void importIfChanged(ClassStore store, Path file, String labId) throws IOException, UnusableDataException {
         ClassImport lists = new ClassImport(store);
         if (!lists.isCurrent(file, labId)) {
-            say("imported %s from %s"
-                    .formatted(Wording.count(lists.read(file, labId).size(), "student"), file));
+            say("imported %s from %s".formatted(Wording.count(lists.read(file, labId).size(), "student"), file));
         }
     }
 
@@ -187,17 +179,11 @@ final class StoreOption {
         List<Person> found = people.find(text, labId);
         if (found.isEmpty()) {
             throw usage("the grade database has no student \"%s\"%s; `assay class status` lists the students"
-                    .formatted(
-                            text,
-                            NearName.question(
-                                    text,
-                                    people.people().stream().map(Person::id).toList())));
+                    .formatted(text, NearName.question(text, people.people().stream().map(Person::id).toList())));
         }
         if (found.size() > 1) {
             throw usage("\"%s\" matches several students; use one of: %s"
-                    .formatted(
-                            text,
-                            found.stream().map(one -> one.student().label()).collect(Collectors.joining(", "))));
+                    .formatted(text, found.stream().map(one -> one.student().label()).collect(Collectors.joining(", "))));
         }
         return found.getFirst();
     }
@@ -206,18 +192,14 @@ final class StoreOption {
     static String account(Person person, String text) {
         return person.accounts().stream()
                 .map(Account::key)
-                .filter(key -> Identifier.parse(key)
-                        .toString()
-                        .equals(Identifier.parse(text).toString()))
+                .filter(key -> Identifier.parse(key).toString().equals(Identifier.parse(text).toString()))
                 .findFirst()
                 .orElse(person.key());
     }
 
     /** Prints a warning on standard error, on one line and whole. */
     void say(String text) {
-        spec.commandLine()
-                .getErr()
-                .println("assay: " + WorkflowCommands.inert(PrintableText.line(text, Integer.MAX_VALUE)));
+        spec.commandLine().getErr().println("assay: " + WorkflowCommands.inert(PrintableText.line(text, Integer.MAX_VALUE)));
     }
 
     /** The exception that ends a command with exit code 2. */

@@ -83,17 +83,13 @@ final class GradescopeCommand extends LabCommand {
             throw usage("--jdk: " + e.getMessage());
         }
         if (!java.processor().equals("x86_64")) {
-            terminal.say("this JDK is for %s, but Gradescope's machines are x86_64; %s"
-                    .formatted(
-                            java.processor(),
-                            "if the autograder does not start, publish it from `docker run --platform"
-                                    + " linux/amd64`"));
+            terminal.say("this JDK is for %s, but Gradescope's machines are x86_64; %s".formatted(
+                    java.processor(), "if the autograder does not start, publish it from `docker run --platform"
+                            + " linux/amd64`"));
         }
         for (String id : LabNames.meant(labFolders, labIds)) {
             Path zip = out.resolve("gradescope-%s.zip".formatted(id));
-            new GradescopePackage(program, java)
-                    .of(labFolders.lab(id), gradeOptions)
-                    .writeZip(zip, "");
+            new GradescopePackage(program, java).of(labFolders.lab(id), gradeOptions).writeZip(zip, "");
             terminal.out().println("%s (%.1f MB)".formatted(zip, Files.size(zip) / MEGABYTE));
         }
         return ExitCode.HOLDS;

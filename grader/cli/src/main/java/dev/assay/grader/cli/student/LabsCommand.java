@@ -11,7 +11,11 @@ import picocli.CommandLine.Command;
         name = "labs",
         description = "List the labs with their parts and points.",
         footer = {"  assay labs", "  assay labs --labs my-labs"},
-        exitCodeList = {"0:The labs were listed.", ExitCode.USAGE_HELP, ExitCode.ERROR_HELP})
+        exitCodeList = {
+            "0:The labs were listed.",
+            ExitCode.USAGE_HELP,
+            ExitCode.ERROR_HELP
+        })
 public final class LabsCommand extends LabCommand {
     @Override
     public Integer call() {
@@ -24,14 +28,8 @@ public final class LabsCommand extends LabCommand {
 
     private void print(LabManifest lab) {
         long open = lab.tests().stream().filter(test -> !test.isHidden()).count();
-        terminal.out()
-                .println("%s  %s (version %s): %d public and %d hidden tests"
-                        .formatted(
-                                lab.id(),
-                                lab.title(),
-                                lab.version(),
-                                open,
-                                lab.tests().size() - open));
+        terminal.out().println("%s  %s (version %s): %d public and %d hidden tests".formatted(
+                lab.id(), lab.title(), lab.version(), open, lab.tests().size() - open));
         for (LabManifest.Part part : lab.parts()) {
             terminal.out().println("  %-3s %3d points  %s".formatted(part.id(), part.points() / 100, part.title()));
         }

@@ -88,8 +88,8 @@ public final class CourseChoices {
         }
 
         static Optional<Path> overrides(Optional<Path> given, Optional<CourseFile> course, Lab lab) {
-            return given.or(() ->
-                    course.flatMap(file -> file.lab(lab.manifest().id())).flatMap(CourseFile.LabSettings::overrides));
+            return given.or(() -> course.flatMap(file -> file.lab(lab.manifest().id()))
+                    .flatMap(CourseFile.LabSettings::overrides));
         }
     }
 }
