@@ -424,7 +424,7 @@ final class Algorithms {
                         IllegalArgumentException.class, () -> limiter.tryAcquire(time, 1));
             }
             Require.that("decision", limiter.tryAcquire(5, 1) instanceof Rejected,
-                    "Calls that were refused have changed something: right after all was taken, a request passes.");
+                    "Calls with invalid arguments changed the state: a request passed with no permits left.");
         }
         LeakingBucket bucket = solution.leakingBucket(1, 10);
         for (long time : BAD_TIMES) {
