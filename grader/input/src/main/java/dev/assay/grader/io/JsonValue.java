@@ -159,7 +159,7 @@ public final class JsonValue {
 
     /** Returns this boolean. */
     public boolean bool() {
-        return json instanceof JsonPrimitive value && value.isBoolean()
+        return (json instanceof JsonPrimitive value && value.isBoolean())
                 ? value.getAsBoolean()
                 : placeholder(false, "true or false");
     }

@@ -53,7 +53,7 @@ class ClassIT {
                 first.out());
         assertTrue(first.err().matches("(?s).*emil: [^\n]*nowhere does not exist.*"), first.err());
         Program.Result second = run(grade);
-        assertTrue(second.out().contains("    2 known"), second.out());
+        assertTrue(second.out().contains("    2 already graded"), second.out());
 
         String status = run("class", "status").out();
         assertTrue(status.contains("raft-election: 4 submissions, 2 students without one"), status);

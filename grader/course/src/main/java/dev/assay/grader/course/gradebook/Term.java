@@ -119,7 +119,7 @@ public final class Term {
         List<Person> found = ledger.classList().find(text, labId);
         if (found.size() > 1) {
             policyProblems.add(
-                    ("the exception for \"%s\" has no effect, because it matches several students; use one of: %s")
+                    "the exception for \"%s\" has no effect, because it matches several students; use one of: %s"
                             .formatted(text, found.stream().map(Person::id).collect(Collectors.joining(", "))));
         }
         return found.size() == 1 ? Optional.of(found.getFirst().id()) : Optional.empty();
