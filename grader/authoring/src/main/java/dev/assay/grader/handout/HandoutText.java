@@ -174,8 +174,8 @@ final class HandoutText {
             String is = i < present.size() ? present.get(i) : "(no line)";
             String now = i < wanted.size() ? wanted.get(i) : "(no line)";
             if (!is.equals(now)) {
-                differences.add(("%s:%d: the transcript is out of date. The page has\n    %s\n"
-                        + "but the command now prints\n    %s").formatted(
+                differences.add(("%s:%d: the transcript is out of date. The page has\n  %s\n"
+                        + "but the command now prints\n  %s").formatted(
                         place, at + i + 1, is, now));
                 return;
             }
