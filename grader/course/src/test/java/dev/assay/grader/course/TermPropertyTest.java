@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * its own score, so a grade under the wrong person cannot go unnoticed.
  */
 @DisplayName("In a generated term")
+@Tag("slow")
 class TermPropertyTest {
     private static final int TERMS = Integer.getInteger("assay.terms", 12);
     private static final int ORDERS = 3;

@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * what is given it is the other way round. So a new interface is looked at from its first day.
  */
 @DisplayName("What student code is given")
+@Tag("slow")
 class LentThingsTest {
     private static final JavaClasses LABS = HouseTest.LABS;
 

@@ -10,10 +10,12 @@ import dev.assay.exam.protocol.Started;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The submission is not rewritten here, so nothing that it does is counted. */
+@Tag("slow")
 class CpuBackstopTest {
     private static final String SOLUTION = """
             package pupil;
