@@ -63,6 +63,9 @@ public final class Cluster<M, N extends Node<M, C>, C extends Context<M>> {
     /** Null unless somebody plays. */
     private final ClusterControls<M> controls;
 
+    /** Null unless a test delivers messages again. */
+    private SentMessages<M> sentMessages;
+
     private long deadlineNanos;
 
     /** A cluster of which nothing runs yet. */
@@ -192,14 +195,43 @@ public final class Cluster<M, N extends Node<M, C>, C extends Context<M>> {
     }
 
     /**
-     * Ends all faults: the network is whole, no crash is planned any more, everybody runs, and from now on the earliest
-     * event is next.
+     * Ends all faults: the network is whole, no crash is planned any more, no timer is held, everybody runs, and from
+     * now on the earliest event is next.
      */
     public void calm() {
         network.heal();
         nodes.forgetPlannedCrashes();
         timeline.keepOrderOfTime();
+        releaseAllTimers();
         bootAll();
+    }
+
+    /**
+     * Delays the timers of a node until {@link #releaseTimers} or {@link #calm}, also those of its later boots. The node
+     * still handles messages and requests. A test uses this to choose which node times out, whatever its timers are
+     * called.
+     */
+    public void holdTimers(int id) {
+        if (!nodes.machine(id).holdsTimers) {
+            nodes.machine(id).holdsTimers = true;
+            observation.fault("the timers of S" + id + " are delayed");
+        }
+    }
+
+    /** Ends {@link #holdTimers}. Timers that are overdue expire as soon as time passes. */
+    public void releaseTimers(int id) {
+        Machine<M> machine = nodes.machine(id);
+        if (machine.holdsTimers) {
+            machine.holdsTimers = false;
+            observation.fault("the timers of S" + id + " run again");
+            machine.overdueTimers().forEach(timer -> timeline.arm(timer, 0));
+        }
+    }
+
+    void releaseAllTimers() {
+        for (int id = 0; id < size(); id++) {
+            releaseTimers(id);
+        }
     }
 
     /** How many outside effects the node's last handler had, those before a crash only. */
@@ -330,11 +362,15 @@ public final class Cluster<M, N extends Node<M, C>, C extends Context<M>> {
             observation.fate(recorded, Recording.Fate.CUT);
             return;
         }
-        Puppet<M> puppet = nodes.puppet(to);
-        if (puppet == null && !isAlive(to)) {
+        if (!isPuppet(to) && !isAlive(to)) {
             observation.fate(recorded, Recording.Fate.UNHEARD);
             return;
         }
+        handOver(from, to, message, recorded, identity);
+    }
+
+    private void handOver(int from, int to, M message, int recorded, long identity) {
+        Puppet<M> puppet = nodes.puppet(to);
         if (histories != null) {
             histories.handles(to, identity, message, nowNanos());
         }
@@ -365,6 +401,23 @@ public final class Cluster<M, N extends Node<M, C>, C extends Context<M>> {
         nodes.receive(from, to, message, recorded);
     }
 
+    /** Keeps every message that is sent from now on, so that the test can deliver it again later. */
+    public SentMessages<M> keepMessages() {
+        if (sentMessages == null) {
+            sentMessages = new SentMessages<>(this);
+        }
+        return sentMessages;
+    }
+
+    /** See {@link SentMessages#deliverAgain}. */
+    void deliverAgain(int from, int to, M message, int recorded) {
+        beforeEvent();
+        if (isAlive(to) || isPuppet(to)) {
+            observation.doubled(recorded);
+            handOver(from, to, copy(from, message), recorded, from);
+        }
+    }
+
     /**
      * A client's request comes to a running node, now: a handler like any other, which may send, arm timers and crash.
      *
@@ -393,6 +446,9 @@ public final class Cluster<M, N extends Node<M, C>, C extends Context<M>> {
             stopRestless(from, "sent a message to S" + to);
         }
         int recorded = observation.sent(from, to, message, nodes.machine(from).handling);
+        if (sentMessages != null) {
+            sentMessages.add(from, to, copy(from, message), recorded);
+        }
         network.nextMessage(from, to);
         if (!network.carries(from, to)) {
             observation.fate(recorded, Recording.Fate.CUT);
@@ -405,11 +461,16 @@ public final class Cluster<M, N extends Node<M, C>, C extends Context<M>> {
         long delayNanos = network.delayNanos(setup.isReply().test(message));
         timeline.deliver(from, to, message, delayNanos, recorded, network.identity());
         if (network.duplicates()) {
-            M again = isPuppet(from) ? message : PlainValues.copy(message, "the network");
+            M again = copy(from, message);
             timeline.deliver(
                     from, to, again, delayNanos + network.duplicateLagNanos(), recorded, ~network.identity());
             observation.doubled(recorded);
         }
+    }
+
+    /** A receiver may change what it gets, so each delivery needs its own copy. */
+    private M copy(int from, M message) {
+        return isPuppet(from) ? message : PlainValues.copy(message, "the network");
     }
 
     private void stopRestless(int id, String act) {

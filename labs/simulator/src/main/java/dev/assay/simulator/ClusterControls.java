@@ -73,6 +73,7 @@ final class ClusterControls<M> implements Controls {
         LinkOptions links = cluster.network().options();
         cluster.network().options(LinkOptions.delay(links.delayMinMicros(), links.delayMaxMicros()));
         timeline.useOneClock();
+        cluster.releaseAllTimers();
         collect();
     }
 

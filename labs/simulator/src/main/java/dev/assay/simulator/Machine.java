@@ -3,6 +3,8 @@ package dev.assay.simulator;
 import dev.assay.simulator.fuel.Chance;
 import dev.assay.simulator.fuel.Statics;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
@@ -35,6 +37,8 @@ public final class Machine<M> {
     /** Outside effects of the running, or else the last, handler. */
     int effects;
 
+    /** Timers that come due wait until they are released. This outlasts a restart. */
+    boolean holdsTimers;
     /** How many timers this incarnation has armed. */
     long armings;
 
@@ -107,7 +111,7 @@ public final class Machine<M> {
     /** A number that stands for which incarnation runs, if any, and for the crash that is planned. */
     long fingerprint() {
         long planned = plannedHandler == NO_CRASH ? 0 : Mix.mix(plannedHandler - handlers, plannedEffects);
-        return Mix.mix((long) incarnation << 1 | (alive ? 1 : 0), planned);
+        return Mix.mix((long) incarnation << 1 | (alive ? 1 : 0), holdsTimers ? ~planned : planned);
     }
 
     boolean crashesAtEndOfHandler() {
@@ -122,6 +126,14 @@ public final class Machine<M> {
             }
         }
         return null;
+    }
+
+    /** The timers that came due while they were held, the earliest first. */
+    List<Timer> overdueTimers() {
+        return Arrays.stream(timers, 0, timerCount)
+                .filter(timer -> timer.isRunning() && !timer.queued)
+                .sorted(Comparator.comparingLong(timer -> timer.deadlineNanos))
+                .toList();
     }
 
     Timer findOrAdd(String name) {

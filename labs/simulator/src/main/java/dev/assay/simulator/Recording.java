@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Everything that happened in one run of a cluster, as plain data. Only the lab's own records are looked into; nothing
- * of the student's is asked, so a recording is the same whatever a student's {@code toString} says.
+ * Everything that happened in one run of a cluster, as plain data. No student code is called to print a
+ * message, so a recording is the same whatever a student's {@code toString} says.
  */
 public final class Recording {
     private static final int NOBODY = -1;
@@ -258,7 +258,6 @@ public final class Recording {
         }
     }
 
-    private final Components components;
     private final List<String> names = new ArrayList<>();
     private final Set<Integer> outside = new TreeSet<>();
     private final List<Message> messages = new ArrayList<>();
@@ -270,17 +269,14 @@ public final class Recording {
     private boolean complete = true;
 
     /** Of a cluster: so many nodes. */
-    Recording(int size, Components components) {
-        this(components);
+    Recording(int size) {
         for (int id = 0; id < size; id++) {
             join("S" + id, false);
         }
     }
 
     /** Of nobody yet. */
-    Recording(Components components) {
-        this.components = components;
-    }
+    Recording() {}
 
     /** One more takes part; gives its number. */
     int join(String name, boolean isOutside) {
@@ -455,9 +451,9 @@ public final class Recording {
             return NOTHING;
         }
         String type = message.getClass().getSimpleName();
-        messages.add(new Message(messages.size(), from, to, type, components.of(message), sentBy, timeNanos));
+        messages.add(new Message(messages.size(), from, to, type, Components.of(message), sentBy, timeNanos));
         if (sentBy != NOTHING) {
-            journal("send to S" + to + ": " + components.inWords(message));
+            journal("send to S" + to + ": " + Components.inWords(message));
         }
         return messages.size() - 1;
     }
@@ -476,7 +472,7 @@ public final class Recording {
 
     void effect(Object what) {
         if (current != null) {
-            String words = components.inWords(what);
+            String words = Components.inWords(what);
             if (current.effects.size() < MOST_JOURNAL_LINES) {
                 current.effects.add(words);
             }
@@ -497,7 +493,7 @@ public final class Recording {
     }
 
     void state(int node, Object state) {
-        List<Field> after = components.of(state);
+        List<Field> after = Components.of(state);
         List<Field> before = states.set(node, after);
         if (current != null && current.node == node) {
             current.changes = after.stream().filter(field -> !before.contains(field)).toList();

@@ -122,6 +122,9 @@ final class Timeline<M> {
             enqueue(timer);
             return false;
         }
+        if (timer.machine.holdsTimers) {
+            return false; // it stays armed, outside the queue
+        }
         timer.armed = false;
         return true;
     }

@@ -50,7 +50,6 @@ public final class Trial {
     private final boolean records;
     private final boolean digests;
     private final long mostEvents;
-    private final Components components = new Components();
     private final List<RunDigest<?>> runs = new ArrayList<>();
     private Recording recording;
     private Controls.Listener listener;
@@ -169,7 +168,7 @@ public final class Trial {
     /** A new cluster begins: its recording, or null if nobody wants one. */
     Recording newRecording(int size) {
         if (records) {
-            recording = new Recording(size, components);
+            recording = new Recording(size);
         }
         return records ? recording : null;
     }
@@ -177,7 +176,7 @@ public final class Trial {
     /** A new world of services begins: its recording, or null if nobody wants one. */
     Recording newRecording() {
         if (records) {
-            recording = new Recording(components);
+            recording = new Recording();
         }
         return records ? recording : null;
     }
