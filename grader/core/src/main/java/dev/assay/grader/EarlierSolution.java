@@ -37,8 +37,7 @@ public record EarlierSolution(Lab lab, String path) {
      */
     public static Optional<Lab> labBeneath(Lab later, LabFolders labs) throws IOException {
         try (ZipFile contract = new ZipFile(later.contractJar().toFile())) {
-            return labs.ids().stream()
-                    .map(labs::lab)
+            return labs.validLabs().stream()
                     .filter(lab -> !lab.manifest().studentPackage().equals(later.manifest().studentPackage()))
                     .filter(lab -> contract.getEntry(lab.manifest().solution().replace('.', '/') + ".class") != null)
                     .findFirst();

@@ -2,6 +2,7 @@ package dev.assay.grader.scaffold;
 
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.pack.PackPoms;
 import dev.assay.grader.skeleton.Skeleton;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
 
 /** The beginning of a lab: a small one that is whole, and that `assay verify` proves as it is. */
@@ -116,12 +116,12 @@ public final class NewLab {
      */
     public List<String> write() throws IOException {
         List<String> told = new ArrayList<>();
+        if (!isOurs) {
+            told.addAll(NewPack.create(project));
+        }
         if (!isOurs && !Files.exists(project.resolve("pom.xml"))) {
-            requireEmpty();
-            put("pom.xml", template.file("pack/pom.xml"));
-            put(".gitignore", template.file("pack/gitignore"));
-            put("README.md", template.file("pack/README.md"));
-            told.add("pom.xml, .gitignore, README.md");
+            put("pom.xml", template.filled(PackPoms.template()));
+            told.add("pom.xml: for your IDE");
         } else {
             told.add("pom.xml: added the module");
         }
@@ -139,15 +139,6 @@ public final class NewLab {
         told.add("skeletons/%s: the starter project for students".formatted(id));
         told.add("handouts/%s.md: the handout".formatted(id));
         return told;
-    }
-
-    private void requireEmpty() throws IOException {
-        // A new repository has .git, and perhaps a licence, but no build of another kind. Asked by name: a readme.md is
-        // a README.md where file systems do not tell them apart.
-        if (Stream.of("README.md", ".gitignore", "labs").anyMatch(name -> Files.exists(project.resolve(name)))) {
-            throw new IOException("%s has a README.md, .gitignore or labs/, but no pom.xml; use an empty folder"
-                    .formatted(project));
-        }
     }
 
     /** The templates of a lab's files by their places in the project. */

@@ -102,7 +102,7 @@ public final class ManifestCheck {
     IOException {
         Path file = installation.checkout(labId).resolve("labs").resolve(labId).resolve("lab.json");
         LabManifest head = LabManifest.readHead(file);
-        DiscoveredTests discovery = exam.discover(new Lab(head, installation.labFolders().folder(labId)));
+        DiscoveredTests discovery = exam.discover(new Lab(head, installation.labFolders().compiled(labId)));
         if (!discovery.problems().isEmpty()) {
             throw new InvalidLab(discovery.problems());
         }

@@ -114,7 +114,16 @@ class NewLabTest {
     void what_somebody_has_already_is_not_written_over() throws Exception {
         Path pack = Files.createDirectories(temp.resolve("pack"));
         Files.writeString(pack.resolve("README.md"), "mine");
-        assertThrows(IOException.class, () -> begin("one", Optional.of(pack)));
+        begin("one", Optional.of(pack));
         assertEquals("mine", Files.readString(pack.resolve("README.md")));
+    }
+
+    @Test
+    void a_project_of_another_kind_is_not_turned_into_a_pack() throws Exception {
+        Path project = Files.createDirectories(temp.resolve("project"));
+        Files.writeString(project.resolve("build.gradle"), "");
+        IOException refusal = assertThrows(IOException.class, () -> begin("one", Optional.of(project)));
+        assertTrue(refusal.getMessage().contains("contains build.gradle"), refusal.getMessage());
+        assertEquals(List.of("build.gradle"), List.of(project.toFile().list()));
     }
 }

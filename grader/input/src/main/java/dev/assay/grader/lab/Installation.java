@@ -106,11 +106,14 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
      * without them.
      */
     public Optional<Path> sources(String labId) {
+        return packOf(labId).map(LabPack::sources).orElse(root);
+    }
+
+    /** The pack that a lab comes from; empty for a built-in lab. */
+    public Optional<LabPack> packOf(String labId) {
         return packs.stream()
                 .filter(pack -> Files.exists(pack.built().resolve(labId).resolve(Lab.MANIFEST)))
-                .findFirst()
-                .map(LabPack::sources)
-                .orElse(root);
+                .findFirst();
     }
 
     /**

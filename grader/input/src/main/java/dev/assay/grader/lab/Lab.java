@@ -24,9 +24,14 @@ import java.util.zip.ZipFile;
  */
 public record Lab(
         LabManifest manifest, Path folder, Optional<Overrides> overrides, Optional<CourseKey> courseKey) {
-    static final String MANIFEST = "lab.json";
+    /** The name of a lab's manifest. */
+    public static final String MANIFEST = "lab.json";
+
+    /** The file beside the manifest that holds the errors of a lab that did not compile. */
+    public static final String BUILD_ERRORS = "build-errors.txt";
+
     private static final String CONTRACT = "contract.jar";
-    private static final String PUBLIC = "public.jar";
+    static final String PUBLIC = "public.jar";
     static final String HIDDEN = "hidden.jar";
     private static final String REFERENCE = "reference.jar";
 

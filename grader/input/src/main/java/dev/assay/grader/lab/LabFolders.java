@@ -42,10 +42,11 @@ public final class LabFolders {
      * @param id the lab's id
      * @return the lab; its manifest holds
      * @throws UnknownLab if there is none of this id
-     * @throws InvalidLab if its manifest does not hold, or is not that of a lab of this id, or a jar is missing
+     * @throws InvalidLab if its manifest does not hold, or is not that of a lab of this id, or a jar is missing, or
+     *     it did not compile
      */
     public Lab lab(String id) {
-        Path folder = folder(id);
+        Path folder = compiled(id);
         Lab lab = new Lab(LabManifest.read(folder.resolve(Lab.MANIFEST)), folder);
         List<String> problems = new ArrayList<>();
         String place = ManifestReader.placeOf(folder.resolve(Lab.MANIFEST));
@@ -63,6 +64,37 @@ public final class LabFolders {
             throw new InvalidLab(problems);
         }
         return lab;
+    }
+
+    /** The labs that can be used, in alphabetical order. For searches, which a broken lab must not stop. */
+    public List<Lab> validLabs() {
+        List<Lab> labs = new ArrayList<>();
+        for (String id : ids()) {
+            try {
+                labs.add(lab(id));
+            } catch (InvalidLab _) {
+                // The problems are reported when a command asks for this lab.
+            }
+        }
+        return labs;
+    }
+
+    /**
+     * The folder of a lab whose jars are up to date. Its manifest may be invalid.
+     *
+     * @throws UnknownLab if there is none of this id
+     * @throws InvalidLab with the compiler's errors if the lab did not compile
+     */
+    public Path compiled(String id) {
+        Path errors = folder(id).resolve(Lab.BUILD_ERRORS);
+        if (Files.notExists(errors)) {
+            return folder(id);
+        }
+        try {
+            throw new InvalidLab(List.of(Files.readString(errors)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(errors + " cannot be read", e);
+        }
     }
 
     /**

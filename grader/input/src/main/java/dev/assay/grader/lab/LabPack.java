@@ -1,11 +1,10 @@
 package dev.assay.grader.lab;
 
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Labs that are not part of this build. A pack is a project of the same shape as the checkout ({@code labs/},
@@ -26,20 +25,21 @@ public record LabPack(Path built, Optional<Path> sources) {
      */
     public static Optional<LabPack> in(Path folder) {
         Path place = folder.toAbsolutePath().normalize();
-        if (Files.isRegularFile(place.resolve(PROJECT_FILE)) && Files.isDirectory(place.resolve("labs"))) {
+        Path labs = place.resolve("labs");
+        // A pack needs no pom.xml. The folder of a built program has labs/ too, but with jars instead of sources.
+        if (Files.isRegularFile(place.resolve(PROJECT_FILE)) && Files.isDirectory(labs)
+                || labsIn(labs).stream().anyMatch(id -> Files.notExists(labs.resolve(id).resolve(Lab.PUBLIC)))) {
             return Optional.of(new LabPack(place.resolve("target").resolve("labs"), Optional.of(place)));
         }
-        return holdsLabs(place) ? Optional.of(new LabPack(place, Optional.empty())) : Optional.empty();
+        return labsIn(place).isEmpty() ? Optional.empty() : Optional.of(new LabPack(place, Optional.empty()));
     }
 
-    private static boolean holdsLabs(Path folder) {
-        if (!Files.isDirectory(folder)) {
-            return false;
-        }
-        try (Stream<Path> entries = Files.list(folder)) {
-            return entries.anyMatch(entry -> Files.isRegularFile(entry.resolve(Lab.MANIFEST)));
-        } catch (IOException e) {
-            throw new UncheckedIOException("labs cannot be listed in " + folder, e);
-        }
+    /**
+     * The names of the subfolders that contain a lab.json, in alphabetical order.
+     *
+     * @throws UncheckedIOException if the folder exists but cannot be listed
+     */
+    public static List<String> labsIn(Path folder) {
+        return new LabFolders(List.of(folder)).ids();
     }
 }

@@ -129,8 +129,14 @@ public final class Compiler implements AutoCloseable {
         return compile(tests, new Contract(classPath, "", "", ""), program.bytes());
     }
 
-    /** The same for some files of a program, whose other classes are compiled already: these, by binary name. */
-    synchronized Compiled compile(SubmittedSources submission, Contract contract, Map<String, byte[]> compiled) {
+    /** Compiles a lab's own sources as javac would, without the rules for submissions. */
+    public Compiled compileLab(List<SourceFile> files, List<Path> classPath) {
+        List<String> jars = classPath.stream().map(jar -> jar.toAbsolutePath().toString()).toList();
+        return compile(new CompilerProtocol.Order(jars, "", "", "", files, Map.of(), true), List.of());
+    }
+
+    /** Compiles some files of a program whose other classes are compiled already: these, by binary name. */
+    Compiled compile(SubmittedSources submission, Contract contract, Map<String, byte[]> compiled) {
         CompilerProtocol.Order order = new CompilerProtocol.Order(
                 contract.classPath().stream().map(jar -> jar.toAbsolutePath().toString()).toList(),
                 contract.studentPackage(),
@@ -138,13 +144,17 @@ public final class Compiler implements AutoCloseable {
                 contract.solution(),
                 submission.files(),
                 compiled);
+        return compile(order, submission.notes());
+    }
+
+    private synchronized Compiled compile(CompilerProtocol.Order order, List<Diagnostic> notes) {
         for (boolean isSecondTry = false; ; isSecondTry = true) {
             try {
                 if (worker == null) {
                     // What is tried again is tried without anything that could be to blame.
                     worker = new Worker(start(isSecondTry ? List.of() : cacheUse().flags()));
                 }
-                CompilerProtocol.Answer answer = worker.compile(order, backstop).with(submission.notes());
+                CompilerProtocol.Answer answer = worker.compile(order, backstop).with(notes);
                 return switch (answer.end()) {
                     case CLASSES -> classes(answer);
                     case ERRORS -> new Compiled.Diagnostics(answer.diagnostics());

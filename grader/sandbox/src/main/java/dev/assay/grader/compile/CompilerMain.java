@@ -89,7 +89,7 @@ final class CompilerMain {
             for (Optional<CompilerProtocol.Order> order = CompilerProtocol.readOrder(in); order.isPresent(); order = CompilerProtocol.readOrder(in)) {
                 CompilerProtocol.Answer answer;
                 try {
-                    answer = compile(order.get());
+                    answer = order.get().isLab() ? LabCompilation.run(javac, order.get()) : compile(order.get());
                 } catch (OutOfMemoryError | StackOverflowError e) {
                     // What the compiler holds may be in any state now: answer, and end.
                     CompilerProtocol.write(out, new CompilerProtocol.Answer(CompilerProtocol.End.EXHAUSTED, List.of(), List.of()));

@@ -31,10 +31,18 @@ final class CompilerProtocol {
      * What to compile, and what must be in it.
      *
      * @param compiled class files of the program's other sources, by binary name; empty if the files are all of it
+     * @param isLab whether the files are a lab's own sources rather than a submission
      */
     record Order(
             List<String> classPath, String studentPackage, String entry, String solution, List<SourceFile> files,
-            Map<String, byte[]> compiled) {
+            Map<String, byte[]> compiled, boolean isLab) {
+        /** An order to compile a submission. */
+        Order(
+                List<String> classPath, String studentPackage, String entry, String solution, List<SourceFile> files,
+                Map<String, byte[]> compiled) {
+            this(classPath, studentPackage, entry, solution, files, compiled, false);
+        }
+
         /** The same without these paths. */
         Order without(Set<String> paths) {
             List<SourceFile> others =
@@ -85,6 +93,7 @@ final class CompilerProtocol {
             data.writeInt(one.getValue().length);
             data.write(one.getValue());
         }
+        data.writeBoolean(order.isLab());
         send(out, frame);
     }
 
@@ -109,7 +118,7 @@ final class CompilerProtocol {
         for (int left = data.readInt(); left > 0; left--) {
             compiled.put(readText(data), readBytes(data));
         }
-        return Optional.of(new Order(classPath, studentPackage, entry, solution, files, compiled));
+        return Optional.of(new Order(classPath, studentPackage, entry, solution, files, compiled, data.readBoolean()));
     }
 
     static void write(OutputStream out, Answer answer) throws IOException {

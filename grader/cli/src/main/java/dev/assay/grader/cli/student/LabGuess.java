@@ -1,7 +1,9 @@
 package dev.assay.grader.cli.student;
 
 import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
+import dev.assay.grader.lab.LabManifest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,7 +46,7 @@ final class LabGuess {
      * @throws IOException if a file cannot be read
      */
     String wayToProject(Path folder) throws IOException {
-        if (labFolders.ids().stream().anyMatch(id -> hasEntry(folder, id))) {
+        if (!labsWithEntryIn(folder).isEmpty()) {
             return HERE;
         }
         String way = HERE;
@@ -75,7 +77,7 @@ final class LabGuess {
                     : unknown("its pom.xml says <assay.lab>%s</assay.lab>, but that lab is not installed".formatted(
                             PrintableText.line(marked.get(), MOST_SHOWN_CHARS)));
         }
-        List<String> labs = labFolders.ids().stream().filter(id -> hasEntry(folder, id)).toList();
+        List<String> labs = labsWithEntryIn(folder);
         return switch (labs.size()) {
             case 0 -> labFolders.ids().size() == 1
                     ? new Answer.Found(labFolders.ids().getFirst())
@@ -98,8 +100,16 @@ final class LabGuess {
         return mark.find() && !mark.group(1).isEmpty() ? Optional.of(mark.group(1)) : Optional.empty();
     }
 
-    private boolean hasEntry(Path folder, String labId) {
-        String entry = labFolders.lab(labId).manifest().entry().replace('.', '/') + ".java";
+    private List<String> labsWithEntryIn(Path folder) {
+        return labFolders.validLabs().stream()
+                .map(Lab::manifest)
+                .filter(lab -> hasEntry(folder, lab))
+                .map(LabManifest::id)
+                .toList();
+    }
+
+    private static boolean hasEntry(Path folder, LabManifest lab) {
+        String entry = lab.entry().replace('.', '/') + ".java";
         return Files.exists(folder.resolve("src/main/java").resolve(entry)) || Files.exists(folder.resolve(entry));
     }
 }

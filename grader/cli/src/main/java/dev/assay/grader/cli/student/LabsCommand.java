@@ -2,6 +2,7 @@ package dev.assay.grader.cli.student;
 
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
+import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.lab.LabManifest;
 import picocli.CommandLine.Command;
@@ -20,10 +21,17 @@ public final class LabsCommand extends LabCommand {
     @Override
     public Integer call() {
         LabFolders labFolders = program().labFolders();
+        int exitCode = ExitCode.HOLDS;
         for (String id : labFolders.ids()) {
-            print(labFolders.lab(id).manifest());
+            try {
+                print(labFolders.lab(id).manifest());
+            } catch (InvalidLab e) {
+                terminal.say("the lab %s cannot be used until these problems are fixed:".formatted(id));
+                e.problems().forEach(terminal.err()::println);
+                exitCode = ExitCode.TROUBLE;
+            }
         }
-        return ExitCode.HOLDS;
+        return exitCode;
     }
 
     private void print(LabManifest lab) {

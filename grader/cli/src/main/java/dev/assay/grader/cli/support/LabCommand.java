@@ -1,5 +1,7 @@
 package dev.assay.grader.cli.support;
 
+import dev.assay.grader.aot.AotCaches;
+import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.lab.Installation;
 import picocli.CommandLine.Mixin;
 
@@ -10,6 +12,13 @@ public abstract class LabCommand extends AssayCommand {
 
     /** The installation with the lab packs that the user has named. Builds packs that are out of date. */
     protected final Installation program() {
-        return packs.on(installation.get(), terminal);
+        try (Compiler compiler = new Compiler(AotCaches.in(installation.get().cache(), terminal::say))) {
+            return program(compiler);
+        }
+    }
+
+    /** The same for a command that has a compiler of its own, which saves starting a second one. */
+    protected final Installation program(Compiler compiler) {
+        return packs.on(installation.get(), compiler, terminal);
     }
 }

@@ -3,7 +3,6 @@ package dev.assay.grader.cli.support;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.lab.UnknownLab;
-import java.nio.file.Files;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -51,6 +50,7 @@ public final class LabNames {
     }
 
     private static boolean isProject(Installation program, String id) {
-        return program.sources(id).filter(folder -> Files.exists(folder.resolve("pom.xml"))).isPresent();
+        return program.sources(id).isPresent()
+                && (program.packOf(id).isPresent() || program.project().isPresent());
     }
 }

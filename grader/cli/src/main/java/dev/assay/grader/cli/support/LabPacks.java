@@ -1,8 +1,10 @@
 package dev.assay.grader.cli.support;
 
 import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.LabPack;
+import dev.assay.grader.pack.PackBuild;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,11 +34,11 @@ final class LabPacks {
     private List<Path> packs = List.of();
 
     /**
-     * The program with these labs. A pack whose sources are newer than what was built of them is built first.
+     * The program with these labs. Labs whose sources have changed are built first.
      *
      * @throws ParameterException if there are no labs in one of the places
      */
-    Installation on(Installation program, Terminal terminal) {
+    Installation on(Installation program, Compiler compiler, Terminal terminal) {
         List<Path> places = new ArrayList<>(packs);
         for (String place : System.getenv().getOrDefault(VARIABLE, "").split(File.pathSeparator)) {
             if (!place.isBlank()) {
@@ -51,7 +53,7 @@ final class LabPacks {
             }
             LabPack pack = LabPack.in(place).orElseThrow(() -> new ParameterException(spec.commandLine(),
                     "no labs found in %s; create one with `assay new-lab ID --dir %s`".formatted(place, place)));
-            pack.sources().ifPresent(project -> new PackBuild(program, project, terminal).ifStale());
+            new PackBuild(program, compiler, terminal::say).update(pack);
             found.add(pack);
         }
         return program.with(found);

@@ -1,4 +1,4 @@
-package dev.assay.grader.cli.support;
+package dev.assay.grader.io;
 
 import java.io.File;
 import java.nio.file.Files;

@@ -1,0 +1,90 @@
+package dev.assay.grader.pack;
+
+import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.io.Folders;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.LabPack;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Brings the built labs of a pack up to date with their sources. Each lab is built on its own. If a lab does not
+ * compile, its errors are stored in place of its jars, and only commands that use that lab report them.
+ */
+public final class PackBuild {
+    private final Installation program;
+    private final Compiler compiler;
+    private final Consumer<String> announce;
+
+    /**
+     * Creates a build.
+     *
+     * @param program the program whose jars the labs are compiled against
+     * @param announce receives a message when a slow step starts
+     */
+    public PackBuild(Installation program, Compiler compiler, Consumer<String> announce) {
+        this.program = program;
+        this.compiler = compiler;
+        this.announce = announce;
+    }
+
+    /**
+     * Builds the labs whose sources have changed. Writes nothing if none has, or if the pack has no sources.
+     *
+     * @throws InvalidLab if the pack's files cannot be read or written
+     */
+    public void update(LabPack pack) {
+        if (pack.sources().isEmpty()) {
+            return;
+        }
+        Path project = pack.sources().get();
+        try {
+            update(project, pack.built());
+        } catch (IOException e) {
+            throw new InvalidLab(List.of(("%s: the labs cannot be built (%s). Make the folder writable, or pass a"
+                            + " folder of built labs, such as target/labs, to --labs")
+                    .formatted(project, e)));
+        }
+    }
+
+    private void update(Path project, Path built) throws IOException {
+        PackPoms poms = PackPoms.read(project);
+        Checksums checksums = new Checksums();
+        List<String> ids = LabPack.labsIn(project.resolve("labs")).stream()
+                .filter(id -> !poms.excludes(id))
+                .toList();
+        List<LabBuild> stale = new ArrayList<>();
+        for (String id : ids) {
+            LabBuild lab = new LabBuild(program, project, id, built.resolve(id), poms, checksums);
+            if (lab.isStale()) {
+                stale.add(lab);
+            }
+        }
+        List<String> removed = LabPack.labsIn(built).stream()
+                .filter(id -> !ids.contains(id) && LabBuild.hasWritten(built.resolve(id)))
+                .toList();
+        if (stale.isEmpty() && removed.isEmpty()) {
+            return;
+        }
+        Files.createDirectories(built);
+        try (FileChannel file = FileChannel.open(
+                        built.resolveSibling("building"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                FileLock _ = file.lock()) {
+            removed.forEach(id -> Folders.delete(built.resolve(id)));
+            for (LabBuild lab : stale) {
+                // Another process may have built the lab while this one waited for the lock.
+                if (lab.isStale()) {
+                    lab.run(compiler, announce);
+                }
+            }
+        }
+    }
+}

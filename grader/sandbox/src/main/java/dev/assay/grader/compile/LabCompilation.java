@@ -1,0 +1,43 @@
+package dev.assay.grader.compile;
+
+import dev.assay.grader.intake.Diagnostic;
+import java.io.IOException;
+import java.io.Writer;
+import java.util.List;
+import java.util.Locale;
+import javax.tools.DiagnosticCollector;
+import javax.tools.JavaCompiler;
+import javax.tools.JavaFileObject;
+import javax.tools.StandardJavaFileManager;
+
+/** Compiles a lab's contract or tests in the compiler process. None of the rules for submissions apply. */
+final class LabCompilation {
+    /** A long list of errors usually has a single cause, such as a renamed type. */
+    private static final int MAX_ERRORS = 10;
+
+    private static final List<String> OPTIONS =
+            List.of("-proc:none", "-implicit:none", "-g", "-parameters", "-nowarn", "-Xmaxerrs", "" + MAX_ERRORS);
+
+    private LabCompilation() {}
+
+    static CompilerProtocol.Answer run(JavaCompiler javac, CompilerProtocol.Order order) throws IOException {
+        DiagnosticCollector<JavaFileObject> messages = new DiagnosticCollector<>();
+        try (StandardJavaFileManager standard = javac.getStandardFileManager(messages, Locale.ENGLISH, null);
+                MemoryFiles files = new MemoryFiles(standard, order.classPath(), order.compiled())) {
+            List<MemoryFiles.Source> sources =
+                    order.files().stream().map(MemoryFiles.Source::new).toList();
+            if (javac.getTask(Writer.nullWriter(), files, messages, OPTIONS, null, sources)
+                    .call()) {
+                return new CompilerProtocol.Answer(CompilerProtocol.End.CLASSES, List.of(), files.classes());
+            }
+            List<Diagnostic> errors = messages.getDiagnostics().stream()
+                    .filter(JavacMessages::isError)
+                    .map(error -> Diagnostic.error(
+                            error.getSource() == null ? "" : error.getSource().getName(),
+                            (int) Math.max(0, error.getLineNumber()),
+                            error.getMessage(Locale.ENGLISH)))
+                    .toList();
+            return new CompilerProtocol.Answer(CompilerProtocol.End.ERRORS, errors, List.of());
+        }
+    }
+}
