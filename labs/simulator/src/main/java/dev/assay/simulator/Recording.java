@@ -147,6 +147,7 @@ public final class Recording {
         private final List<String> shown = new ArrayList<>();
         private final List<String> remarks = new ArrayList<>();
         private final List<Field> written = new ArrayList<>();
+        private final List<Field> writtenAsCompared = new ArrayList<>();
         private final Set<String> rowsRead = new LinkedHashSet<>();
         private final Set<String> rowsWritten = new LinkedHashSet<>();
         private int continued = NOTHING;
@@ -211,6 +212,11 @@ public final class Recording {
         /** What is different in the data of a service afterwards; two runs are not compared by it. */
         public List<Field> written() {
             return List.copyOf(written);
+        }
+
+        /** The same in the words that saved explore sessions are compared by; not meant to be shown. */
+        public List<Field> writtenAsCompared() {
+            return List.copyOf(writtenAsCompared);
         }
 
         /** The names of what it read in a service. */
@@ -402,11 +408,12 @@ public final class Recording {
     }
 
     /** Something in a service was written in an event. */
-    void wrote(int event, String row, List<Field> changes) {
+    void wrote(int event, String row, List<Field> changes, List<Field> compared) {
         if (event != NOTHING) {
             events.get(event).rowsWritten.add(row);
             if (events.get(event).written.size() < MOST_JOURNAL_LINES) {
                 events.get(event).written.addAll(changes);
+                events.get(event).writtenAsCompared.addAll(compared);
             }
         }
     }

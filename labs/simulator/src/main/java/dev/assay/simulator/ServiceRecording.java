@@ -154,12 +154,18 @@ public final class ServiceRecording {
      * @param changes what is different afterwards, by name
      */
     public void wrote(int event, String row, Map<String, String> changes) {
-        recording.wrote(
-                event,
-                row,
-                changes.entrySet().stream()
-                        .map(change -> new Recording.Field(change.getKey(), change.getValue()))
-                        .toList());
+        wrote(event, row, changes, changes);
+    }
+
+    /** The same, where saved explore sessions are compared by other words than people read. */
+    public void wrote(int event, String row, Map<String, String> changes, Map<String, String> compared) {
+        recording.wrote(event, row, fields(changes), fields(compared));
+    }
+
+    private static List<Recording.Field> fields(Map<String, String> values) {
+        return values.entrySet().stream()
+                .map(value -> new Recording.Field(value.getKey(), value.getValue()))
+                .toList();
     }
 
     /** The event that goes on, or -1. */

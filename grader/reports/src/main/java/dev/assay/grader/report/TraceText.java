@@ -9,6 +9,7 @@ import dev.assay.grader.trace.FailedRun.Fate;
 import dev.assay.grader.trace.FailedRun.Field;
 import dev.assay.grader.trace.FailedRun.Lane;
 import dev.assay.grader.trace.FailedRun.Message;
+import dev.assay.grader.trace.ServiceEvents;
 import dev.assay.grader.trace.TraceFile;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -154,12 +155,12 @@ public final class TraceText {
             case RECEIVE -> event.message().isEmpty()
                     ? "receives a message"
                     : run.message(event.message().getAsInt()).map(this::received).orElse("receives a message");
-            case TIMER -> "timer " + safe(event.what());
+            case TIMER -> safe(ServiceEvents.describe(run, event).orElse("timer " + event.what()));
             case CRASH -> {
                 down.add(lane);
                 yield "crashes";
             }
-            case FAULT -> "network: " + safe(event.what());
+            case FAULT -> safe(ServiceEvents.describe(run, event).orElse("network: " + event.what()));
             case CALL, REQUEST, REPLY -> word(event.kind()) + " " + safe(event.what());
         };
     }

@@ -36,7 +36,7 @@ final class RunFingerprints {
 
     /** A number that stands for one event, and for what it wrote in a service. */
     static long withData(Recording.Event event, List<Recording.Message> messages) {
-        return fields(digest(event, messages), event.written());
+        return fields(digest(event, messages), event.writtenAsCompared());
     }
 
     private static long digest(Recording.Event event, List<Recording.Message> messages) {

@@ -3,6 +3,7 @@ package dev.assay.simulator.service;
 import dev.assay.simulator.ServiceRecording;
 import dev.assay.simulator.ServiceRecording.Words;
 import dev.assay.simulator.Trial;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -71,6 +72,9 @@ final class Chronicle {
         }
         Words words = answer instanceof Throwable thrown ? thrown(thrown) : ValueText.words(answer);
         recording.resumed(event); // others may have run while it waited
+        if (answer == null || Optional.empty().equals(answer)) {
+            words = new Words(words.brief(), "OK, no value");
+        }
         recording.noted(new Words("answers " + words.brief(), "answers " + words.full()));
         return recording.sent(now(), port, task.name(), false, "answer", words, event);
     }
@@ -103,6 +107,19 @@ final class Chronicle {
         if (!isOff()) {
             String name = place + "/" + id;
             recording.wrote(eventAtService(task), name, ValueText.changes(name, before, after));
+        }
+    }
+
+    /**
+     * A row is created. Saved explore sessions have the fingerprint of a change from {@code draft}, which never existed.
+     *
+     * @param task for whom; null if no request runs
+     */
+    void creates(World.Task task, String place, String id, Object draft, Object row) {
+        if (!isOff()) {
+            String name = place + "/" + id;
+            recording.wrote(
+                    eventAtService(task), name, ValueText.changes(name, null, row), ValueText.changes(name, draft, row));
         }
     }
 
@@ -171,7 +188,7 @@ final class Chronicle {
             Words words = ValueText.words(result);
             recording.noted(
                     failure == null
-                            ? new Words("ends: " + words.brief(), "ends: " + words.full())
+                            ? new Words("ends: " + words.brief(), result == null ? "ends" : "ends: " + words.full())
                             : Words.of("fails: " + failure.getClass().getSimpleName()));
         }
     }

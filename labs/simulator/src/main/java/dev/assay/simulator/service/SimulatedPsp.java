@@ -278,7 +278,7 @@ public final class SimulatedPsp implements Psp {
         payment.now = new PspPayment(id, request.reference(), course.first(), request.amount(), 0,
                 isHosted ? "https://psp.example/page/" + id : "", "");
         payments.put(id, payment);
-        turn(payment, reached(request, course.first()));
+        turn(payment, reached(request, course.first()), true);
         if (course.lastAfterMillis() > 0) {
             world.after(course.lastAfterMillis(), () -> {
                 if (payment.now.status() == reached(request, course.first())) {
@@ -298,13 +298,17 @@ public final class SimulatedPsp implements Psp {
     }
 
     private void turn(Payment payment, PspStatus status) {
+        turn(payment, status, false);
+    }
+
+    private void turn(Payment payment, PspStatus status, boolean isNew) {
         PspPayment was = payment.now;
         boolean hasMoved = status == PspStatus.CAPTURED;
         Money amount = hasMoved && payment.course.moved() != null ? payment.course.moved() : payment.request.amount();
         payment.now = new PspPayment(was.id(), was.reference(), status, amount, 0, isFinal(status) ? ""
                 : was.redirectUrl(),
                 status == PspStatus.DECLINED ? payment.course.declineCode() : "");
-        world.writes(service.name(), was.reference(), was, payment.now);
+        recordChange(was, payment.now, isNew);
         if (hasMoved) {
             settle(payment.now, false, amount);
         }
@@ -323,8 +327,18 @@ public final class SimulatedPsp implements Psp {
         payment.now = new PspPayment(was.id(), was.reference(), was.status(), was.amount(), was.refundedMinor()
                 + amount.minor(),
                 was.redirectUrl(), was.declineCode());
-        world.writes(service.name(), was.reference(), was, payment.now);
+        recordChange(was, payment.now, false);
         settle(payment.now, true, amount);
+    }
+
+    /** Explore lists payments by their ids, so that a second charge for one reference is a second row. */
+    private void recordChange(PspPayment was, PspPayment now, boolean isNew) {
+        if (isNew) {
+            world.chronicle().creates(world.current(), service.name(), now.reference(), was, now);
+        } else {
+            world.chronicle().writes(world.current(), service.name(), now.reference(), was, now);
+        }
+        world.showRow(service.name(), now.id(), now);
     }
 
     private void settle(PspPayment payment, boolean isRefund, Money amount) {
@@ -340,9 +354,12 @@ public final class SimulatedPsp implements Psp {
         Transfer transfer = new Transfer();
         transfer.now = new PspTransfer(id, reference, course.first(), amount);
         transfers.put(id, transfer);
+        world.showRow(service.name(), id, transfer.now);
         if (course.lastAfterMillis() > 0 && course.first() == TransferStatus.PROCESSING) {
-            world.after(course.lastAfterMillis(), () -> transfer.now = new PspTransfer(id, reference, course.last(),
-                    amount));
+            world.after(course.lastAfterMillis(), () -> {
+                transfer.now = new PspTransfer(id, reference, course.last(), amount);
+                world.showRow(service.name(), id, transfer.now);
+            });
         }
         return id;
     }

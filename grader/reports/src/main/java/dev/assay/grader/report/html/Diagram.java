@@ -73,7 +73,7 @@ final class Diagram {
 
     private void lane(Element svg, Lane lane) {
         int x = layout.x(lane);
-        svg.add(text("lane", x, NAMES, "middle", EventWords.heading(lane)));
+        svg.add(text("lane", x, NAMES, "middle", words.heading(lane)));
         svg.add(line("down", new Line(x, NAMES + 8, x, layout.height() - 10)));
         for (Life life : layout.lives(lane)) {
             svg.add(line(lane.kind().word(), new Line(life.x(), life.from(), life.x(), life.to())));
@@ -84,7 +84,7 @@ final class Diagram {
     private void fault(Element svg, Row row) {
         if (row.event().lane().isEmpty()) {
             svg.add(line("fault", new Line(row.x(), row.y(), layout.width(), row.y())));
-            svg.add(text("what", row.x() + 2 * DiagramLayout.MARK, row.y() - 5, "start", row.event().what()));
+            svg.add(text("what", row.x() + 2 * DiagramLayout.MARK, row.y() - 5, "start", words.brief(row.event())));
         }
     }
 

@@ -12,6 +12,7 @@ import dev.assay.grader.trace.FailedRun.Event;
 import dev.assay.grader.trace.FailedRun.Fate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * The texts in a space-time diagram, and where they stand: each where it overlaps nothing and is crossed by the fewest
@@ -22,7 +23,11 @@ final class DiagramLabels {
     static final int TEXT = 13;
 
     private static final int MOST_LINES = 4;
-    private static final int MOST_CHARS = 22;
+    private static final int MOST_CHARS = 28;
+    /** A long name never leaves less of the label than this to its value. */
+    private static final int MIN_VALUE_CHARS = 12;
+    /** Keys pad their numbers to 19 digits. */
+    private static final Pattern PADDING = Pattern.compile("\\b(?=\\d{19}\\b)0+(?=\\d)");
     /** 10.5 px at six tenths, rounded up. */
     private static final int CHAR_TENTHS = 64;
 
@@ -54,7 +59,7 @@ final class DiagramLabels {
         if (!words.brief(event).isEmpty() && event.lane().isPresent()) {
             lines.add(cut(words.brief(event)));
         }
-        event.changes().forEach(field -> lines.add(cut(field.name() + " " + field.value())));
+        event.changes().forEach(field -> lines.add(change(field)));
         if (lines.size() <= MOST_LINES) {
             return lines;
         }
@@ -62,6 +67,17 @@ final class DiagramLabels {
         List<String> some = new ArrayList<>(lines.subList(0, MOST_LINES - 1));
         some.add("and %d more".formatted(more));
         return some;
+    }
+
+    /** A changed value as a label. The former value is left out first, then the beginning of the name. */
+    static String change(FailedRun.Field field) {
+        String name = PADDING.matcher(field.name()).replaceAll("");
+        if (name.length() + 1 + field.value().length() <= MOST_CHARS) {
+            return cut(name + " " + field.value());
+        }
+        String value = field.value().replaceFirst(" \\(was .*\\)$", "");
+        int room = MOST_CHARS - 1 - Math.min(value.length(), MIN_VALUE_CHARS);
+        return cut((name.length() <= room + 3 ? name : "..." + name.substring(name.length() - room + 3)) + " " + value);
     }
 
     /** A text short enough for a label. */

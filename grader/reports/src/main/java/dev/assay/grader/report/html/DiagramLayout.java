@@ -135,8 +135,8 @@ final class DiagramLayout {
     }
 
     /** Half the width of a lane's name, which is larger than other texts and bold. */
-    private static int halfOfName(Lane lane) {
-        return DiagramLabels.widthOf(EventWords.heading(lane)) * 6 / 10;
+    private int halfOfName(Lane lane) {
+        return DiagramLabels.widthOf(words.heading(lane)) * 6 / 10;
     }
 
     private int rows() {

@@ -7,6 +7,7 @@ import dev.assay.grader.trace.FailedRun.Field;
 import dev.assay.grader.trace.FailedRun.Lane;
 import dev.assay.grader.trace.FailedRun.LaneKind;
 import dev.assay.grader.trace.FailedRun.Message;
+import dev.assay.grader.trace.ServiceEvents;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -54,8 +55,8 @@ final class EventWords {
     }
 
     /** What stands above a lane. */
-    static String heading(Lane lane) {
-        return lane.kind() == LaneKind.PUPPET ? lane.name() + " (test)" : lane.name();
+    String heading(Lane lane) {
+        return lane.kind() == LaneKind.PUPPET && !ServiceEvents.isOfServices(run) ? lane.name() + " (test)" : lane.name();
     }
 
     /** The message that an event handles, or null. */
@@ -78,26 +79,30 @@ final class EventWords {
         return switch (event.kind()) {
             case BOOT -> restarts.contains(event.id()) ? "restarts" : "starts";
             case RECEIVE -> event.isStruck() ? "crashes in handler" : "";
-            case TIMER -> "timer " + event.what() + (event.isStruck() ? ", crashes in handler" : "");
+            case TIMER -> ServiceEvents.describe(run, event).orElse("timer " + event.what())
+                    + (event.isStruck() ? ", crashes in handler" : "");
             case CRASH -> "down";
-            case FAULT, CALL, REQUEST, REPLY -> event.what();
+            case FAULT, CALL, REQUEST, REPLY -> ServiceEvents.describe(run, event).orElse(event.what());
         };
     }
 
     /** What happened, as a sentence without its subject and without a message. */
     String predicate(Event event) {
-        return switch (event.kind()) {
+        return ServiceEvents.describe(run, event).orElseGet(() -> switch (event.kind()) {
             case BOOT -> restarts.contains(event.id()) ? "restarts" : "starts";
             case RECEIVE -> "handles a message";
-            case TIMER -> run.lanes().stream().anyMatch(lane -> lane.kind() == FailedRun.LaneKind.PORT)
-                    ? "continues:"
-                    : "handles its timer";
+            case TIMER -> "handles its timer";
             case CRASH -> "crashes";
             case FAULT -> "The network changes:";
             case CALL -> "calls";
             case REQUEST -> "receives the request";
             case REPLY -> "answers";
-        };
+        });
+    }
+
+    /** What follows the {@link #predicate}, such as a timer's name; may be empty. */
+    String object(Event event) {
+        return ServiceEvents.describe(run, event).isPresent() ? "" : event.what();
     }
 
     /** What became of a message that no event of the diagram handles; empty if it arrived. */

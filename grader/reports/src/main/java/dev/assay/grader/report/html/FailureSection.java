@@ -100,8 +100,8 @@ final class FailureSection {
                     .text(words.isCopy(event) ? " a second time" : "");
         } else {
             sentence.text(words.predicate(event));
-            if (!event.what().isEmpty()) {
-                sentence.text(" ").text("code", "", event.what());
+            if (!words.object(event).isEmpty()) {
+                sentence.text(" ").text("code", "", words.object(event));
             }
         }
         sentence.text(event.isStruck() ? ", and crashes inside the handler" : "");

@@ -23,7 +23,7 @@ public final class StepWords {
     public String came(Event event) {
         Message message = words.handledBy(event);
         String what = message == null
-                ? words.predicate(event) + (event.what().isEmpty() ? "" : " " + event.what())
+                ? words.predicate(event) + (words.object(event).isEmpty() ? "" : " " + words.object(event))
                 : "receives %s from %s%s%s".formatted(
                         message.type(),
                         words.lane(message.from()),

@@ -18,6 +18,8 @@ import dev.assay.grader.trace.TraceJson;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -159,5 +161,39 @@ class DiagramTest {
         assertFalse(box.isCrossedBy(new Line(0, 0, 9, 100)));
         assertFalse(box.isCrossedBy(new Line(0, 25, 15, 100)));
         assertFalse(box.isCrossedBy(new Line(0, 5, 100, 5)));
+    }
+
+    @Test
+    @DisplayName("shortens the name of a changed row before its value")
+    void changes() {
+        assertEquals(
+                "orders/c3_0.status FAILED",
+                DiagramLabels.change(new FailedRun.Field("orders/c3_0.status", "FAILED (was PENDING)")));
+        assertEquals(
+                "...y/1/2026-02-04.reserved 1",
+                DiagramLabels.change(new FailedRun.Field("inventory/0000000000000000001/2026-02-04.reserved", "1 (was 0)")));
+    }
+
+    @Test
+    @DisplayName("of services speaks of sleeps and pauses, not of timers and the network")
+    void services() {
+        List<FailedRun.Event> events = List.of(
+                event(0, OptionalInt.of(0), FailedRun.EventKind.TIMER, "has slept"),
+                event(1, OptionalInt.empty(), FailedRun.EventKind.FAULT, "a stands still"));
+        FailedRun run = new FailedRun(
+                SampleRuns.doubleVote().verdict(),
+                List.of(new FailedRun.Lane(0, "a", FailedRun.LaneKind.NODE)),
+                List.of(),
+                events,
+                0,
+                Optional.empty());
+        String page = new FailureSection("T", run).told(true, "").toString();
+        assertTrue(page.contains("wakes up from sleep") && page.contains("a pauses"), page);
+        assertFalse(page.contains("timer has") || page.contains("its timer") || page.contains("network"), page);
+    }
+
+    private static FailedRun.Event event(int id, OptionalInt lane, FailedRun.EventKind kind, String what) {
+        return new FailedRun.Event(
+                id, 0, lane, kind, what, OptionalInt.empty(), List.of(), List.of(), List.of(), false);
     }
 }

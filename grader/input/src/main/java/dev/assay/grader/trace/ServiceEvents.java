@@ -1,0 +1,33 @@
+package dev.assay.grader.trace;
+
+import dev.assay.grader.trace.FailedRun.Event;
+import dev.assay.grader.trace.FailedRun.EventKind;
+import java.util.Optional;
+
+/**
+ * Words for the events of a run of services. Traces store them with the event kinds of a cluster: the end of a sleep
+ * or of an unanswered call is a timer, and a pause is a network fault. Runs are compared by the stored texts, so those
+ * cannot change.
+ */
+public final class ServiceEvents {
+    private ServiceEvents() {}
+
+    /** Returns whether the run is one of services. The nodes of a cluster are always named S0, S1 and so on. */
+    public static boolean isOfServices(FailedRun run) {
+        return run.lanes().stream().anyMatch(lane -> !lane.name().equals("S" + lane.id()));
+    }
+
+    /** Returns what happens in a timer or fault event of a run of services; empty for every other event. */
+    public static Optional<String> describe(FailedRun run, Event event) {
+        if ((event.kind() != EventKind.TIMER && event.kind() != EventKind.FAULT) || !isOfServices(run)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                switch (event.what()) {
+                    case "has slept" -> "wakes up from sleep";
+                    case "no answer, outcome unknown" -> "times out, outcome unknown";
+                    case "unavailable" -> "gets Unavailable";
+                    default -> event.what().replaceFirst(" stands still$", " pauses");
+                });
+    }
+}
