@@ -20,7 +20,6 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
@@ -127,10 +126,8 @@ public final class PlayServer implements AutoCloseable {
     }
 
     private boolean isOwn(HttpExchange exchange) {
-        Headers headers = exchange.getRequestHeaders();
         byte[] path = exchange.getRequestURI().getRawPath().getBytes(StandardCharsets.UTF_8);
-        return List.of(host).equals(headers.get("Host"))
-                && (!headers.containsKey("Origin") || List.of("http://" + host).equals(headers.get("Origin")))
+        return LoopbackGuard.accepts(exchange.getRequestHeaders())
                 && MessageDigest.isEqual(Arrays.copyOf(path, root.length()), root.getBytes(StandardCharsets.UTF_8));
     }
 

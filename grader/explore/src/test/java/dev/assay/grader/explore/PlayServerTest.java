@@ -56,6 +56,17 @@ class PlayServerTest {
     }
 
     @Test
+    void localhostAndForwardedPortsAreServedWithTheSameProtection() throws IOException {
+        for (String forwarded : List.of("localhost:9000", "127.0.0.1:9000", "[::1]:9000", "localhost")) {
+            String header = "Host: " + forwarded;
+            assertEquals(200, status("GET " + root, header + "\r\nOrigin: http://" + forwarded, ""), forwarded);
+            assertEquals(403, status("GET " + root, header + "\r\nOrigin: http://localhost:9001", ""), forwarded);
+            assertEquals(403, status("GET /", header, ""), forwarded);
+        }
+        assertEquals(403, status("GET " + root, "Host: localhost.other.example", ""));
+    }
+
+    @Test
     void actionsAreAnsweredOrRefused() throws IOException {
         String act = "POST " + root + "act";
         assertTrue(ask(act, host, "{\"action\":\"look\"}").contains("{202e}"), "what is invisible is spelled out");
