@@ -10,8 +10,9 @@ import java.util.regex.Pattern;
 /**
  * Takes the solution out of a source of the reference: everything from a line {@code // BEGIN SOLUTION} to a line
  * {@code // END SOLUTION}. Lines {@code // STUB: text} in between are what stands there instead, as far to the right as
- * they are; a region without them leaves nothing behind. Imports of the JDK that only the solution needed go too, for
- * they would tell how it works.
+ * they are. A region without them leaves nothing behind, unless that would leave a method empty or without a result:
+ * such a method gets a TODO comment, and throws if it has to return a value. Imports of the JDK that only the solution
+ * needed go too, for they would tell how it works.
  */
 final class Stripper {
     private static final Pattern BEGIN = Pattern.compile("\\s*// BEGIN SOLUTION");
@@ -24,10 +25,13 @@ final class Stripper {
     private final String place;
     private final List<String> kept = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
+    private final List<String> lines;
     private int begin;
+    private int keptBeforeRegion;
 
-    private Stripper(String place) {
+    private Stripper(String place, List<String> lines) {
         this.place = place;
+        this.lines = lines;
     }
 
     /**
@@ -39,8 +43,8 @@ final class Stripper {
      * @throws InvalidLab if regions are not closed, not opened, or within each other, or a mark is misspelled
      */
     static Optional<String> strip(String place, String text) {
-        Stripper stripper = new Stripper(place);
         List<String> lines = text.lines().toList();
+        Stripper stripper = new Stripper(place, lines);
         for (int i = 0; i < lines.size(); i++) {
             stripper.line(i + 1, lines.get(i));
         }
@@ -62,9 +66,13 @@ final class Stripper {
                 say(number, "this BEGIN SOLUTION is inside the one on line %d; close that one first".formatted(begin));
             }
             begin = number;
+            keptBeforeRegion = kept.size();
         } else if (END.matcher(line).matches()) {
             if (begin == 0) {
                 say(number, "this END SOLUTION closes nothing; add a line // BEGIN SOLUTION above it");
+            } else if (kept.size() == keptBeforeRegion && nextText(lines, number).startsWith("}")) {
+                String indent = line.substring(0, line.indexOf("//"));
+                MethodBody.atEndOf(String.join("\n", kept)).ifPresent(method -> addDefaultStub(method, indent));
             }
             begin = 0;
         } else if (LIKE_A_MARK.matcher(line).matches()) {
@@ -80,6 +88,17 @@ final class Stripper {
             say(number, "STUB: must directly follow the // that starts the line; put it on a line of its own");
         } else if (begin == 0) {
             kept.add(line);
+        }
+    }
+
+    private void addDefaultStub(MethodBody method, String indent) {
+        boolean needsResult = method.returnsValue() && !method.hasEnded();
+        if (needsResult || method.statements().isEmpty() && !kept.getLast().contains("//")) {
+            kept.add("%s// TODO Implement %s.".formatted(indent, method.name()));
+        }
+        if (needsResult) {
+            kept.add("%sthrow new UnsupportedOperationException(\"%s is not implemented\");"
+                    .formatted(indent, method.name()));
         }
     }
 

@@ -64,6 +64,44 @@ class StripperTest {
     }
 
     @Test
+    void a_method_without_a_stub_gets_a_todo_and_throws_if_it_needs_a_result() {
+        String source = """
+                class Server {
+                    @SuppressWarnings({"unchecked"})
+                    public <T> Map<T, int[]> votes(@Named("}") T term,
+                            int from) throws IOException {
+                        check("{"); // {
+                %s    }
+
+                    void start() {
+                %s    }
+
+                    Server(int id) {
+                %s    }
+
+                    int term() {
+                        if (isLeader()) {
+                %s        }
+                        return 0;
+                    }
+
+                    record Vote(int term) {
+                %s    }
+                }
+                """;
+        String region = "        // BEGIN SOLUTION\n        secret();\n        // END SOLUTION\n";
+        assertEquals(
+                Optional.of(source.formatted(
+                        "        // TODO Implement votes.\n"
+                                + "        throw new UnsupportedOperationException(\"votes is not implemented\");\n",
+                        "        // TODO Implement start.\n",
+                        "        // TODO Implement Server.\n",
+                        "",
+                        "")),
+                Stripper.strip("X.java", source.replace("%s", region)));
+    }
+
+    @Test
     void a_source_without_regions_stays_as_it_is() {
         String text = "package raft;\n\nclass Solution {\n    int a;\n}\n";
         assertEquals(Optional.of(text), Stripper.strip("X.java", text));
