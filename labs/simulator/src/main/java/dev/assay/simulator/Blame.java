@@ -30,6 +30,9 @@ public final class Blame {
             UnsupportedOperationException.class,
             AssertionError.class);
 
+    /** The kit, the built-in labs, and the labs of packs. */
+    private static final List<String> CONTRACT_PACKAGES = List.of("dev.assay.kit.", "dev.assay.labs.", "labs.");
+
     private Blame() {}
 
     /**
@@ -40,7 +43,7 @@ public final class Blame {
     public static String kind(Throwable thrown) {
         Class<?> type = thrown instanceof Lease.Ended ? IllegalStateException.class : thrown.getClass();
         boolean isOfContract = type.getClassLoader() == Blame.class.getClassLoader()
-                && (type.getName().startsWith("dev.assay.kit.") || type.getName().startsWith("dev.assay.labs."));
+                && CONTRACT_PACKAGES.stream().anyMatch(type.getName()::startsWith);
         return isOfContract || COMMON.contains(type) ? FixedText.nameOf(type) : "an exception";
     }
 

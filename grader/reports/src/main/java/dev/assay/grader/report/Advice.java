@@ -13,8 +13,11 @@ public final class Advice {
 
     private Advice() {}
 
-    /** One to three sentences that say where to go on; none where no test has failed. */
+    /** One to three sentences that say where to go on; none where no test has failed or there is no choice. */
     public static Optional<String> of(Scorecard card) {
+        if (card.tests().size() == 1) {
+            return start(card).filter(TestScore::isHidden).map(Advice::forHidden);
+        }
         return start(card).map(test -> where(card, test) + (test.isHidden() ? " " + forHidden(test) : ""));
     }
 

@@ -46,7 +46,7 @@ final class FaultAttribution implements Judge {
 
     /** How the JVM names what was null, where it is what a method of a contract has returned. */
     private static final Pattern RETURNED =
-            Pattern.compile("because the return value of \"dev\\.assay\\.labs\\.\\w+\\.(\\w+\\.\\w+)\\(");
+            Pattern.compile("because the return value of \"(?:dev\\.assay\\.)?labs\\.\\w+\\.(\\w+\\.\\w+)\\(");
 
     private static final String SIMULATOR = "dev.assay.simulator.";
 
