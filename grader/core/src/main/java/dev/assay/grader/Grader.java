@@ -68,10 +68,15 @@ public final class Grader implements AutoCloseable {
     }
 
     private Grader(Installation installation, AotCaches caches, Consumer<String> announce) {
+        this(installation, caches, new Compiler(caches), Examiner.on(installation, caches, announce));
+    }
+
+    /** A grader that shares the processes of its caller. Closing it closes the compiler. */
+    public Grader(Installation installation, AotCaches caches, Compiler compiler, Examiner examiner) {
         this.installation = installation;
         this.caches = caches;
-        this.compiler = new Compiler(caches);
-        this.examiner = Examiner.on(installation, caches, announce);
+        this.compiler = compiler;
+        this.examiner = examiner;
     }
 
     /**

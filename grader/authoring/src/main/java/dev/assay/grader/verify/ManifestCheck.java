@@ -2,7 +2,6 @@ package dev.assay.grader.verify;
 
 import dev.assay.grader.examine.DiscoveredTests;
 import dev.assay.grader.examine.DiscoveryFailed;
-import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
@@ -84,8 +83,14 @@ public final class ManifestCheck {
         return differences;
     }
 
+    /** Whether the manifest lists a test that the lab's classes do not have, so that no solution can be graded. */
+    static boolean listsMissingTest(LabManifest manifest, DiscoveredTests discovery) {
+        return manifest.tests().stream().anyMatch(listed -> discovery.tests().stream()
+                .noneMatch(test -> test.id().equals(listed.id()) && test.method().equals(listed.method())));
+    }
+
     /**
-     * Writes the list of tests of the lab.json in the checkout anew; what people write in it stays as it is.
+     * Regenerates the tests and parts in a lab's lab.json from the annotations. All other fields stay as they are.
      *
      * @param installation where the lab's built tests are, and the checkout
      * @return the file if it has changed, which the next build installs; empty if it was right already
@@ -93,29 +98,42 @@ public final class ManifestCheck {
      * @throws DiscoveryFailed if the tests cannot be listed
      * @throws IOException if the file cannot be written
      */
-    public static Optional<Path> write(Installation installation, Examiner examiner, String labId)
+    static Optional<Path> write(Installation installation, Verifier.Exam exam, String labId)
             throws DiscoveryFailed, IOException {
-        return write(installation, Verifier.Exam.of(examiner), labId);
-    }
-
-    static Optional<Path> write(Installation installation, Verifier.Exam exam, String labId) throws DiscoveryFailed,
-    IOException {
         Path file = installation.checkout(labId).resolve("labs").resolve(labId).resolve("lab.json");
         LabManifest head = LabManifest.readHead(file);
         DiscoveredTests discovery = exam.discover(new Lab(head, installation.labFolders().compiled(labId)));
         if (!discovery.problems().isEmpty()) {
             throw new InvalidLab(discovery.problems());
         }
-        LabManifest whole = head.withDeclaredTests(discovery.tests());
+        LabManifest whole = withParts(head.withDeclaredTests(discovery.tests()), discovery.partTitles());
         List<String> problems = whole.problems("labs/%s/lab.json".formatted(labId));
         if (!problems.isEmpty()) {
             throw new InvalidLab(problems);
         }
         String text = whole.json();
-        if (Files.readString(file).equals(text)) {
+        if (Files.readString(file).replace("\r\n", "\n").equals(text)) {
             return Optional.empty();
         }
         Files.writeString(file, text);
         return Optional.of(file);
+    }
+
+    /** The manifest with the parts that its tests belong to. Parts that it lists already keep their order. */
+    private static LabManifest withParts(LabManifest lab, Map<String, String> titles) {
+        Map<String, Integer> points = new LinkedHashMap<>();
+        lab.tests().forEach(test -> points.merge(test.part(), test.points(), Integer::sum));
+        int total = points.values().stream().mapToInt(Integer::intValue).sum();
+        if (total != LabManifest.MAX_POINTS) {
+            throw new InvalidLab(List.of(("the tests of %s are worth %s points in total; change `points` in their"
+                    + " @Check annotations so that they add up to 100").formatted(lab.id(), VerifyReport.points(total))));
+        }
+        Map<String, String> known = new LinkedHashMap<>();
+        lab.parts().forEach(part -> known.put(part.id(), part.title()));
+        points.keySet().forEach(id -> known.put(id, titles.getOrDefault(id, known.getOrDefault(id, id))));
+        return lab.withParts(known.keySet().stream()
+                .filter(points::containsKey)
+                .map(id -> new LabManifest.Part(id, known.get(id), points.get(id)))
+                .toList());
     }
 }

@@ -35,6 +35,7 @@ final class SolutionCheck {
     private final Map<KnownSolution, PreparedSolution> prepared = new ConcurrentHashMap<>();
     private final Map<KnownSolution, VerifyReport.Result> results = new LinkedHashMap<>();
     private final Map<String, Set<String>> killers = new TreeMap<>();
+    private Optional<SolutionResult> referenceResult = Optional.empty();
     private int done;
 
     /**
@@ -98,13 +99,21 @@ final class SolutionCheck {
     }
 
     private void check(KnownSolution candidate, SolutionResult examined, String where) {
+        if (candidate.role() == Role.REFERENCE) {
+            referenceResult = Optional.of(examined);
+        }
         switch (examined) {
             case SolutionResult.Unfit unfit -> results.computeIfAbsent(candidate, one -> {
-                findings.problems.add(one.place() + ": " + unfit.why());
+                if (!repeatsReference(one, unfit)) {
+                    findings.problems.add(one.place() + ": " + unfit.why() + remedy(one));
+                }
                 return new VerifyReport.Result(one.role(), one.name(), Optional.empty(), false);
             });
-            case SolutionResult.Unknown unknown ->
-                findings.troubles.add(where + candidate.place() + ": " + unknown.why());
+            case SolutionResult.Unknown unknown -> {
+                if (!repeatsReference(candidate, unknown)) {
+                    findings.troubles.add(where + candidate.place() + ": " + unknown.why());
+                }
+            }
             case SolutionResult.Examined marked -> {
                 List<String> problems = new ArrayList<>();
                 VerifyReport.Result result =
@@ -124,6 +133,18 @@ final class SolutionCheck {
                 }
             }
         }
+    }
+
+    /** The other solutions are derived from the reference, so if it cannot run, they only repeat its errors. */
+    private boolean repeatsReference(KnownSolution candidate, SolutionResult result) {
+        return candidate.role() != Role.REFERENCE && referenceResult.filter(result.getClass()::isInstance).isPresent();
+    }
+
+    private String remedy(KnownSolution unfit) {
+        return unfit.role() == Role.SKELETON
+                ? ("\nThe skeleton is generated from the reference solution by `assay skeleton %s`. If it is up to"
+                        + " date, add // STUB: lines to the reference.").formatted(lab.manifest().id())
+                : "";
     }
 
     /** A design rule's finding needs none: students read it whole. */

@@ -1,6 +1,7 @@
 package dev.assay.grader.verify;
 
 import dev.assay.grader.lab.LabManifest;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -64,8 +65,10 @@ final class TestCheck {
      * it stays.
      *
      * @param keeps what authors say, by the test's id
+     * @return a message for each idle test
      */
-    void idleTests(Map<String, String> keeps, Optional<KillMatrix> matrix) {
+    List<String> idleTests(Map<String, String> keeps, Optional<KillMatrix> matrix) {
+        List<String> idle = new ArrayList<>();
         Set<String> namedFirst = flawed.stream().map(one -> one.caughtBy().getFirst()).collect(Collectors.toSet());
         for (LabManifest.Test test : manifest.tests()) {
             boolean isIdle = test.isHidden()
@@ -75,10 +78,11 @@ final class TestCheck {
                 String why = matrix.isPresent()
                         ? "is not the only test to catch any buggy solution"
                         : "is not the first `caught by` test of any buggy solution";
-                problems.add(("test %s %s; write such a solution, or explain in `keeps` of its @Check why the test is"
+                idle.add(("test %s %s; write such a solution, or explain in `keeps` of its @Check why the test is"
                         + " needed").formatted(
                         test.id(), why));
             }
         }
+        return idle;
     }
 }

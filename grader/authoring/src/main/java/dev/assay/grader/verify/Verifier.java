@@ -62,13 +62,18 @@ public final class Verifier {
      * @param examiner examines them
      */
     public Verifier(Installation installation, Compiler compiler, Examiner examiner) {
-        this(installation, compiler, Exam.of(examiner));
+        this(installation, compiler, new SerialStart(Exam.of(examiner)));
     }
 
     Verifier(Installation installation, Compiler compiler, Exam exam) {
         this.installation = installation;
         this.compiler = compiler;
         this.exam = exam;
+    }
+
+    /** As {@link ManifestCheck#write}. */
+    public Optional<Path> writeManifest(String labId) throws DiscoveryFailed, IOException {
+        return ManifestCheck.write(installation, exam, labId);
     }
 
     /**
@@ -83,6 +88,9 @@ public final class Verifier {
         Path checkout = installation.checkout(manifest.id());
         VerifyFindings findings = new VerifyFindings();
         Optional<DiscoveredTests> discovery = discover(lab, findings);
+        if (discovery.filter(found -> ManifestCheck.listsMissingTest(manifest, found)).isPresent()) {
+            return VerifyReport.notRun(manifest.id(), manifest.title(), findings.problems);
+        }
         Solutions solutions = read(checkout, lab, options, findings);
         SolutionExaminer examiner = new SolutionExaminer(installation, lab, compiler, exam::examine).refusingTraps();
         if (options.stressRuns() > 0) {
@@ -109,7 +117,9 @@ public final class Verifier {
         // What a test is good for shows only against all flawed solutions. And which tests a lab has is its author's
         // business, not that of an instructor who switches some off.
         if (options.seedFactor() == 1 && options.only().isEmpty() && lab.overrides().isEmpty()) {
-            tests.idleTests(discovery.map(DiscoveredTests::keeps).orElse(Map.of()), matrix);
+            // Assay's own labs must justify every test. The author of a pack chooses that standard with --strict.
+            (installation.packOf(manifest.id()).isPresent() ? findings.advice : findings.problems)
+                    .addAll(tests.idleTests(discovery.map(DiscoveredTests::keeps).orElse(Map.of()), matrix));
         }
         if (options.seedFactor() == 1 && (options.only().isEmpty() || options.only().contains(Role.SKELETON.word()))) {
             findings.advice.addAll(UntestedClasses.find(lab, solutions, examiner, options.atOnce()));

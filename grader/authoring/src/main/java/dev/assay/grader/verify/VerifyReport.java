@@ -3,6 +3,7 @@ package dev.assay.grader.verify;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What has come of a lab's own examination.
@@ -41,6 +42,19 @@ public record VerifyReport(
                 List.of());
     }
 
+    /** A report on a lab whose solutions could not be run because of these problems. */
+    public static VerifyReport notRun(String labId, String labTitle, List<String> problems) {
+        return new VerifyReport(
+                labId, labTitle, List.of(), Optional.empty(), Optional.empty(), List.of(), problems, List.of(), 0);
+    }
+
+    /** The same report with further problems and advice. */
+    public VerifyReport with(List<String> moreProblems, List<String> moreAdvice) {
+        return new VerifyReport(
+                labId, labTitle, results, matrix, mutants, uncaught,
+                Stream.concat(problems.stream(), moreProblems.stream()).toList(), troubles, wallMillis, stress,
+                Stream.concat(advice.stream(), moreAdvice.stream()).toList());
+    }
 
     /** Copies the lists. */
     public VerifyReport {
@@ -117,8 +131,10 @@ public record VerifyReport(
         list(text, "advice:", advice);
         list(text, "problems:", problems);
         list(text, "internal errors:", troubles);
-        text.append("  %s in %s s\n".formatted(
-                holds() ? "all checks passed" : "verification failed", BigDecimal.valueOf(wallMillis / 100, 1)));
+        text.append(holds() ? "  all checks passed" : "  verification failed");
+        text.append(results.isEmpty() && stress.isEmpty()
+                ? "\n"
+                : " in %s s\n".formatted(BigDecimal.valueOf(wallMillis / 100, 1)));
         return text.toString();
     }
 
@@ -149,7 +165,7 @@ public record VerifyReport(
 
     private static void list(StringBuilder text, String title, List<String> sentences) {
         if (!sentences.isEmpty()) {
-            text.append("\n  ").append(title).append('\n');
+            text.append(text.toString().endsWith("\n\n") ? "  " : "\n  ").append(title).append('\n');
             sentences.forEach(sentence -> text.append(("- " + sentence.replace("\n", "\n  ")).indent(4)));
             text.append('\n');
         }

@@ -358,6 +358,7 @@ class VerifierTest {
                         "labs/tiny/lab.json: part \"A\" has the title \"All\" here, but \"Everything\" in its @Part"
                                 + " annotation; make them equal"),
                 problems());
+        assertEquals(List.of(), papers);
     }
 
     @Test
@@ -414,14 +415,34 @@ class VerifierTest {
     }
 
     @Test
+    void the_parts_of_the_manifest_follow_the_annotations() throws Exception {
+        write("labs/tiny/lab.json", manifest.withPart(new LabManifest.Part("Z", "Deleted", 0)).json());
+        LabManifest.Test moved = new LabManifest.Test(
+                "B1", "B", "Moved", LabManifest.Visibility.HIDDEN, 40_00, 1, "", LabManifest.Feedback.HINT, List.of(),
+                "dev.assay.labs.tiny.T#b1");
+        discovery = new DiscoveredTests(
+                List.of(manifest.tests().get(1), moved), Map.of("A", "Renamed", "B", "New"), Map.of(), List.of());
+        assertEquals(
+                List.of(new LabManifest.Part("A", "Renamed", 60_00), new LabManifest.Part("B", "New", 40_00)),
+                LabManifest.read(ManifestCheck.write(stage, exam(), "tiny").orElseThrow()).parts());
+    }
+
+    @Test
+    void an_error_in_the_reference_is_reported_once() throws IOException {
+        write("solutions/tiny/reference/src/main/java/tiny/Solution.java", TinyLab.SOLUTION + "}");
+        assertEquals(1, problems().size(), problems().toString());
+        assertTrue(problems().getFirst().startsWith("solutions/tiny/reference: does not compile"));
+    }
+
+    @Test
     void a_manifest_whose_points_do_not_add_up_is_not_written() throws Exception {
         String before = manifest.withTests(List.of()).json();
         write("labs/tiny/lab.json", before);
         discovery = new DiscoveredTests(manifest.tests().subList(0, 2), Map.of(), Map.of(), List.of());
         InvalidLab e = assertThrows(InvalidLab.class, () -> ManifestCheck.write(stage, exam(), "tiny"));
         assertEquals(
-                List.of("labs/tiny/lab.json: part \"A\" has 100 points, but its tests add up to 60; change"
-                        + " one of them"),
+                List.of("the tests of tiny are worth 60 points in total; change `points` in their @Check annotations"
+                        + " so that they add up to 100"),
                 e.problems());
         discovery = new DiscoveredTests(manifest.tests(), Map.of(), Map.of(), List.of("T#x: is no test"));
         assertThrows(InvalidLab.class, () -> ManifestCheck.write(stage, exam(), "tiny"));

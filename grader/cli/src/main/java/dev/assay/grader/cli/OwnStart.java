@@ -7,6 +7,7 @@ import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.io.Folders;
 import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.LabPack;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -53,12 +54,27 @@ public final class OwnStart {
         return caches.hasMissing();
     }
 
+    /** The same after a lab of a pack has been verified: its author will verify it many more times. */
+    public static void prepareAfterVerify(Installation installation, String labId, Consumer<String> announce) {
+        installation.packOf(labId).flatMap(LabPack::sources).ifPresent(pack -> use(
+                AotCaches.in(installation.cache(), announce),
+                installation,
+                process -> rehearse(process, "%s\nverify\n%s\n--labs\n%s\n--check\n--only\nreference\n".formatted(
+                        installation.home(), labId, pack))));
+    }
+
     private static void use(AotCaches caches, Installation installation, String command, String labId, Path path) {
+        if (Files.exists(path) && Files.exists(installation.labs().resolve(labId))) {
+            use(caches, installation, rehearsal(installation.home(), command, labId, path));
+        }
+    }
+
+    private static void use(AotCaches caches, Installation installation, TrainingRun rehearsal) {
         Path cache = installation.cache();
         String stated = System.getProperty("assay.cache", "");
         boolean isLookedFor = System.getProperty(LAUNCHED) != null
                 && (cache.startsWith(installation.home()) || cache.equals(Path.of(stated)));
-        if (!isLookedFor || !Files.exists(path) || !Files.exists(installation.labs().resolve(labId))) {
+        if (!isLookedFor) {
             return;
         }
         List<String> flags = new ArrayList<>(FLAGS);
@@ -71,7 +87,7 @@ public final class OwnStart {
                 .map(Path::of)
                 .toList();
         JvmStart start = new JvmStart(flags, classPath, Main.class.getName());
-        caches.use("grader", start, rehearsal(installation.home(), command, labId, path));
+        caches.use("grader", start, rehearsal);
     }
 
     private static TrainingRun rehearsal(Path home, String command, String labId, Path path) {
@@ -81,13 +97,17 @@ public final class OwnStart {
                 String words = "%s\n%s\n%s\n%s\n--out\n%s\n%s".formatted(
                         home, command, labId, path.toAbsolutePath().normalize(), out,
                         command.equals("check") ? "--no-own-tests\n" : "");
-                process.getOutputStream().write(words.getBytes(StandardCharsets.UTF_8));
-                process.getOutputStream().close();
-                process.getInputStream().transferTo(OutputStream.nullOutputStream());
+                rehearse(process, words);
             } finally {
                 Folders.delete(out);
             }
         };
+    }
+
+    private static void rehearse(Process process, String words) throws IOException {
+        process.getOutputStream().write(words.getBytes(StandardCharsets.UTF_8));
+        process.getOutputStream().close();
+        process.getInputStream().transferTo(OutputStream.nullOutputStream());
     }
 
     /**

@@ -296,9 +296,14 @@ public record LabManifest(
 
     /** This manifest with one more part, unchecked. */
     public LabManifest withPart(Part part) {
+        return withParts(Stream.concat(parts.stream(), Stream.of(part)).toList());
+    }
+
+    /** This manifest with other parts, unchecked. */
+    public LabManifest withParts(List<Part> others) {
         return new LabManifest(
                 id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest,
-                Stream.concat(parts.stream(), Stream.of(part)).toList(), tests, design, guidance);
+                others, tests, design, guidance);
     }
 
     /** This manifest without its stress tests. */

@@ -31,6 +31,7 @@ final class ChildFactory implements ChildProcess.Source {
     private final List<String> tuning;
     private final Consumer<String> announce;
     private final SandboxDetection sandbox = SandboxDetection.around(this::files);
+    private boolean sharesCache;
     private Library library;
 
     /** @param tuning further flags for the JVM, which may change its speed and nothing else */
@@ -39,6 +40,12 @@ final class ChildFactory implements ChildProcess.Source {
         this.caches = caches;
         this.tuning = tuning;
         this.announce = announce;
+    }
+
+    /** From now on all labs use one start-up cache, which saves less than a lab's own but survives changes to it. */
+    ChildFactory sharingCache() {
+        sharesCache = true;
+        return this;
     }
 
     @Override
@@ -53,6 +60,12 @@ final class ChildFactory implements ChildProcess.Source {
             return CacheUse.none("-D%s is set".formatted(FLAGS_PROPERTY));
         }
         try {
+            if (sharesCache) {
+                // A JVM accepts a cache that was made for the beginning of its class path.
+                JvmStart whole = start(lab);
+                List<Path> shared = whole.classPath().subList(0, installation.childJars().size() + 1);
+                return caches.use("child", new JvmStart(whole.flags(), shared, MAIN), new WarmUpTraining());
+            }
             return caches.use("child-" + lab.manifest().id(), start(lab), new ChildTraining(installation, lab));
         } catch (IOException e) {
             return CacheUse.none(e.toString());

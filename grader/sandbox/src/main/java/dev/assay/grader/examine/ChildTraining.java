@@ -2,6 +2,7 @@ package dev.assay.grader.examine;
 
 import dev.assay.exam.protocol.ChildFailed;
 import dev.assay.exam.protocol.Done;
+import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Frame;
 import dev.assay.exam.protocol.FrameCodec;
 import dev.assay.grader.admit.Admission;
@@ -34,9 +35,12 @@ record ChildTraining(Installation stage, Lab lab) implements TrainingRun {
         SortedMap<String, byte[]> reference = reference();
         // What a course keeps to itself has no place in a file that stays.
         Lab asStated = new Lab(lab.stated(), lab.folder());
-        FrameCodec.write(
-                process.getOutputStream(),
-                ExaminationRequest.of(asStated, reference).withReference(reference).tracing().order());
+        run(process, ExaminationRequest.of(asStated, reference).withReference(reference).tracing().order());
+    }
+
+    /** Gives a process one order, waits for the results, and lets it end. */
+    static void run(Process process, ExaminationOrder order) throws IOException {
+        FrameCodec.write(process.getOutputStream(), order);
         InputStream answers = new BufferedInputStream(process.getInputStream());
         while (true) {
             Frame frame = FrameCodec.read(answers);

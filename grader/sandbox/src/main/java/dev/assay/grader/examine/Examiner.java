@@ -68,6 +68,12 @@ public final class Examiner {
                 .keepingChildren();
     }
 
+    /** An examiner for a few solutions of a lab that is being edited. It keeps its children. */
+    public static Examiner forEditedLabs(Installation installation, AotCaches caches, Consumer<String> announce) {
+        ChildFactory children = new ChildFactory(installation, caches, List.of(), announce).sharingCache();
+        return new Examiner(children, SilenceTimeout.stated()).keepingChildren();
+    }
+
     /** The same with the caches of the installation. */
     public static Examiner on(Installation installation, Consumer<String> announce) {
         return on(installation, AotCaches.in(installation.cache(), announce), announce);

@@ -1,7 +1,9 @@
 package dev.assay.grader.cli.author;
 
+import dev.assay.grader.Grader;
 import dev.assay.grader.StressSearch;
 import dev.assay.grader.aot.AotCaches;
+import dev.assay.grader.cli.OwnStart;
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
@@ -11,11 +13,13 @@ import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.DiscoveryFailed;
 import dev.assay.grader.examine.Examiner;
+import dev.assay.grader.generated.GeneratedFiles;
 import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
-import dev.assay.grader.lab.LabFolders;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.pack.PackBuild;
 import dev.assay.grader.verify.KillMatrix;
-import dev.assay.grader.verify.ManifestCheck;
 import dev.assay.grader.verify.Verifier;
 import dev.assay.grader.verify.VerifyOptions;
 import dev.assay.grader.verify.VerifyReport;
@@ -37,7 +41,9 @@ import picocli.CommandLine.Parameters;
             "Validate a lab's tests against known correct and buggy solutions.",
             "The reference solution and every alternative solution must get full points. The skeleton must get the"
                     + " score that the lab declares for it. Every buggy solution must fail the test that is named in"
-                    + " its file. The tests listed in lab.json must match their annotations."
+                    + " its file. The tests listed in lab.json must match their annotations.",
+            "For a lab in a pack, this command first compiles what has changed. It also regenerates the tests and parts"
+                    + " in lab.json, the skeleton, and the transcripts in the handout."
         },
         exitCodeList = {
             "0:All checks passed.",
@@ -47,14 +53,18 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "  assay verify                                    # all labs",
+            "  assay verify my-lab --labs my-labs              # after each edit of your own lab",
             "  assay verify raft-election --only TwoStepSave   # while writing a buggy solution",
             "  assay verify raft-election --matrix             # which test catches which bug",
             "  assay verify raft-election --mutants            # find bugs that the tests miss",
-            "  assay verify raft-election --write-manifest     # after adding or changing a test",
+            "  assay verify raft-election --write-manifest     # after changing a test of a built-in lab",
             "  assay verify --seed-factor 10 --root-seed 7     # try other schedules on correct solutions"
         })
 public final class VerifyCommand extends LabCommand {
     private static final int MOST_SEEDS = 1_000;
+
+    /** From about this many buggy solutions on, the optimizing compiler pays for itself in the test process. */
+    private static final int MANY_SOLUTIONS = 30;
 
     @Mixin
     private CourseChoices course;
@@ -103,7 +113,8 @@ public final class VerifyCommand extends LabCommand {
     @Option(
             names = "--strict",
             description = "Treat the advice that this command prints as a failure. It prints advice when a failure of a"
-                    + " hidden test has no statement for students, and when no public test covers a class.")
+                    + " hidden test has no statement for students, when no public test covers a class, and"
+                    + " when no buggy solution of a lab in a pack targets a test.")
     private boolean strict;
 
     @Option(
@@ -123,8 +134,14 @@ public final class VerifyCommand extends LabCommand {
 
     @Option(
             names = "--write-manifest",
-            description = "Regenerate the list of tests in labs/LAB/lab.json instead of verifying.")
+            description = "Regenerate the tests and parts in labs/LAB/lab.json instead of verifying.")
     private boolean writeManifest;
+
+    @Option(
+            names = "--check",
+            description = "Regenerate nothing, and fail if lab.json, the skeleton or the handout is out of date. Use"
+                    + " this in a pack's CI.")
+    private boolean check;
 
     @Mixin
     private SandboxLevelOption level;
@@ -141,6 +158,9 @@ public final class VerifyCommand extends LabCommand {
         if (runs < 1 || stress && (matrix || mutants || !onlyMutants.isEmpty())) {
             throw usage("--runs must be at least 1, and --stress cannot be combined with --matrix or --mutants");
         }
+        if (check && writeManifest) {
+            throw usage("--check writes nothing, so it cannot be combined with --write-manifest");
+        }
         if (!onlyMutants.isEmpty()) {
             mutants = true;
             only = only.isEmpty() ? List.of("reference") : only;
@@ -154,29 +174,94 @@ public final class VerifyCommand extends LabCommand {
         if (course.hasOverrides() && labIds.size() != 1) {
             throw usage("--overrides applies to one lab; name exactly one lab");
         }
-        Installation program = program();
-        LabFolders labFolders = program.labFolders();
-        List<String> chosen = LabNames.writtenHere(spec, program, labIds);
         ProgressLine line = new ProgressLine(terminal, verbose);
-        AotCaches caches = AotCaches.in(program.cache(), line::announce);
-        boolean isLong = !writeManifest && (only.isEmpty() || mutants || seedFactor > 1 || rootSeeds.size() > 1);
-        Examiner examiner = isLong
-                ? Examiner.forLongRuns(program, line::announce)
-                : Examiner.on(program, writeManifest ? AotCaches.none() : caches, line::announce).keepingChildren();
-        Optional<String> tooLow = level.shortfall(examiner::sandboxStatus);
-        if (tooLow.isPresent()) {
-            line.announce("nothing was verified: " + tooLow.get());
-            return ExitCode.TROUBLE;
-        }
-        if (writeManifest) {
-            return write(program, chosen, examiner);
-        }
+        AotCaches caches = AotCaches.in(installation.get().cache(), line::announce);
         try (Compiler compiler = new Compiler(caches)) {
-            List<VerifyReport> reports = verify(new Verifier(program, compiler, examiner), labFolders, chosen, line);
-            if (only.isEmpty() && rootSeeds.isEmpty() && !course.hasKey() && !course.hasOverrides()) {
-                for (VerifyReport report : reports) {
-                    write(program, report);
+            Installation program = program(compiler);
+            List<String> chosen = LabNames.writtenHere(spec, program, labIds);
+            Examiner examiner = examiner(program, chosen, caches, line);
+            Optional<String> tooLow = level.shortfall(examiner::sandboxStatus);
+            if (tooLow.isPresent()) {
+                line.announce("nothing was verified: " + tooLow.get());
+                return ExitCode.TROUBLE;
+            }
+            Run run = new Run(program, compiler, examiner, caches, line);
+            int exitCode = writeManifest ? run.writeManifests(chosen) : run.verify(chosen);
+            if (exitCode == ExitCode.HOLDS && !check) {
+                OwnStart.prepareAfterVerify(program, chosen.getFirst(), line::announce);
+            }
+            return exitCode;
+        } finally {
+            line.clear();
+        }
+    }
+
+    private Examiner examiner(Installation program, List<String> chosen, AotCaches caches, ProgressLine line) {
+        boolean isBuiltIn = chosen.stream().anyMatch(id -> program.packOf(id).isEmpty());
+        boolean hasManySolutions = only.isEmpty()
+                && (isBuiltIn || chosen.stream().anyMatch(id -> buggySolutions(program, id) >= MANY_SOLUTIONS));
+        if (!writeManifest && (hasManySolutions || mutants || seedFactor > 1 || rootSeeds.size() > 1)) {
+            return Examiner.forLongRuns(program, line::announce);
+        }
+        return isBuiltIn
+                ? Examiner.on(program, writeManifest ? AotCaches.none() : caches, line::announce).keepingChildren()
+                : Examiner.forEditedLabs(program, caches, line::announce);
+    }
+
+    private static int buggySolutions(Installation program, String id) {
+        String[] names = program.checkout(id).resolve("solutions/%s/flawed".formatted(id)).toFile().list();
+        return names == null ? 0 : names.length;
+    }
+
+    private VerifyOptions options() {
+        VerifyOptions options = VerifyOptions.QUICK.withOnly(only).withSeeds(
+                rootSeeds.isEmpty() ? VerifyOptions.QUICK.rootSeeds() : rootSeeds, seedFactor);
+        options = matrix ? options.withMatrix() : options;
+        options = stress ? options.withStress(runs) : options;
+        return mutants ? options.withMutants(onlyMutants) : options;
+    }
+
+    /** One run of the command. All labs share its compiler process. */
+    private final class Run {
+        private final Installation program;
+        private final ProgressLine line;
+        private final Verifier verifier;
+        private final PackBuild build;
+        private final Grader grader;
+
+        Run(Installation program, Compiler compiler, Examiner examiner, AotCaches caches, ProgressLine line) {
+            this.program = program;
+            this.line = line;
+            this.verifier = new Verifier(program, compiler, examiner);
+            this.build = new PackBuild(program, compiler, line::announce);
+            this.grader = new Grader(program, caches, compiler, examiner);
+        }
+
+        int writeManifests(List<String> ids) throws IOException, DiscoveryFailed {
+            for (String id : ids) {
+                Optional<Path> written = verifier.writeManifest(id);
+                terminal.out().println(written.map(file -> "wrote " + file).orElse(id + ": lab.json is up to date"));
+            }
+            return ExitCode.HOLDS;
+        }
+
+        int verify(List<String> ids) throws IOException {
+            List<VerifyReport> reports = new ArrayList<>();
+            for (String id : ids) {
+                line.show(id);
+                try {
+                    VerifyReport report = verify(id);
+                    print(report.text());
+                    writeMatrix(report);
+                    reports.add(report);
+                } catch (InvalidLab | DiscoveryFailed e) {
+                    line.clear();
+                    terminal.err().println(e.getMessage());
+                    terminal.say("%s was not verified; fix the problems above and try again".formatted(id));
                 }
+            }
+            if (reports.size() < ids.size()) {
+                return ExitCode.TROUBLE;
             }
             // What does not hold, does not hold, whatever else could not be found out.
             if (reports.stream().anyMatch(report -> !report.problems().isEmpty()
@@ -185,50 +270,44 @@ public final class VerifyCommand extends LabCommand {
             }
             return reports.stream().allMatch(VerifyReport::holds) ? ExitCode.HOLDS : ExitCode.TROUBLE;
         }
-    }
 
-    private static void write(Installation program, VerifyReport report) throws IOException {
-        // With troubles there are gaps in it.
-        if (report.matrix().isPresent() && report.troubles().isEmpty()) {
-            Files.writeString(
-                    KillMatrix.file(program.checkout(report.labId()), report.labId()), report.matrix().get().text());
-        }
-    }
-
-    private int write(Installation program, List<String> chosen, Examiner examiner)
-            throws IOException, DiscoveryFailed {
-        for (String id : chosen) {
-            Optional<Path> written = ManifestCheck.write(program, examiner, id);
-            terminal.out().println(written.map(file -> "wrote " + file).orElse(id + ": lab.json is up to date"));
-        }
-        return ExitCode.HOLDS;
-    }
-
-    private List<VerifyReport> verify(Verifier verifier, LabFolders labFolders, List<String> chosen,
-            ProgressLine line) {
-        List<Lab> labs = chosen.stream().map(labFolders::lab).map(course::on).toList();
-        VerifyOptions options = VerifyOptions.QUICK.withOnly(only).withSeeds(
-                rootSeeds.isEmpty() ? VerifyOptions.QUICK.rootSeeds() : rootSeeds, seedFactor);
-        options = matrix ? options.withMatrix() : options;
-        options = stress ? options.withStress(runs) : options;
-        VerifyOptions wanted = mutants ? options.withMutants(onlyMutants) : options;
-        List<VerifyReport> reports = new ArrayList<>();
-        try {
-            for (Lab lab : labs) {
-                String id = lab.manifest().id();
-                line.show(id);
-                VerifyReport report = verifier.verify(
-                        lab,
-                        wanted,
-                        (name, done, count) -> line.show("%s: %d of %d: %s".formatted(id, done, count, name)));
-                line.clear();
-                terminal.out().print(report.text());
-                terminal.out().flush();
-                reports.add(report);
+        private VerifyReport verify(String id) throws IOException, DiscoveryFailed {
+            GeneratedFiles generated = new GeneratedFiles(program, id, grader, path -> print("updated " + path + "\n"));
+            boolean updates = !check && program.packOf(id).isPresent();
+            if (updates) {
+                LabManifest head = LabManifest.readHead(program.labFolders().compiled(id).resolve(Lab.MANIFEST));
+                List<String> problems = generated.updateManifestAndSkeleton(verifier, build);
+                if (!problems.isEmpty()) {
+                    return VerifyReport.notRun(id, head.title(), problems);
+                }
             }
-        } finally {
-            line.clear();
+            VerifyReport report = verifier.verify(
+                    course.on(program.labFolders().lab(id)),
+                    options(),
+                    (name, done, count) -> line.show("%s: %d of %d: %s".formatted(id, done, count, name)));
+            // The handout shows runs of buggy solutions, which mean nothing until the lab passes.
+            if (check) {
+                return report.with(generated.checkSkeleton(), List.of())
+                        .with(report.holds() ? generated.checkHandout() : List.of(), List.of());
+            }
+            return updates && only.isEmpty() && report.holds()
+                    ? report.with(List.of(), generated.updateHandout())
+                    : report;
         }
-        return reports;
+
+        private void writeMatrix(VerifyReport report) throws IOException {
+            boolean isStandard = only.isEmpty() && rootSeeds.isEmpty() && !course.hasKey() && !course.hasOverrides();
+            // With troubles there are gaps in it.
+            if (!check && isStandard && report.matrix().isPresent() && report.troubles().isEmpty()) {
+                Path file = KillMatrix.file(program.checkout(report.labId()), report.labId());
+                Files.writeString(file, report.matrix().get().text());
+            }
+        }
+
+        private void print(String text) {
+            line.clear();
+            terminal.out().print(text);
+            terminal.out().flush();
+        }
     }
 }
