@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.lang.model.SourceVersion;
@@ -22,6 +23,9 @@ import javax.lang.model.SourceVersion;
 public final class NewLab {
     /** Safe in Java, XML, JSON and Markdown without being escaped in any. */
     private static final Pattern TITLE = Pattern.compile("[\\p{L}\\p{N}](?:[\\p{L}\\p{N} ,.:'()+/]|-(?!-)){0,79}");
+
+    /** Top-level packages of the JDK, of Assay and its libraries, and of contracts. */
+    private static final Set<String> RESERVED = Set.of("java", "javax", "jdk", "sun", "dev", "org", "net", "labs");
 
     private final Installation program;
     private final String id;
@@ -85,6 +89,10 @@ public final class NewLab {
         if (pack.isEmpty() && program.project().isEmpty()) {
             throw new Unfit("there is no Assay checkout to add the lab to; choose a folder of your own with --dir");
         }
+        if (RESERVED.contains(id.replace("-", ""))) {
+            throw new Unfit("\"%s\" would be the students' package, but that name is taken; choose a different id"
+                    .formatted(id.replace("-", "")));
+        }
         Path project = pack.orElseGet(program::checkout).toAbsolutePath().normalize();
         for (String place : List.of("labs/" + id, "solutions/" + id, "skeletons/" + id, "handouts/%s.md".formatted(id))) {
             if (Files.exists(project.resolve(place))) {
@@ -112,12 +120,13 @@ public final class NewLab {
     /**
      * Writes the lab and lets it join the build.
      *
+     * @param example the lab to start from
      * @return what was written or changed, a path from the project each; files that were changed say so
      */
-    public List<String> write() throws IOException {
+    public List<String> write(Example example) throws IOException {
         List<String> told = new ArrayList<>();
         if (!isOurs) {
-            told.addAll(NewPack.create(project));
+            NewPack.create(project).forEach(file -> told.add(file + ": for the new pack"));
         }
         if (!isOurs && !Files.exists(project.resolve("pom.xml"))) {
             put("pom.xml", template.filled(PackPoms.template()));
@@ -130,11 +139,11 @@ public final class NewLab {
             new BuildFile(project.resolve("solutions/pom.xml")).addContract(id);
             told.add("solutions/pom.xml: added the dependency");
         }
-        for (Map.Entry<String, String> file : files().entrySet()) {
+        for (Map.Entry<String, String> file : files(example).entrySet()) {
             put(file.getKey(), template.file(file.getValue()));
         }
         new Skeleton(new Installation(program.home(), Optional.of(project)), id).write();
-        told.add("labs/%s: the contract, a public test, hidden tests, lab.json".formatted(id));
+        told.add("labs/%s: the contract, the tests, lab.json".formatted(id));
         told.add("solutions/%s: the reference solution, two buggy solutions, one alternative solution".formatted(id));
         told.add("skeletons/%s: the starter project for students".formatted(id));
         told.add("handouts/%s.md: the handout".formatted(id));
@@ -142,28 +151,35 @@ public final class NewLab {
     }
 
     /** The templates of a lab's files by their places in the project. */
-    private Map<String, String> files() {
+    private Map<String, String> files(Example example) {
         Map<String, String> files = new LinkedHashMap<>();
-        String lab = "labs/@lab.id@/";
-        String contract = template.filled("@lab.contract@").replace('.', '/');
-        files.put(lab + "pom.xml", isOurs ? "lab/pom.xml" : "pack/lab-pom.xml");
-        files.put(lab + "lab.json", "lab/lab.json");
-        files.put(lab + "src/main/java/" + contract + "/package-info.java", "lab/contract-package.java");
-        files.put(lab + "src/main/java/" + contract + "/@lab.type@Solution.java", "lab/solution-interface.java");
-        files.put(lab + "src/main/java/" + contract + "/LogicalClock.java", "lab/contract.java");
-        files.put(lab + "src/test/java/" + contract + "/open/package-info.java", "lab/public-package.java");
-        files.put(lab + "src/test/java/" + contract + "/open/@lab.type@Test.java", "lab/public-test.java");
-        files.put(lab + "src/hidden/java/" + contract + "/hidden/package-info.java", "lab/hidden-package.java");
-        files.put(lab + "src/hidden/java/" + contract + "/hidden/BeforeAndAfter.java", "lab/hidden-test.java");
-        String solutions = "solutions/@lab.id@/";
-        String reference = solutions + "reference/src/main/java/@lab.package@/";
-        files.put(reference + "Solution.java", "lab/Solution.java");
-        files.put(reference + "LamportClock.java", "lab/LamportClock.java");
-        files.put(solutions + "flawed/BelievesTheSender.edit", "lab/BelievesTheSender.edit");
-        files.put(solutions + "flawed/IgnoresTheSender.edit", "lab/IgnoresTheSender.edit");
-        files.put(solutions + "unusual/CountsInTens.edit", "lab/CountsInTens.edit");
-        files.put("handouts/@lab.id@.md", "lab/handout.md");
+        files.put("labs/@lab.id@/pom.xml", isOurs ? "lab/pom.xml" : "pack/lab-pom.xml");
+        files.put("labs/@lab.id@/lab.json", example + "/lab.json");
+        files.put("handouts/@lab.id@.md", example + "/handout.md");
+        files.put(folder("contract") + "@lab.type@Solution.java", example + "/contract/LabSolution.java");
+        files.put(folder("open") + "@lab.type@Test.java", example + "/open/LabTest.java");
+        files.put(folder("reference") + "Solution.java", example + "/reference/Solution.java");
+        List<String> roles = new ArrayList<>(List.of("open"));
+        for (String file : example.ownFiles()) {
+            String role = file.substring(0, file.indexOf('/'));
+            files.put(folder(role) + file.substring(role.length() + 1), example + "/" + file);
+            roles.add(role);
+        }
+        roles.stream().filter(role -> folder(role).startsWith("labs/")).forEach(
+                role -> files.put(folder(role) + "package-info.java", "lab/%s-package.java".formatted(role)));
         return files;
+    }
+
+    /** The folder for the files of one role, such as {@code hidden}, with a slash at its end. */
+    private String folder(String role) {
+        String contract = template.filled("@lab.contract@").replace('.', '/');
+        return switch (role) {
+            case "contract" -> "labs/@lab.id@/src/main/java/%s/".formatted(contract);
+            case "open", "testbed" -> "labs/@lab.id@/src/test/java/%s/%s/".formatted(contract, role);
+            case "hidden" -> "labs/@lab.id@/src/hidden/java/%s/hidden/".formatted(contract);
+            case "reference" -> "solutions/@lab.id@/reference/src/main/java/@lab.package@/";
+            default -> "solutions/@lab.id@/%s/".formatted(role);
+        };
     }
 
     private void put(String place, String text) throws IOException {

@@ -35,7 +35,7 @@ class NewLabTest {
     }
 
     private void begin(String id, Optional<Path> pack) throws Exception {
-        NewLab.of(program, id, Optional.empty(), pack).write();
+        NewLab.of(program, id, Optional.empty(), pack).write(Example.LIBRARY);
     }
 
     private String refusal(String id, String title) {

@@ -104,6 +104,8 @@ class InstalledProgramIT {
     @DisplayName("has the manual, and every file that it links to")
     void manual() throws IOException {
         assertTrue(Files.exists(installed.resolve("share/docs/tutorials/first-term.md")));
+        assertTrue(Files.readString(installed.resolve("share/api/dev/assay/simulator/Cluster.html"))
+                .contains("crashInHandler"));
         Pattern link = Pattern.compile("]\\(([\\w./-]+)[#)]");
         List<String> dead = new ArrayList<>();
         try (Stream<Path> files = Files.walk(installed)) {

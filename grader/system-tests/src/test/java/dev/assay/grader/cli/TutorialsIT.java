@@ -25,13 +25,14 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>In a {@code console} block, a line that starts with {@code $} is run in a shell. The comment {@code paragraphs: N}
  * before the block cuts each output after N paragraphs. The comment {@code edit: FILE} before a {@code java} block
- * replaces the methods of that file that have the same first lines.
+ * replaces the methods of that file that have the same first lines, and {@code write: FILE} creates the file.
  */
 @DisplayName("The tutorial")
 @DisabledOnOs(OS.WINDOWS)
 class TutorialsIT {
     private static final Pattern BLOCK =
-            Pattern.compile("(?ms)(?:^<!-- (?:edit|paragraphs): (\\S+) -->\n)?^```(console|java)\n(.*?)^```$");
+            Pattern.compile("(?ms)(?:^<!-- (?:edit|paragraphs|(?<write>write)): (?<argument>\\S+) -->\n)?"
+                    + "^```(?<language>console|java|text)\n(?<text>.*?)^```$");
     private static final Pattern METHOD = Pattern.compile("(?ms)^( {4}public [^\n]*\\{\n).*?^ {4}}\n");
     private static final long TIMEOUT_SECONDS = 240;
 
@@ -75,6 +76,18 @@ class TutorialsIT {
         follow("first-term.md", "student-1,A,100\n", "student-2,A,80\n", "student-6,A,90\n", "student-7,A,\n");
     }
 
+    @Test
+    @DisplayName("for lab authors finds a gap in the tests, closes it and publishes the lab")
+    void writeALab() throws Exception {
+        follow(
+                "write-a-lab.md",
+                "updated skeletons/one-vote",
+                "ForgetsVote.edit: passes A2",
+                "2 of 2 solutions fail their expected test",
+                "there are 0 winners",
+                "published/one-vote.zip");
+    }
+
     /** The milestones are what the page's prose relies on, so they must appear even when the page is rewritten. */
     private void follow(String name, String... milestones) throws Exception {
         Path page = Checkout.root().resolve("docs/tutorials").resolve(name);
@@ -82,12 +95,17 @@ class TutorialsIT {
         StringBuilder actual = new StringBuilder();
         int copied = 0;
         for (Matcher block = BLOCK.matcher(text); block.find(); ) {
-            if (block.group(2).equals("java")) {
-                edit(Path.of(run("pwd").strip(), block.group(1)), block.group(3));
-            } else {
-                int paragraphs = block.group(1) == null ? Integer.MAX_VALUE : Integer.parseInt(block.group(1));
-                actual.append(text, copied, block.start(3)).append(transcript(block.group(3), paragraphs));
-                copied = block.end(3);
+            String argument = block.group("argument");
+            if (block.group("write") != null) {
+                Path file = Path.of(run("pwd").strip(), argument);
+                Files.createDirectories(file.getParent());
+                Files.writeString(file, block.group("text"));
+            } else if (block.group("language").equals("java")) {
+                edit(Path.of(run("pwd").strip(), argument), block.group("text"));
+            } else if (block.group("language").equals("console")) {
+                int paragraphs = argument == null ? Integer.MAX_VALUE : Integer.parseInt(argument);
+                actual.append(text, copied, block.start("text")).append(transcript(block.group("text"), paragraphs));
+                copied = block.end("text");
             }
         }
         String followed = actual.append(text, copied, text.length()).toString();

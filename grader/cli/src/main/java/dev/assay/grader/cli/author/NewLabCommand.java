@@ -2,6 +2,7 @@ package dev.assay.grader.cli.author;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.scaffold.Example;
 import dev.assay.grader.scaffold.NewLab;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -19,7 +20,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Create a new lab from a small working example.",
             "The example has a contract, tests, solutions, a skeleton and a handout, and passes `assay verify`."
-                    + " Replace it piece by piece, and verify after each change. See docs/how-to/write-a-lab.md."
+                    + " Replace it piece by piece, and verify after each change. For a tutorial, see"
+                    + " docs/tutorials/write-a-lab.md. An installed Assay has the manual in its share folder."
         },
         exitCodeList = {
             "0:The lab was created.",
@@ -27,9 +29,9 @@ import picocli.CommandLine.Parameters;
             "4:Internal error."
         },
         footer = {
-            "  assay new-lab lamport-clock                 # in this repository",
-            "  assay new-lab lamport-clock --dir my-labs   # in your own lab pack",
-            "  assay verify lamport-clock --labs my-labs"
+            "  assay new-lab gossip --template cluster --dir my-labs   # in your own lab pack",
+            "  assay verify gossip --labs my-labs",
+            "  assay new-lab lamport-clock                             # in a clone of Assay's repository"
         })
 public final class NewLabCommand extends AssayCommand {
     @Parameters(
@@ -48,11 +50,18 @@ public final class NewLabCommand extends AssayCommand {
                     + " is created if needed. Pass the pack to other commands with --labs.")
     private Path pack;
 
+    @Option(
+            names = "--template",
+            paramLabel = "KIND",
+            description = "The example to start from. `cluster` has nodes that exchange messages and crash. `service`"
+                    + " has servers that share a database. `library` has a plain class, and is the default.")
+    private Example template = Example.LIBRARY;
+
     @Override
     public Integer call() {
         try {
             NewLab lab = NewLab.of(installation.get(), id, Optional.ofNullable(title), Optional.ofNullable(pack));
-            List<String> told = lab.write();
+            List<String> told = lab.write(template);
             told.forEach(terminal.out()::println);
             terminal.out().println();
             terminal.out().println(

@@ -2,6 +2,7 @@ package dev.assay.grader.cli.publish;
 
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
+import dev.assay.grader.cli.support.LabNames;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.LabFolders;
@@ -15,13 +16,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code assay publish handouts}: makes the site that students read. */
 @Command(
         name = "handouts",
         description = {
             "Build a static website from the handouts.",
-            "The site has all handouts, the student guides, the API reference and a search function. It works from a"
+            "The site has the handouts, the student guides, the API reference and a search function. It works from a"
                     + " local folder, without a web server or internet access.",
             "The pages come from handouts/ and docs/. The API reference is generated from the sources of dev.assay.kit"
                     + " and of the labs' contracts. The site contains no hidden tests."
@@ -34,9 +36,13 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "  assay publish handouts",
-            "  assay publish handouts --out public"
+            "  assay publish handouts --out public",
+            "  assay publish handouts my-lab --labs my-labs   # only your own lab"
         })
 final class PublishHandoutsCommand extends LabCommand {
+    @Parameters(paramLabel = "LAB", arity = "0..*", description = "Ids of the labs to publish (default: all labs).")
+    private List<String> labIds = List.of();
+
     @Option(
             names = "--out",
             paramLabel = "DIR",
@@ -55,10 +61,11 @@ final class PublishHandoutsCommand extends LabCommand {
         }
         Installation program = program();
         LabFolders labFolders = program.labFolders();
-        List<LabManifest> labs = labFolders.ids().stream().map(id -> labFolders.lab(id).manifest()).toList();
+        List<String> ids = LabNames.meant(labFolders, labIds).stream().distinct().toList();
+        List<LabManifest> labs = ids.stream().map(id -> labFolders.lab(id).manifest()).toList();
         Path checkout = program.checkout();
         List<Path> projects = Stream.concat(
-                        labFolders.ids().stream()
+                        ids.stream()
                                 .flatMap(id -> program.sources(id).stream())
                                 .filter(project -> !project.equals(checkout))
                                 .distinct(),

@@ -14,7 +14,7 @@ import java.util.List;
 /**
  * Assay as a folder to unpack anywhere: {@code bin/} with the launchers, the built program with all labs, and in
  * {@code share/} what publishing needs of the checkout: skeletons, contracts, public tests, handouts and guides. The
- * hidden tests are in it as classes, so it is for instructors; solutions are not in it.
+ * API reference for lab authors is there too. The hidden tests are in it as classes, so it is for instructors; solutions are not in it.
  */
 public final class InstallableProgram {
     /** Stands in for the checkout when the installed program publishes something. */
@@ -73,6 +73,7 @@ public final class InstallableProgram {
         for (String id : installation.labFolders().ids()) {
             addLab(bundle, installation.checkout(id), id);
         }
+        AuthorApi.addTo(bundle, SHARE + "api/", installation);
         return bundle;
     }
 

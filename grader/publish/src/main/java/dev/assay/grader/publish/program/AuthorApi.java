@@ -1,0 +1,80 @@
+package dev.assay.grader.publish.program;
+
+import dev.assay.grader.io.Folders;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.publish.Bundle;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The API reference for lab authors: the Javadoc of the packages that docs/reference/api.md lists. */
+final class AuthorApi {
+    private static final List<String> MODULES = List.of("kit", "simulator", "exam");
+
+    private static final List<String> PACKAGES = List.of(
+            "dev.assay.kit",
+            "dev.assay.kit.port",
+            "dev.assay.simulator",
+            "dev.assay.simulator.history",
+            "dev.assay.simulator.play",
+            "dev.assay.simulator.raft",
+            "dev.assay.simulator.service",
+            "dev.assay.exam",
+            "dev.assay.exam.play");
+
+    /** Public types in packages that are otherwise internal. */
+    private static final List<String> TYPES = List.of(
+            "labs/simulator/src/main/java/dev/assay/simulator/fuel/Fuel.java",
+            "labs/simulator/src/main/java/dev/assay/simulator/fuel/Exhausted.java",
+            "labs/exam/src/main/java/dev/assay/exam/protocol/PreparedPlay.java");
+
+    private AuthorApi() {}
+
+    /**
+     * Generates the reference from the checkout's sources.
+     *
+     * @param prefix the reference's folder in the bundle, with a slash at its end
+     * @throws IOException if the javadoc tool fails
+     */
+    static void addTo(Bundle bundle, String prefix, Installation program) throws IOException {
+        ToolProvider javadoc = ToolProvider.findFirst("javadoc")
+                .orElseThrow(() -> new IOException("this Java has no javadoc tool; run Assay with a full JDK"));
+        Path out = Files.createTempDirectory("assay-api");
+        try {
+            StringWriter messages = new StringWriter();
+            PrintWriter writer = new PrintWriter(messages);
+            if (javadoc.run(writer, writer, arguments(program, out)) != 0) {
+                throw new IOException("javadoc failed: " + messages);
+            }
+            bundle.addAll(prefix, out);
+        } finally {
+            Folders.delete(out);
+        }
+    }
+
+    private static String[] arguments(Installation program, Path out) {
+        Path checkout = program.checkout();
+        String title = "Assay API for lab authors";
+        List<String> arguments = new ArrayList<>(List.of("-locale", "en", "-encoding", "UTF-8", "-d", out.toString()));
+        arguments.addAll(List.of("-quiet", "-notimestamp", "--no-fonts", "-notree", "-nohelp", "-Xdoclint:none"));
+        arguments.addAll(List.of("-doctitle", title, "-windowtitle", title));
+        arguments.addAll(List.of("-classpath", joined(program.childJars().stream())));
+        arguments.add("-sourcepath");
+        arguments.add(joined(MODULES.stream().map(name -> checkout.resolve("labs/" + name + "/src/main/java"))));
+        arguments.addAll(PACKAGES);
+        TYPES.forEach(type -> arguments.add(checkout.resolve(type).toString()));
+        return arguments.toArray(String[]::new);
+    }
+
+    private static String joined(Stream<Path> paths) {
+        return paths.map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+    }
+}
