@@ -62,7 +62,9 @@ public final class Verifier {
      * @param examiner examines them
      */
     public Verifier(Installation installation, Compiler compiler, Examiner examiner) {
-        this(installation, compiler, new SerialStart(Exam.of(examiner)));
+        // Only packs have labs that are small enough for a serial start to pay.
+        this(installation, compiler,
+                installation.packs().isEmpty() ? Exam.of(examiner) : new SerialStart(Exam.of(examiner)));
     }
 
     Verifier(Installation installation, Compiler compiler, Exam exam) {
