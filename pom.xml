@@ -29,6 +29,7 @@
     <module>labs/key-value-server</module>
     <module>labs/raft-key-value</module>
     <module>labs/sharded-key-value</module>
+    <module>labs/primary-backup</module>
     <module>labs/payment-gateway</module>
     <module>labs/hotel-booking</module>
     <module>labs/leaderboard</module>

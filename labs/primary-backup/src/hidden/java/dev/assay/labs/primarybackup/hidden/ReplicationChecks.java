@@ -1,0 +1,170 @@
+package dev.assay.labs.primarybackup.hidden;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Part;
+import dev.assay.exam.Schedules;
+import dev.assay.labs.primarybackup.PrimaryBackupSolution;
+import dev.assay.labs.primarybackup.View;
+import dev.assay.labs.primarybackup.ViewServiceNode;
+import dev.assay.labs.primarybackup.testbed.ScriptedClient;
+import dev.assay.labs.primarybackup.testbed.ServerBench;
+import dev.assay.labs.primarybackup.testbed.SteadyCost;
+import dev.assay.simulator.Schedule;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Operations in a view whose backup has the state. Every scenario begins with primary S1 and backup S2. */
+@Part(id = "B", title = "Replication")
+final class ReplicationChecks {
+    private static final String KEY = ServerBench.KEY;
+
+    @Test
+    @Check(
+            id = "B1",
+            title = "Operations are fast and cheap while the view stays the same",
+            points = 5,
+            hint = "Send the backup operations instead of the whole state. Pings tell a server the view often enough.")
+    void costOfManyOperations(PrimaryBackupSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            ServerBench bench = new ServerBench(solution, schedule).withPrimaryAndBackup();
+            SteadyCost.require(bench, 200);
+            SteadyCost.require(bench.failOver(), 50);
+            bench.finish();
+        });
+    }
+
+    @Test
+    @Check(
+            id = "B2",
+            title = "Messages between primary and backup are lost for a while",
+            points = 4,
+            schedules = 2,
+            hint = "Resend until the backup confirms. It must confirm a repeated operation without executing it again.")
+    void linkCutDuringAppends(PrimaryBackupSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            for (int sender : List.of(1, 2)) {
+                for (long outageMillis : List.of(0L, 6_000L)) {
+                    ServerBench bench = afterThreeAppends(solution, schedule);
+                    bench.network().cut(sender, 3 - sender);
+                    bench.tryAt(1, bench.client(0).append(KEY));
+                    bench.tryAt(1, bench.client(1).append(KEY));
+                    bench.runFor(outageMillis).finish();
+                }
+            }
+        });
+    }
+
+    @Test
+    @Check(
+            id = "B3",
+            title =
+                    "An append that the backup has not received is retried, old messages arrive, and the backup takes over",
+            points = 6,
+            schedules = 2,
+            keeps = "Builds an unconfirmed append on purpose, so that the failure names its cause.",
+            hint = "Reply only when the backup has confirmed this operation in this view. That applies to retries too.")
+    void unconfirmedAppendThenTakeover(PrimaryBackupSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            for (int variant = 0; variant < 4; variant++) {
+                ServerBench bench = afterThreeAppends(solution, schedule);
+                ScriptedClient writer = bench.client(1).append(KEY);
+                if (variant == 3) { // The confirmation of this very request is among the old messages.
+                    bench.network().cut(2, 1);
+                    bench.tryAt(1, writer);
+                }
+                if (variant > 0) {
+                    bench.establishView(1, View.NONE).heal().establishView(1, 2);
+                }
+                bench.appendTimes(variant == 2 ? 1 : 0).network().cut(1, 2);
+                bench.tryAt(1, writer).repeatMessages(2, 1).tryAt(1, writer);
+                bench.failOver().complete(bench.client(2).get(KEY)).finish();
+            }
+        });
+    }
+
+    @Test
+    @Check(
+            id = "B4",
+            title = "A primary that has missed its replacement is asked to read and to append",
+            points = 6,
+            schedules = 2,
+            keeps = "Builds the split brain on purpose, so that the failure names its cause.",
+            hint =
+                    "Reads need the backup's confirmation too, and a server confirms nothing for a view other than its own.")
+    void replacedPrimaryIsAsked(PrimaryBackupSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            for (int variant = 0; variant < 3; variant++) {
+                for (boolean reads : List.of(true, false)) {
+                    ServerBench bench = afterThreeAppends(solution, schedule);
+                    ScriptedClient late = bench.client(1);
+                    bench.complete(late.get(KEY)).hideNewViewsFrom(1);
+                    int beforePromotion = bench.messageCount(2);
+                    bench.establishView(2, variant == 0 ? View.NONE : 3);
+                    if (variant == 2) { // S2 is a backup again, but of another primary.
+                        bench.establishView(3, 2);
+                    }
+                    bench.appendTimes(1).tryAt(1, reads ? late.get(KEY) : late.append(KEY));
+                    bench.repeatMessages(2, 1).runFor(50);
+                    bench.repeatMessages(ViewServiceNode.ID, 2, beforePromotion)
+                            .repeatMessages(1, 2)
+                            .runFor(50);
+                    bench.appendTimes(1).finish();
+                }
+            }
+        });
+    }
+
+    @Test
+    @Check(
+            id = "B5",
+            title = "A backup that has missed its replacement, and an idle server, get requests",
+            points = 3,
+            schedules = 2,
+            keeps = "Builds a stale backup on purpose, so that the failure names its cause.",
+            hint = "A backup's copy may be out of date, and may contain an operation that the primary never completed.")
+    void replacedBackupIsAsked(PrimaryBackupSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            for (int nextBackup : List.of(View.NONE, 3)) {
+                ServerBench bench = afterThreeAppends(solution, schedule);
+                ScriptedClient writer = bench.client(1).append(KEY);
+                ScriptedClient reader = bench.client(2);
+                bench.network().cut(2, 1);
+                bench.tryAt(1, writer).hideNewViewsFrom(2).establishView(1, nextBackup);
+                bench.appendTimes(2).tryAt(2, writer);
+                bench.tryAt(2, reader.get(KEY)).tryAt(3, reader).finish();
+            }
+        });
+    }
+
+    @Test
+    @Check(
+            id = "B6",
+            title = "Old requests arrive again, before and after the backup takes over",
+            points = 4,
+            schedules = 2,
+            keeps = "Tries the ends of the range of request numbers, which E1 reaches only by chance.",
+            hint = "Numbers are per client, start anywhere from 0 and may have gaps. A retry gets its original result.")
+    void oldRequestsArriveAgain(PrimaryBackupSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            for (long first : List.of(0L, Integer.MAX_VALUE - 1L, Long.MAX_VALUE - (1L << 34))) {
+                ServerBench bench = new ServerBench(solution, schedule).withPrimaryAndBackup();
+                ScriptedClient writer = bench.client(1).numberFrom(first);
+                bench.client(0).numberFrom(first);
+                for (long gap : List.of(0L, 0L, 5L, (1L << 32) - 1)) {
+                    bench.complete(writer.skipNumbers(gap).append(KEY)).appendTimes(1);
+                }
+                bench.repeatMessages(writer.id(), 1).runFor(100);
+                bench.loseRepliesTo(writer).tryAt(1, writer.append(KEY));
+                bench.appendTimes(40).tryAt(1, writer).runFor(6_000);
+                bench.failOver().heal().complete(writer);
+                bench.complete(writer.append(KEY))
+                        .repeatMessages(writer.id(), 2)
+                        .finish();
+            }
+        });
+    }
+
+    static ServerBench afterThreeAppends(PrimaryBackupSolution solution, Schedule schedule) {
+        return new ServerBench(solution, schedule).withPrimaryAndBackup().appendTimes(3);
+    }
+}

@@ -1,0 +1,2 @@
+/** The hidden tests of the primary-backup lab. */
+package dev.assay.labs.primarybackup.hidden;

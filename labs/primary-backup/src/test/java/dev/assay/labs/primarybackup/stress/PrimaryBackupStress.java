@@ -1,0 +1,102 @@
+package dev.assay.labs.primarybackup.stress;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Part;
+import dev.assay.exam.Schedules;
+import dev.assay.labs.primarybackup.PrimaryBackupSolution;
+import dev.assay.labs.primarybackup.View;
+import dev.assay.labs.primarybackup.ViewServiceNode;
+import dev.assay.labs.primarybackup.testbed.Churn;
+import dev.assay.labs.primarybackup.testbed.ClientBench;
+import dev.assay.labs.primarybackup.testbed.FullSystem;
+import dev.assay.labs.primarybackup.testbed.ServerBench;
+import dev.assay.labs.primarybackup.testbed.SteadyCost;
+import dev.assay.labs.primarybackup.testbed.ViewBench;
+import dev.assay.simulator.Draw;
+import dev.assay.simulator.LinkOptions;
+import dev.assay.simulator.RandomStream;
+import dev.assay.simulator.Swarm;
+import org.junit.jupiter.api.Test;
+
+/** A randomized search for mistakes in each class on its own, and in all of them together. */
+@Part(id = Part.STRESS, title = "Stress")
+final class PrimaryBackupStress {
+    @Test
+    @Check(
+            id = "X1",
+            title = "The view service follows servers that start, slow down and stop at random",
+            schedules = 12,
+            hint = "Replay the steps, and compare the last view with the rules in ViewServiceNode.")
+    void viewService(PrimaryBackupSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> new ViewBench(solution, schedule).runAtRandom(40));
+    }
+
+    @Test
+    @Check(
+            id = "X2",
+            title = "The client meets random outages, new primaries and old messages",
+            schedules = 6,
+            hint = "Replay the steps, and compare the last one with the rules in ClientNode.")
+    void client(PrimaryBackupSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> new ClientBench(solution, schedule).runAtRandom(20));
+    }
+
+    @Test
+    @Check(
+            id = "X3",
+            title = "The servers meet random view changes, cut links and old messages",
+            schedules = 60,
+            hint = "Every message between servers may be lost, or arrive again in a later view. Check what each of"
+                    + " your handlers does in both cases.")
+    void servers(PrimaryBackupSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> Churn.runShort(solution, schedule));
+    }
+
+    @Test
+    @Check(
+            id = "X4",
+            title = "The same in long runs, in which messages overtake each other",
+            schedules = 8,
+            hint = "If X3 fails too, start there: its traces are shorter. Request numbers start anywhere from 0.")
+    void serversInLongRuns(PrimaryBackupSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> Churn.runLong(solution, schedule));
+    }
+
+    @Test
+    @Check(
+            id = "X5",
+            title = "Operations are cheap while the view stays the same",
+            hint = "Send the backup operations instead of the whole state, and resend only what it has not confirmed.")
+    void cost(PrimaryBackupSolution solution, Schedules schedules) {
+        schedules.forEach(
+                schedule -> SteadyCost.require(new ServerBench(solution, schedule).withPrimaryAndBackup(), 100));
+    }
+
+    @Test
+    @Check(
+            id = "X6",
+            title = "All your classes together meet a slow network, partitions and crashes",
+            schedules = 2,
+            hint = "A server that the view service has declared dead may still be running, and may return.")
+    void together(PrimaryBackupSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            FullSystem system = new FullSystem(solution, schedule, 4, 2);
+            RandomStream random = schedule.stream("faults");
+            LinkOptions links = Swarm.draw(schedule).links().withDuplicates(0, 0);
+            // At most two of the four servers have crashed before a round, so there can always be a backup.
+            for (int round = 0; round < 3 && system.awaitBackup(); round++) {
+                View view = system.view();
+                int victim = Draw.oneOf(random, view.primary(), view.backup());
+                system.network().options(links);
+                switch (schedule.choose(4, "fault", round)) {
+                    case 1 -> system.network().isolate(victim);
+                    case 2 -> system.network().cut(victim, ViewServiceNode.ID);
+                    case 3 -> system.crash(victim);
+                    default -> {}
+                }
+                system.runWorkload(800);
+            }
+            system.awaitResults();
+        });
+    }
+}

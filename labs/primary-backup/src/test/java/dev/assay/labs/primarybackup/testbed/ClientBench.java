@@ -1,0 +1,248 @@
+package dev.assay.labs.primarybackup.testbed;
+
+import dev.assay.exam.Require;
+import dev.assay.labs.primarybackup.NotPrimary;
+import dev.assay.labs.primarybackup.Operation;
+import dev.assay.labs.primarybackup.PrimaryBackupSolution;
+import dev.assay.labs.primarybackup.Reply;
+import dev.assay.labs.primarybackup.Request;
+import dev.assay.labs.primarybackup.View;
+import dev.assay.labs.primarybackup.ViewServiceNode;
+import dev.assay.simulator.Draw;
+import dev.assay.simulator.Monitor;
+import dev.assay.simulator.RandomStream;
+import dev.assay.simulator.Schedule;
+import dev.assay.simulator.Violation;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The solution's client S4, with a scripted view service and the scripted servers S1 to S3. Messages take 1 ms. At first
+ * the view service is in view 0.
+ */
+public final class ClientBench {
+    /** What goes wrong for the client. */
+    public enum Outage {
+        /** No node answers. */
+        ALL_SILENT,
+        /** Only the view service answers. */
+        SERVERS_SILENT,
+        /** The view service answers, and every server refuses. */
+        SERVERS_REFUSE
+    }
+
+    private static final int CLIENT = 4;
+    private static final long MAX_SILENCE_MILLIS = 500;
+    private static final long PROGRESS_WITHIN_MILLIS = 2_000;
+    private static final long RESULT_WITHIN_MILLIS = 10;
+    private static final int MAX_UNANSWERED_REQUESTS_PER_SECOND = 20;
+    private static final int MAX_MESSAGES_PER_SECOND = 200;
+    private static final int MAX_VIEW_QUERIES_PER_SECOND = 40;
+
+    /** Allows for the first tries, and for a period that ends in the middle of a cycle. */
+    private static final int EXTRA_MESSAGES = 3;
+
+    private final Deployment nodes;
+    private final Schedule schedule;
+    private final ClientRules rules = new ClientRules(CLIENT);
+    private final OldMessages oldMessages;
+    private View view = View.INITIAL;
+
+    /** Null while everything works. */
+    private Outage outage;
+
+    private boolean oldPrimariesRefuse;
+    private int operations;
+    private int requests;
+    private int viewQueries;
+    private long lastActivityMillis;
+
+    /** Starts the client. */
+    public ClientBench(PrimaryBackupSolution solution, Schedule schedule) {
+        this.nodes = new Deployment(solution, schedule, 3, 1);
+        this.schedule = schedule;
+        this.oldMessages = new OldMessages(nodes);
+        nodes.cluster().network().options(Deployment.FAST_LINKS);
+        nodes.cluster().puppet(ViewServiceNode.ID, (from, message) -> {
+            if (outage != Outage.ALL_SILENT) {
+                nodes.cluster().sendAs(ViewServiceNode.ID, CLIENT, view);
+            }
+        });
+        for (int server : nodes.servers()) {
+            nodes.cluster().puppet(server, (from, message) -> serve(server, (Request) message));
+        }
+        nodes.cluster().watch(rules);
+        nodes.cluster().watch(new Traffic());
+        nodes.cluster().bootAll();
+    }
+
+    /**
+     * Makes the next server the primary.
+     *
+     * @param refuse whether the other servers answer with {@link NotPrimary} from now on, or stay silent
+     */
+    public ClientBench changePrimary(boolean refuse) {
+        int primary = (int) (view.number() % 3) + 1;
+        view = new View(view.number() + 1, primary, view.number() == 0 ? View.NONE : primary % 3 + 1);
+        oldPrimariesRefuse = refuse;
+        return this;
+    }
+
+    /** Begins an operation, unless one is in progress. Consecutive operations are often equal. */
+    public ClientBench begin() {
+        if (!rules.isWaiting() && nodes.isRunning(CLIENT)) {
+            Operation operation = operations++ % 4 < 2 ? new Operation.Append("k", "x") : new Operation.Get("k");
+            lastActivityMillis = now();
+            rules.begins(operation);
+            nodes.begin(CLIENT, operation);
+        }
+        return this;
+    }
+
+    /** Requires that the operation in progress completes in time. There must be a primary. */
+    public ClientBench awaitResult() {
+        Require.that(
+                "progress",
+                runUntil(() -> !rules.isWaiting(), PROGRESS_WITHIN_MILLIS),
+                "A client did not complete its operation within 2 s, although the view service and the primary"
+                        + " answered every message.");
+        return this;
+    }
+
+    /** Lets time pass during an outage, and checks that the client retries neither too rarely nor too often. */
+    public ClientBench runDuring(Outage kind, long millis) {
+        int requestsBefore = requests;
+        int messagesBefore = requests + viewQueries;
+        outage = kind;
+        runUntil(() -> false, millis);
+        outage = null;
+        if (kind == Outage.ALL_SILENT) {
+            requireRate(
+                    requests - requestsBefore,
+                    MAX_UNANSWERED_REQUESTS_PER_SECOND,
+                    millis,
+                    "A client that got no answers sent more than 20 requests per second.");
+        }
+        if (kind != Outage.SERVERS_REFUSE) {
+            requireRate(
+                    requests + viewQueries - messagesBefore,
+                    MAX_MESSAGES_PER_SECOND,
+                    millis,
+                    "A waiting client sent more than 200 messages per second, although no server refused it.");
+        }
+        return this;
+    }
+
+    /** Lets time pass while everything works. */
+    public ClientBench runFor(long millis) {
+        runUntil(() -> false, millis);
+        return this;
+    }
+
+    /** Delivers all views, replies and refusals so far again. */
+    public ClientBench repeatMessages() {
+        for (int from = 0; from < CLIENT; from++) {
+            oldMessages.repeat(from, CLIENT, oldMessages.count(CLIENT));
+        }
+        return this;
+    }
+
+    /** Completes an operation, and requires that so many more use the view that the client then knows. */
+    public ClientBench requireRememberedView(int count) {
+        awaitResult().begin().awaitResult().runFor(10);
+        long startMillis = now();
+        int queriesBefore = viewQueries;
+        for (int done = 0; done < count; done++) {
+            begin();
+            Require.that(
+                    "retry",
+                    runUntil(() -> !rules.isWaiting(), RESULT_WITHIN_MILLIS),
+                    "An operation took more than 10 ms, although the client knew the primary and a round trip to it took"
+                            + " 2 ms.");
+        }
+        requireRate(
+                viewQueries - queriesBefore,
+                MAX_VIEW_QUERIES_PER_SECOND,
+                now() - startMillis,
+                "A client asked for the view more than 40 times per second while the primary answered.");
+        return this;
+    }
+
+    /** Takes random steps with outages, new primaries and repeated messages, and then requires a working client. */
+    public void runAtRandom(int steps) {
+        for (int step = 0; step < steps; step++) {
+            RandomStream random = schedule.stream("client step", step);
+            switch (schedule.choose(8, "client event", step)) {
+                case 1 -> changePrimary(random.chance(500));
+                case 2 -> begin().runDuring(Outage.ALL_SILENT, Draw.oneOf(random, 200, 2_000, 12_000));
+                case 3 -> begin().runDuring(Outage.SERVERS_SILENT, Draw.oneOf(random, 200, 2_000));
+                case 4 -> begin().runDuring(Outage.SERVERS_REFUSE, Draw.oneOf(random, 20, 600));
+                case 5 -> oldMessages.repeatSome(CLIENT, random);
+                case 6 -> {
+                    begin();
+                    oldMessages.repeatSome(CLIENT, random);
+                }
+                case 7 -> begin().runFor(600);
+                default -> {}
+            }
+        }
+        changePrimary(false).requireRememberedView(20);
+    }
+
+    private void serve(int server, Request request) {
+        if (outage == null && server == view.primary()) {
+            nodes.cluster().sendAs(server, CLIENT, new Reply(request.number(), "result " + request.number()));
+        } else if (outage == null ? oldPrimariesRefuse : outage == Outage.SERVERS_REFUSE) {
+            nodes.cluster().sendAs(server, CLIENT, new NotPrimary(request.number()));
+        }
+    }
+
+    private boolean runUntil(BooleanSupplier condition, long withinMillis) {
+        boolean reached = nodes.cluster().runUntil(condition, withinMillis);
+        requireRecentActivity();
+        return reached;
+    }
+
+    private void requireRecentActivity() {
+        long silenceMillis = now() - lastActivityMillis;
+        if (rules.isWaiting() && silenceMillis > MAX_SILENCE_MILLIS) {
+            throw Violation.of(
+                    "retry",
+                    "A client with an operation in progress did nothing after more than 500 ms of silence.",
+                    "The client S4 had an operation in progress, and did nothing for " + silenceMillis
+                            + " ms. It must try again after at most 500 ms of silence.");
+        }
+    }
+
+    private static void requireRate(int messages, int maxPerSecond, long millis, String statement) {
+        Require.that(
+                "retry",
+                messages <= maxPerSecond * millis / 1_000 + EXTRA_MESSAGES,
+                statement,
+                statement + " S4 sent " + messages + " in " + millis + " ms.");
+    }
+
+    private long now() {
+        return nodes.cluster().nowMillis();
+    }
+
+    /** Counts the client's messages. Every message on this bench is from or to the client, so it ends a silence. */
+    private final class Traffic implements Monitor<Record> {
+        @Override
+        public void sent(int from, int to, Record message) {
+            if (from == CLIENT) {
+                requireRecentActivity();
+                lastActivityMillis = now();
+                if (message instanceof Request) {
+                    requests++;
+                } else {
+                    viewQueries++;
+                }
+            }
+        }
+
+        @Override
+        public void delivered(int from, int to, Record message) {
+            lastActivityMillis = now();
+        }
+    }
+}

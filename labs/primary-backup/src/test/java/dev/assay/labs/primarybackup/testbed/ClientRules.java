@@ -1,0 +1,109 @@
+package dev.assay.labs.primarybackup.testbed;
+
+import dev.assay.labs.primarybackup.Operation;
+import dev.assay.labs.primarybackup.Reply;
+import dev.assay.labs.primarybackup.Request;
+import dev.assay.labs.primarybackup.View;
+import dev.assay.simulator.FixedText;
+import dev.assay.simulator.Monitor;
+import dev.assay.simulator.Violation;
+import java.util.HashSet;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Checks the rules for one of the solution's clients that do not depend on time. */
+final class ClientRules implements Monitor<Record> {
+    private final int id;
+
+    /** The primaries of the views that the client has received and has not yet left behind, by view number. */
+    private final NavigableMap<Long, Integer> primaries = new TreeMap<>();
+
+    /** The values of the replies to the operation in progress. */
+    private final Set<String> replies = new HashSet<>();
+
+    /** Null while no operation is in progress. */
+    private Operation operation;
+
+    /** Null until the operation in progress has been sent. */
+    private Request request;
+
+    private long previousNumber = -1;
+
+    /** The oldest view that can explain the client's latest request. */
+    private long usedView;
+
+    ClientRules(int id) {
+        this.id = id;
+    }
+
+    /** The test is about to call {@link ClientNode#begin}. */
+    void begins(Operation next) {
+        operation = next;
+    }
+
+    boolean isWaiting() {
+        return operation != null;
+    }
+
+    @Override
+    public void delivered(int from, int to, Record message) {
+        if (to != id) {
+            return;
+        }
+        if (message instanceof View view && view.number() >= usedView) {
+            primaries.put(view.number(), view.primary());
+        } else if (message instanceof Reply reply && request != null && reply.number() == request.number()) {
+            replies.add(reply.value());
+        }
+    }
+
+    @Override
+    public void sent(int from, int to, Record message) {
+        if (from != id || !(message instanceof Request next)) {
+            return;
+        }
+        require(
+                "request",
+                next.operation().equals(operation),
+                "sent a request for an operation that is not in progress.");
+        if (request == null) {
+            require(
+                    "request",
+                    next.number() > previousNumber,
+                    "gave an operation a number that is negative, or not greater than that of its previous operation.");
+            request = next;
+        }
+        require("request", next.number() == request.number(), "retried an operation with a different number.");
+        while (!primaries.isEmpty() && primaries.firstEntry().getValue() != to) {
+            primaries.pollFirstEntry();
+        }
+        require(
+                "target",
+                !primaries.isEmpty(),
+                "sent a request to a server that is not the primary of a view that it has received, or went back to an"
+                        + " older view.");
+        usedView = primaries.firstKey();
+    }
+
+    @Override
+    public void effect(int node, Object effect) {
+        if (node == id && effect instanceof TraceEntry.Completed completed) {
+            require("complete", isWaiting(), "called complete() while no operation was in progress.");
+            require(
+                    "complete",
+                    replies.contains(completed.value()),
+                    "completed an operation with a value that was not in a reply to that operation.");
+            previousNumber = request.number();
+            operation = null;
+            request = null;
+            replies.clear();
+        }
+    }
+
+    private void require(String rule, boolean holds, String what) {
+        if (!holds) {
+            throw Violation.of(rule, FixedText.of("A client ", what), "The client S" + id + " " + what);
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package dev.assay.labs.primarybackup.testbed;
+
+import dev.assay.exam.Require;
+import dev.assay.labs.primarybackup.ViewServiceNode;
+import dev.assay.simulator.Monitor;
+import dev.assay.simulator.Violation;
+import java.util.Arrays;
+import java.util.stream.IntStream;
+
+/** Checks the contract's limits on time, messages and snapshots while the view stays the same. */
+public final class SteadyCost {
+    private static final long REPLY_WITHIN_MILLIS = 100;
+    private static final int MAX_MESSAGES_PER_OPERATION = 8;
+    private static final int MAX_BACKGROUND_MESSAGES_PER_SECOND = 400;
+    private static final int MAX_VIEW_MESSAGES_PER_SECOND = 80;
+    private static final int MIN_OPERATIONS_PER_SNAPSHOT = 50;
+
+    private final ServerBench bench;
+    private final Deployment nodes;
+    private final int[] toViewService;
+    private int betweenServers;
+
+    private SteadyCost(ServerBench bench) {
+        this.bench = bench;
+        this.nodes = bench.nodes();
+        this.toViewService = new int[nodes.cluster().size()];
+        nodes.cluster().watch(new Monitor<>() {
+            @Override
+            public void sent(int from, int to, Record message) {
+                if (to == ViewServiceNode.ID) {
+                    toViewService[from]++;
+                } else if (nodes.isServer(from) && nodes.isServer(to)) {
+                    betweenServers++;
+                }
+            }
+        });
+    }
+
+    /** Measures so many operations, and then one second without any. The current view must be acknowledged. */
+    public static void require(ServerBench bench, int operations) {
+        bench.network().options(Deployment.FAST_LINKS);
+        bench.appendTimes(1).runFor(500); // What the last view change set off is not counted.
+        SteadyCost cost = new SteadyCost(bench);
+        cost.measure(operations, () -> IntStream.range(0, operations).forEach(cost::operate));
+        cost.measure(0, () -> bench.runFor(1_000));
+    }
+
+    private void operate(int index) {
+        ScriptedClient client = bench.client(index % 3);
+        (index % 2 == 0 ? client.append(ServerBench.KEY) : client.get(ServerBench.KEY))
+                .sendTo(bench.view().primary());
+        if (!bench.runUntil(() -> !client.isWaiting(), REPLY_WITHIN_MILLIS)) {
+            throw Violation.of(
+                    "cost",
+                    "A request that was sent once got no reply within 100 ms, although nothing had failed.",
+                    client.describe() + " was sent once to S" + bench.view().primary()
+                            + " and got no reply within 100 ms, although nothing had failed.");
+        }
+    }
+
+    private void measure(int operations, Runnable work) {
+        long startMillis = nodes.cluster().nowMillis();
+        int snapshotsBefore = nodes.snapshots();
+        betweenServers = 0;
+        Arrays.fill(toViewService, 0);
+        work.run();
+        long millis = nodes.cluster().nowMillis() - startMillis;
+        String period = " during " + operations + " operations and " + millis + " ms";
+        requireAtMost(
+                Math.ceilDiv(operations, MIN_OPERATIONS_PER_SNAPSHOT) + 1,
+                nodes.snapshots() - snapshotsBefore,
+                "The servers took more than one snapshot per 50 operations while the view stayed the same.",
+                "snapshots" + period);
+        requireAtMost(
+                (long) MAX_MESSAGES_PER_OPERATION * operations
+                        + MAX_BACKGROUND_MESSAGES_PER_SECOND * millis / 1_000
+                        + 2,
+                betweenServers,
+                "The servers sent each other more than 8 messages per operation plus 400 per second.",
+                "messages" + period);
+        for (int server : nodes.servers()) {
+            requireAtMost(
+                    MAX_VIEW_MESSAGES_PER_SECOND * millis / 1_000 + 2,
+                    toViewService[server],
+                    "A server sent the view service more than 80 messages per second.",
+                    "messages from S" + server + period);
+        }
+    }
+
+    /** The limits above include a small allowance, because a period may begin or end in the middle of a cycle. */
+    private static void requireAtMost(long limit, long actual, String statement, String what) {
+        Require.that("cost", actual <= limit, statement, statement + " There were " + actual + " " + what + ".");
+    }
+}
