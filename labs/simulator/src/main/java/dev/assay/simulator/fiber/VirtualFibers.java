@@ -15,8 +15,14 @@ final class VirtualFibers implements Fibers {
     /** The JDK's constructor, if this JVM lets us have it and it does what it did when this was written. */
     private static final Optional<Constructor<?>> CONSTRUCTOR = find().filter(VirtualFibers::works);
 
+    private static final long POLL_NANOS = 100_000;
+    private static final long MAX_BLOCKED_NANOS = 60_000_000_000L;
+
     private final Thread.Builder.OfVirtual builder;
-    private Runnable runnable;
+    /** Set by the kernel's thread, or by a thread of the JDK when a blocked fiber can continue. */
+    private volatile Runnable runnable;
+    /** Whether the fiber that was resumed last has parked or ended. */
+    private boolean hasYielded;
 
     private VirtualFibers(Constructor<?> constructor) throws ReflectiveOperationException {
         Executor kernel = continuation -> runnable = continuation;
@@ -69,7 +75,28 @@ final class VirtualFibers implements Fibers {
 
     @Override
     public void park() {
-        LockSupport.park();
+        hasYielded = true;
+        while (hasYielded) {
+            LockSupport.park();
+        }
+    }
+
+    /**
+     * A virtual thread also gives up its carrier when it needs a lock that another thread holds, such as the JDK's
+     * reference handler. The simulation must not go on meanwhile: the fiber would be lost, depending on the load.
+     */
+    private void runUntilYield() {
+        while (!hasYielded) {
+            for (long waitedNanos = 0; runnable == null; waitedNanos += POLL_NANOS) {
+                if (waitedNanos > MAX_BLOCKED_NANOS) {
+                    throw new IllegalStateException("a fiber is blocked by a lock that is never released");
+                }
+                LockSupport.parkNanos(POLL_NANOS);
+            }
+            Runnable continuation = runnable;
+            runnable = null;
+            continuation.run();
+        }
     }
 
     private final class VirtualFiber implements Fiber {
@@ -79,8 +106,12 @@ final class VirtualFibers implements Fibers {
 
         VirtualFiber(Runnable body) {
             this.thread = builder.unstarted(() -> {
-                body.run();
-                isDone = true;
+                try {
+                    body.run();
+                    isDone = true;
+                } finally {
+                    hasYielded = true;
+                }
             });
         }
 
@@ -92,13 +123,12 @@ final class VirtualFibers implements Fibers {
                 isStarted = true;
                 thread.start();
             }
-            Runnable continuation = runnable;
-            runnable = null;
-            if (continuation == null) {
+            if (runnable == null) {
                 throw new IllegalStateException("a fiber was resumed that is not parked");
             }
+            hasYielded = false;
             RunningFiber.set(thread);
-            continuation.run();
+            runUntilYield();
             RunningFiber.set(null);
         }
 

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +44,37 @@ final class FibersTest {
         one.resume();
         assertEquals(List.of("a1", "b1", "b2", "a2"), seen);
         assertTrue(one.isDone());
+    }
+
+    @Test
+    void resumeWaitsWhileTheFiberIsBlockedByAnotherThread() throws InterruptedException {
+        Fibers fibers = VirtualFibers.probed().orElseThrow();
+        Object monitor = new Object();
+        Semaphore isHeld = new Semaphore(0);
+        AtomicReference<Thread> fiberThread = new AtomicReference<>();
+        Thread holder = Thread.ofPlatform().start(() -> {
+            synchronized (monitor) {
+                isHeld.release();
+                while (fiberThread.get() == null || fiberThread.get().getState() != Thread.State.BLOCKED) {
+                    Thread.yield();
+                }
+            }
+        });
+        isHeld.acquire();
+        List<String> seen = new ArrayList<>();
+        Fiber fiber = fibers.fiber(() -> {
+            fiberThread.set(Thread.currentThread());
+            synchronized (monitor) {
+                seen.add("entered");
+            }
+            fibers.park();
+            seen.add("resumed");
+        });
+        fiber.resume();
+        assertEquals(List.of("entered"), seen);
+        fiber.resume();
+        assertTrue(fiber.isDone());
+        holder.join();
     }
 
     @ParameterizedTest
