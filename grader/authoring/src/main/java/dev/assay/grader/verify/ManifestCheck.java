@@ -7,6 +7,7 @@ import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.zip.ZipFile;
 
 /** Holds a lab's manifest against its tests, whose annotations are where everything about a test is stated. */
 public final class ManifestCheck {
@@ -81,6 +83,22 @@ public final class ManifestCheck {
             }
         }
         return differences;
+    }
+
+    /** A message if the manifest names a solution interface that the contract does not have, as after a rename. */
+    static Optional<String> missingInterface(Lab lab) {
+        String name = lab.manifest().solution();
+        if (name.isEmpty()) {
+            return Optional.empty();
+        }
+        try (ZipFile contract = new ZipFile(lab.contractJar().toFile())) {
+            return contract.getEntry(name.replace('.', '/') + ".class") != null
+                    ? Optional.empty()
+                    : Optional.of(("labs/%s/lab.json: \"solution\" is %s, but the contract has no such interface; set"
+                            + " it to the interface that has the @Entry annotation").formatted(lab.manifest().id(), name));
+        } catch (IOException e) {
+            throw new UncheckedIOException(lab.contractJar() + " cannot be read", e);
+        }
     }
 
     /** Whether the manifest lists a test that the lab's classes do not have, so that no solution can be graded. */

@@ -54,8 +54,12 @@ final class OutcomeCheck {
                         || candidate.role() == Role.REFERENCE && !test(outcome).isHidden())
                 .toList();
         if (!failed.isEmpty()) {
-            problems.add("%s: should pass every test, but fails\n%s".formatted(
-                    candidate.place(), failed.stream().map(OutcomeCheck::line).collect(Collectors.joining("\n"))));
+            String remedy = failed.stream().anyMatch(outcome -> outcome.rule().equals("FUEL"))
+                    ? "\nIf there is no such loop, raise fuelPerTest in lab.json."
+                    : "";
+            problems.add("%s: should pass every test, but fails\n%s%s".formatted(
+                    candidate.place(), failed.stream().map(OutcomeCheck::line).collect(Collectors.joining("\n")),
+                    remedy));
         }
         return failed.isEmpty();
     }

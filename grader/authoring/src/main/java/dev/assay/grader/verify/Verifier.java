@@ -93,6 +93,10 @@ public final class Verifier {
         if (discovery.filter(found -> ManifestCheck.listsMissingTest(manifest, found)).isPresent()) {
             return VerifyReport.notRun(manifest.id(), manifest.title(), findings.problems);
         }
+        Optional<String> noInterface = ManifestCheck.missingInterface(lab);
+        if (noInterface.isPresent()) {
+            return VerifyReport.notRun(manifest.id(), manifest.title(), List.of(noInterface.get()));
+        }
         Solutions solutions = read(checkout, lab, options, findings);
         SolutionExaminer examiner = new SolutionExaminer(installation, lab, compiler, exam::examine).refusingTraps();
         if (options.stressRuns() > 0) {

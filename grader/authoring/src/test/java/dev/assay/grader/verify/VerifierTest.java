@@ -428,6 +428,17 @@ class VerifierTest {
     }
 
     @Test
+    void a_renamed_solution_interface_is_reported_before_anything_is_compiled() {
+        manifest = new LabManifest(
+                "tiny", "Tiny", "1", "dev.assay.labs.tiny", "tiny", "tiny.Solution", "dev.assay.labs.tiny.Old",
+                0, 1_000, manifest.parts(), manifest.tests());
+        assertEquals(
+                List.of("labs/tiny/lab.json: \"solution\" is dev.assay.labs.tiny.Old, but the contract has no such"
+                        + " interface; set it to the interface that has the @Entry annotation"),
+                problems());
+    }
+
+    @Test
     void an_error_in_the_reference_is_reported_once() throws IOException {
         write("solutions/tiny/reference/src/main/java/tiny/Solution.java", TinyLab.SOLUTION + "}");
         assertEquals(1, problems().size(), problems().toString());

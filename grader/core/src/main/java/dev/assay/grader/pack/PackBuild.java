@@ -28,7 +28,7 @@ public final class PackBuild {
      * Creates a build.
      *
      * @param program the program whose jars the labs are compiled against
-     * @param announce receives a message when a slow step starts
+     * @param announce receives a message when a slow step starts or a lab is skipped
      */
     public PackBuild(Installation program, Compiler compiler, Consumer<String> announce) {
         this.program = program;
@@ -58,9 +58,15 @@ public final class PackBuild {
     private void update(Path project, Path built) throws IOException {
         PackPoms poms = PackPoms.read(project);
         Checksums checksums = new Checksums();
-        List<String> ids = LabPack.labsIn(project.resolve("labs")).stream()
-                .filter(id -> !poms.excludes(id))
-                .toList();
+        List<String> ids = new ArrayList<>();
+        for (String id : LabPack.labsIn(project.resolve("labs"))) {
+            if (poms.excludes(id)) {
+                announce.accept("skipping labs/%s, because %s does not list it in <modules>"
+                        .formatted(id, project.resolve("pom.xml")));
+            } else {
+                ids.add(id);
+            }
+        }
         List<LabBuild> stale = new ArrayList<>();
         for (String id : ids) {
             LabBuild lab = new LabBuild(program, project, id, built.resolve(id), poms, checksums);

@@ -68,6 +68,9 @@ final class Sentences {
     static String passed(Scorecard card) {
         long passed = passedCount(card);
         int run = run(card).size();
+        if (run == 0) {
+            return "There were no tests to run.";
+        }
         return passed == run && run != 1
                 ? "All %d tests passed.".formatted(run)
                 : "%d of %d tests passed.".formatted(passed, run);

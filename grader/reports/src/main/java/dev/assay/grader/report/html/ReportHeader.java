@@ -61,6 +61,9 @@ final class ReportHeader {
                 .filter(test -> test.status() != TestStatus.UNGRADED && !test.isStretchGoal())
                 .toList();
         long passed = run.stream().filter(test -> test.status() == TestStatus.PASSED).count();
+        if (run.isEmpty()) {
+            return "There were no tests to run.";
+        }
         if (passed == run.size() && passed != 1) {
             return "All %d tests passed.".formatted(run.size());
         }
