@@ -30,6 +30,7 @@
     <module>labs/raft-key-value</module>
     <module>labs/sharded-key-value</module>
     <module>labs/primary-backup</module>
+    <module>labs/paxos</module>
     <module>labs/payment-gateway</module>
     <module>labs/hotel-booking</module>
     <module>labs/leaderboard</module>

@@ -1,0 +1,70 @@
+package dev.assay.labs.paxos.hidden;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Part;
+import dev.assay.exam.Schedules;
+import dev.assay.labs.paxos.PaxosSolution;
+import dev.assay.labs.paxos.testbed.PaxosCluster;
+import dev.assay.labs.paxos.testbed.Steering;
+import dev.assay.labs.paxos.testbed.Workloads;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Part D: slots are discarded soon, but only when no server can need them. */
+@Part(id = "D", title = "Garbage collection")
+final class GarbageCollectionRuns {
+    @Test
+    @Check(
+            id = "D1",
+            title = "Slots are kept while a server is away, and discarded after it has caught up",
+            points = 6,
+            hint = "Discard up to the lowest applied slot of all servers. A server that you have not heard from counts"
+                    + " as 0.")
+    void absentServerBlocksDiscarding(PaxosSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            for (int size : new int[] {3, 5}) {
+                PaxosCluster cluster = new PaxosCluster(solution, size, schedule);
+                for (int absent = size - 1; absent >= 0; absent--) {
+                    cluster.partition(absent);
+                    Workloads.awaitSlots(
+                            cluster, "a server was cut off", absent == 0 ? 100 : 2, cluster.allBut(absent));
+                    cluster.world().runFor(absent == 0 ? 15_000 : 1_500);
+                    cluster.awaitRecovery("a server was away");
+                    cluster.awaitGarbageCollection("a server was away");
+                }
+            }
+        });
+    }
+
+    @Test
+    @Check(
+            id = "D2",
+            title = "Discarding survives lost messages and restarts, and the log continues afterwards",
+            points = 4,
+            hint = "Keep exchanging applied slots while idle. An old message can name a slot that is gone, and a disk"
+                    + " without votes does not mean that the log is empty.")
+    void discardingIsRobust(PaxosSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            for (int size = 1; size <= 3; size++) {
+                PaxosCluster cluster = new PaxosCluster(solution, size, schedule);
+                Steering steering = new Steering(cluster);
+                for (int delayMillis = 0; delayMillis <= 240; delayMillis += 30) {
+                    cluster.awaitAgreement("slots were discarded");
+                    cluster.world().runFor(delayMillis);
+                    IntStream.range(0, size).forEach(cluster.network()::isolate);
+                    cluster.world().runFor(130);
+                    cluster.network().heal();
+                    cluster.awaitGarbageCollection("messages were lost for a moment");
+                }
+                IntStream.range(0, size).forEach(steering::repeatAll);
+                cluster.awaitRecovery("old messages named discarded slots");
+                for (int round = 0; round < 2; round++) {
+                    IntStream.range(0, size).forEach(cluster::restart);
+                    cluster.awaitGarbageCollection("all servers restarted");
+                }
+                IntStream.range(0, size).forEach(cluster::restart);
+                cluster.awaitRecovery("all servers discarded their logs and restarted");
+            }
+        });
+    }
+}

@@ -1,0 +1,84 @@
+package dev.assay.labs.paxos.hidden;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Explore;
+import dev.assay.exam.Part;
+import dev.assay.exam.Schedules;
+import dev.assay.labs.paxos.PaxosSolution;
+import dev.assay.labs.paxos.testbed.Churn;
+import dev.assay.labs.paxos.testbed.PaxosCluster;
+import dev.assay.labs.paxos.testbed.Takeovers;
+import dev.assay.labs.paxos.testbed.Workloads;
+import dev.assay.simulator.Schedule;
+import org.junit.jupiter.api.Test;
+
+/** Part E: random combinations of all faults. */
+@Part(id = "E", title = "Everything at once")
+final class RandomFaultRuns {
+    private static final int CHURN_STEPS = 40;
+
+    @Test
+    @Check(
+            id = "E1",
+            title = "Three servers survive a fault after every few promises and votes",
+            points = 10,
+            schedules = 50,
+            keeps = "It searches for bugs in designs that the scripted scenarios do not foresee.",
+            hint = "Run ./assay stress, which injects the same kinds of fault and gives you a trace.")
+    void churnOfThree(PaxosSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> churn(new PaxosCluster(solution, 3, schedule), schedule));
+    }
+
+    @Test
+    @Check(
+            id = "E2",
+            title = "Five servers survive a fault after every few promises and votes",
+            points = 8,
+            schedules = 20,
+            keeps = "Some counting bugs are harmless with three servers.",
+            hint = "With five servers, one answer is not enough for a majority. Run ./assay stress to get a trace.")
+    void churnOfFive(PaxosSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> churn(new PaxosCluster(solution, 5, schedule), schedule));
+    }
+
+    private static void churn(PaxosCluster cluster, Schedule schedule) {
+        new Churn(cluster, schedule).run(CHURN_STEPS);
+        cluster.awaitRecovery("the faults ended");
+    }
+
+    @Test
+    @Check(
+            id = "E3",
+            title = "Long delays, one-way cuts and reordered events do no harm",
+            points = 4,
+            hint = "Safety must not depend on timing. Run ./assay stress to get a trace.",
+            keeps = "It is the only test with delays of seconds and with other orders of events than that of time.")
+    @Explore(timed = 8, walk = 4, pct = 4)
+    void swarmOfFaults(PaxosSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            PaxosCluster cluster =
+                    new PaxosCluster(solution, 2 + schedule.stream("size").nextInt(4), schedule);
+            Workloads.runSwarm(cluster, schedule);
+            cluster.awaitRecovery("the faults ended");
+            cluster.awaitGarbageCollection("the faults ended");
+        });
+    }
+
+    @Test
+    @Check(
+            id = "E4",
+            title = "Many leaders in a row leave competing votes, and old messages return",
+            points = 8,
+            schedules = 100,
+            keeps = "It reaches long histories of ballots in one slot, which churn rarely does.",
+            hint = "Forget everything about a ballot when you leave it, except what is on the disk. Run ./assay stress"
+                    + " to get a trace.")
+    void manyTakeovers(PaxosSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            PaxosCluster cluster =
+                    new PaxosCluster(solution, 3 + schedule.stream("size").nextInt(3), schedule);
+            new Takeovers(cluster, schedule).run(7);
+            cluster.awaitRecovery("the faults ended");
+        });
+    }
+}

@@ -1,0 +1,94 @@
+package dev.assay.labs.paxos.stress;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Part;
+import dev.assay.exam.Schedules;
+import dev.assay.labs.paxos.PaxosSolution;
+import dev.assay.labs.paxos.testbed.Churn;
+import dev.assay.labs.paxos.testbed.PaxosCluster;
+import dev.assay.labs.paxos.testbed.SteadyState;
+import dev.assay.labs.paxos.testbed.Takeovers;
+import dev.assay.labs.paxos.testbed.Workloads;
+import dev.assay.simulator.Draw;
+import dev.assay.simulator.RandomStream;
+import dev.assay.simulator.Schedule;
+import org.junit.jupiter.api.Test;
+
+/** A randomized search for mistakes, in clusters of every size. */
+@Part(id = Part.STRESS, title = "Stress")
+final class PaxosStress {
+    @Test
+    @Check(
+            id = "X1",
+            title = "Leaders replace each other, and each reaches only a few servers",
+            schedules = 25,
+            hint = "Count an answer once, and only in its own ballot. Recover the vote with the highest ballot.")
+    void takeovers(PaxosSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            PaxosCluster cluster = new PaxosCluster(solution, Math.max(2, size(schedule)), schedule);
+            new Takeovers(cluster, schedule).run(7);
+            recover(cluster);
+        });
+    }
+
+    @Test
+    @Check(
+            id = "X2",
+            title = "A fault follows every few promises and votes",
+            schedules = 8,
+            hint = "A crash can follow any write or send, and any message can arrive again later.")
+    void churn(PaxosSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            PaxosCluster cluster = new PaxosCluster(solution, size(schedule), schedule);
+            new Churn(cluster, schedule).run(40);
+            recover(cluster);
+        });
+    }
+
+    @Test
+    @Check(
+            id = "X3",
+            title = "Links are slow, lossy or cut in one direction, and servers crash",
+            schedules = 3,
+            hint = "Keep sending whatever has not been answered. Safety must not depend on timing.")
+    void swarm(PaxosSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            PaxosCluster cluster = new PaxosCluster(solution, size(schedule), schedule);
+            Workloads.runSwarm(cluster, schedule);
+            recover(cluster);
+        });
+    }
+
+    @Test
+    @Check(
+            id = "X4",
+            title = "A cluster handles any command within the limits, and continues without any one server",
+            schedules = 2,
+            hint = "PaxosNode lists the limits. Treat commands as opaque strings, and send missed slots in batches.")
+    void limits(PaxosSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("workload");
+            PaxosCluster cluster = new PaxosCluster(solution, size(schedule), schedule);
+            SteadyState steady = new SteadyState(cluster);
+            steady.requireFewMessages(random.nextInt(60));
+            steady.requireQuickDecisions(Draw.oneOf(random, 2, 30, 50));
+            cluster.awaitAgreement("the servers booted", Workloads.awkwardCommands(), cluster.everybody());
+            if (cluster.size() >= 3) {
+                int absent = random.chance(500) ? cluster.presumedLeader() : random.nextInt(cluster.size());
+                cluster.world().crash(absent);
+                Workloads.awaitSlots(
+                        cluster, "a server crashed", Draw.oneOf(random, 1, 150, 250), cluster.allBut(absent));
+            }
+            recover(cluster);
+        });
+    }
+
+    private static int size(Schedule schedule) {
+        return Draw.oneOf(schedule.stream("size"), 1, 2, 3, 3, 3, 3, 4, 5, 5, 5, 6, 7);
+    }
+
+    private static void recover(PaxosCluster cluster) {
+        cluster.awaitRecovery("the faults ended");
+        cluster.awaitGarbageCollection("the faults ended");
+    }
+}

@@ -1,0 +1,266 @@
+package dev.assay.labs.paxos.testbed;
+
+import dev.assay.labs.paxos.Ballot;
+import dev.assay.labs.paxos.PaxosContext;
+import dev.assay.labs.paxos.PaxosNode;
+import dev.assay.labs.paxos.PaxosSolution;
+import dev.assay.simulator.Cluster;
+import dev.assay.simulator.FixedText;
+import dev.assay.simulator.LinkOptions;
+import dev.assay.simulator.Network;
+import dev.assay.simulator.Schedule;
+import dev.assay.simulator.Violation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/**
+ * A cluster of Paxos servers, named S0, S1 and so on, with their disks and clients. The safety rules are checked on
+ * every write. The methods whose names begin with {@code await} check the progress rules of {@link PaxosNode}. They take
+ * a string literal that completes the phrase "after ..." in a failure message.
+ */
+public final class PaxosCluster {
+    /** The basic time limit for progress and for garbage collection. */
+    public static final long TIME_LIMIT_MILLIS = 5_000;
+
+    private static final long MILLIS_PER_OPEN_SLOT = 25;
+    private static final long CLIENT_RETRY_MILLIS = 100;
+    private static final int AWAITED_COMMANDS = 3;
+
+    private final Cluster<Record, PaxosNode, PaxosContext> world;
+    private final Disk[] disks;
+    private final SafetyRules rules;
+    private final Activity activity = new Activity();
+    private final List<String> issued = new ArrayList<>();
+
+    /** Boots a cluster of 1 to 7 servers with empty disks, on a reliable network with delays of 1 to 10 ms. */
+    public PaxosCluster(PaxosSolution solution, int size, Schedule schedule) {
+        disks = IntStream.range(0, size).mapToObj(id -> new Disk()).toArray(Disk[]::new);
+        rules = new SafetyRules(size);
+        world = new Cluster<>(new Cluster.Setup<>(
+                size,
+                id -> solution.server(),
+                machine -> new SimulatedPaxosContext(machine, disks[machine.id()]),
+                message -> true, // replies cannot be recognized, so any message may straggle
+                LinkOptions.LAN,
+                solution.getClass().getPackageName(),
+                schedule));
+        world.showDisks(id -> disks[id]);
+        world.watch(rules);
+        world.watch(activity);
+        world.watch(new StateDisplay(this));
+        world.bootAll();
+    }
+
+    /** The simulated cluster, for crashes and for letting time pass. */
+    public Cluster<Record, PaxosNode, PaxosContext> world() {
+        return world;
+    }
+
+    /** The network between the servers. */
+    public Network network() {
+        return world.network();
+    }
+
+    /** The number of servers. */
+    public int size() {
+        return disks.length;
+    }
+
+    /** The ids of all servers. */
+    public int[] everybody() {
+        return IntStream.range(0, size()).toArray();
+    }
+
+    /** The ids of all servers except one. */
+    public int[] allBut(int id) {
+        return IntStream.range(0, size()).filter(other -> other != id).toArray();
+    }
+
+    /** A server's disk. */
+    public Disk disk(int id) {
+        return disks[id];
+    }
+
+    /** The highest ballot that one of these servers has promised. */
+    public Ballot highestPromise(int... group) {
+        Ballot highest = Ballot.NONE;
+        for (int id : group) {
+            if (disks[id].promised().compareTo(highest) > 0) {
+                highest = disks[id].promised();
+            }
+        }
+        return highest;
+    }
+
+    /** The owner of the highest promised ballot, which is the leader in a quiet cluster; 0 if there is none. */
+    public int presumedLeader() {
+        return Math.clamp(highestPromise(everybody()).server(), 0, size() - 1);
+    }
+
+    Activity activity() {
+        return activity;
+    }
+
+    /** Crashes a server if it runs, and boots it. */
+    public void restart(int id) {
+        world.crash(id);
+        world.boot(id);
+    }
+
+    /** Replaces all earlier cuts with one that separates this group from the other servers. */
+    public void partition(int... group) {
+        network().heal();
+        if (group.length < size()) {
+            network().split(group);
+        }
+    }
+
+    /** A command that has not been used before: c1, c2 and so on. */
+    public String newCommand() {
+        issued.add("c" + (issued.size() + 1));
+        return issued.getLast();
+    }
+
+    /** Several new commands. */
+    public List<String> newCommands(int count) {
+        return IntStream.range(0, count).mapToObj(index -> newCommand()).toList();
+    }
+
+    /** Offers a command to one server, once. Nothing happens if the server is down. */
+    public void submit(int id, String command) {
+        if (world.isAlive(id)) {
+            rules.submitted(command);
+            world.request(id, "submit " + command, server -> {
+                server.submit(command);
+                return null;
+            });
+        }
+    }
+
+    /** Offers commands to all servers, as waiting clients do. Returns whether each was applied somewhere in time. */
+    boolean offer(List<String> commands, long withinMillis) {
+        long deadline = world.nowMillis() + withinMillis;
+        List<String> waiting = new ArrayList<>(commands);
+        while (!waiting.isEmpty() && world.nowMillis() < deadline) {
+            for (String command : waiting) {
+                for (int id = 0; id < size() && !activity.isApplied(command); id++) {
+                    submit(id, command);
+                }
+            }
+            world.runUntil(
+                    () -> {
+                        waiting.removeIf(activity::isApplied);
+                        return waiting.isEmpty();
+                    },
+                    Math.min(CLIENT_RETRY_MILLIS, deadline - world.nowMillis()));
+        }
+        return waiting.isEmpty();
+    }
+
+    /** Requires that all servers, which must be connected, apply a new command. */
+    public void awaitAgreement(String after) {
+        awaitAgreement(after, everybody());
+    }
+
+    /** Requires that all members of a connected majority apply a new command. */
+    public void awaitAgreement(String after, int... group) {
+        awaitAgreement(after, newCommands(1), group);
+    }
+
+    /** Requires that all members of a connected majority apply these commands, which are offered at once. */
+    public void awaitAgreement(String after, List<String> commands, int... group) {
+        long limit = timeLimitMillis(group);
+        long deadline = world.nowMillis() + limit;
+        if (!offer(commands, limit)) {
+            throw Violation.of(
+                    "progress",
+                    FixedText.of("A connected majority did not apply a client's command in time after ", after, "."),
+                    "No server has applied a client's command within %,d ms after %s. %s"
+                            .formatted(limit, after, describe(group)));
+        }
+        for (String command : commands) {
+            awaitLearning(after, group, id -> activity.isAppliedBy(id, command), deadline - world.nowMillis(), limit);
+        }
+    }
+
+    /** Requires that the members of a connected majority apply what any of them has applied, without a new command. */
+    public void awaitCatchUp(String after, int... group) {
+        long target =
+                IntStream.of(group).mapToLong(id -> disks[id].applied()).max().orElseThrow();
+        long limit = timeLimitMillis(group);
+        awaitLearning(after, group, id -> disks[id].applied() >= target, limit, limit);
+    }
+
+    private void awaitLearning(String after, int[] group, IntPredicate hasLearned, long leftMillis, long limitMillis) {
+        if (!world.runUntil(() -> firstExcept(group, hasLearned) < 0, Math.max(0, leftMillis))) {
+            throw Violation.of(
+                    "learning",
+                    FixedText.of(
+                            "A connected server did not apply in time what another server had applied, after ",
+                            after,
+                            "."),
+                    "S%d has not caught up within %,d ms after %s. %s"
+                            .formatted(firstExcept(group, hasLearned), limitMillis, after, describe(group)));
+        }
+    }
+
+    /** Requires that all servers, which must be connected, discard the slots that all have applied by now. */
+    public void awaitGarbageCollection(String after) {
+        int[] group = everybody();
+        long target = appliedByAll(group);
+        IntPredicate hasDiscarded = id -> disks[id].discarded() >= target;
+        if (!world.runUntil(() -> firstExcept(group, hasDiscarded) < 0, TIME_LIMIT_MILLIS)) {
+            int late = firstExcept(group, hasDiscarded);
+            throw Violation.of(
+                    "garbage",
+                    FixedText.of("A server did not discard in time what all servers had applied, after ", after, "."),
+                    "All servers have applied up to slot %d, but %,d ms later S%d has discarded only up to slot %d (after %s)."
+                            .formatted(target, TIME_LIMIT_MILLIS, late, disks[late].discarded(), after));
+        }
+    }
+
+    /**
+     * Ends all faults and waits for the messages in flight. Then requires that all servers catch up. Finally, clients
+     * wait for a new command and for the most recent ones, which the faults may have cost their slots.
+     */
+    public void awaitRecovery(String after) {
+        LinkOptions faulty = network().options();
+        network().options(LinkOptions.LAN);
+        world.calm();
+        world.runFor(Math.ceilDiv(faulty.delayMaxMicros() + faulty.duplicateLagMaxMicros(), 1_000)
+                + faulty.straggleMillis());
+        awaitCatchUp(after, everybody());
+        newCommand();
+        awaitAgreement(
+                after, issued.subList(Math.max(0, issued.size() - AWAITED_COMMANDS), issued.size()), everybody());
+    }
+
+    private long timeLimitMillis(int[] group) {
+        return TIME_LIMIT_MILLIS + MILLIS_PER_OPEN_SLOT * rules.slotsWithVotesAfter(appliedByAll(group));
+    }
+
+    private long appliedByAll(int[] group) {
+        return IntStream.of(group).mapToLong(id -> disks[id].applied()).min().orElseThrow();
+    }
+
+    /** The first member that does not meet the condition, or -1. */
+    static int firstExcept(int[] group, IntPredicate condition) {
+        for (int id : group) {
+            if (!condition.test(id)) {
+                return id;
+            }
+        }
+        return -1;
+    }
+
+    private String describe(int[] group) {
+        return "Disks: "
+                + IntStream.of(group)
+                        .mapToObj(id -> "S%d promised %s and applied up to slot %d"
+                                .formatted(id, disks[id].promised(), disks[id].applied()))
+                        .toList()
+                + ".";
+    }
+}

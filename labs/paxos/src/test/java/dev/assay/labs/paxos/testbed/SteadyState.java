@@ -1,0 +1,72 @@
+package dev.assay.labs.paxos.testbed;
+
+import dev.assay.labs.paxos.Ballot;
+import dev.assay.labs.paxos.PaxosNode;
+import dev.assay.simulator.LinkOptions;
+import dev.assay.simulator.Violation;
+
+/** Checks the limits that {@link PaxosNode} sets for a cluster without faults, on links that always take 10 ms. */
+public final class SteadyState {
+    private static final long MAX_LATENCY_MILLIS = 500;
+    private static final long MESSAGES_PER_COMMAND_AND_SERVER = 15;
+    private static final long MESSAGES_PER_SECOND_AND_LINK = 100;
+
+    private final PaxosCluster cluster;
+    private final Ballot ballot;
+
+    /** Brings a new cluster into the steady state. */
+    public SteadyState(PaxosCluster cluster) {
+        this.cluster = cluster;
+        cluster.network().options(LinkOptions.delay(10_000, 10_000));
+        cluster.awaitAgreement("the servers booted");
+        cluster.world().runFor(PaxosCluster.TIME_LIMIT_MILLIS);
+        ballot = cluster.highestPromise(cluster.everybody());
+    }
+
+    /** Submits 1 to 50 commands at once, and requires that they are applied quickly and under the same leader. */
+    public void requireQuickDecisions(int count) {
+        boolean isInTime = cluster.offer(cluster.newCommands(count), MAX_LATENCY_MILLIS);
+        requireSameBallot();
+        if (!isInTime) {
+            throw Violation.of(
+                    "latency",
+                    "In the steady state, a command was not applied by any server within 500 ms.",
+                    "Of %d commands submitted at once, not all were applied by some server within %d ms."
+                            .formatted(count, MAX_LATENCY_MILLIS));
+        }
+    }
+
+    /** Submits commands one after the other, then stays idle for a second, and limits the messages of that period. */
+    public void requireFewMessages(int commands) {
+        long startMillis = cluster.world().nowMillis();
+        long before = cluster.activity().messages();
+        for (int i = 0; i < commands; i++) {
+            requireQuickDecisions(1);
+        }
+        cluster.world().runFor(1_000);
+        requireSameBallot();
+        long millis = cluster.world().nowMillis() - startMillis;
+        long size = cluster.size();
+        long allowed = MESSAGES_PER_COMMAND_AND_SERVER * size * commands
+                + MESSAGES_PER_SECOND_AND_LINK * size * (size - 1) * millis / 1_000;
+        long sent = cluster.activity().messages() - before;
+        if (sent > allowed) {
+            throw Violation.of(
+                    "messages",
+                    "In the steady state, the servers sent more messages than the contract allows.",
+                    "%d servers sent %,d messages for %d commands in %,d ms. The limit is %,d."
+                            .formatted(size, sent, commands, millis, allowed));
+        }
+    }
+
+    private void requireSameBallot() {
+        Ballot highest = cluster.highestPromise(cluster.everybody());
+        if (!highest.equals(ballot)) {
+            throw Violation.of(
+                    "leader",
+                    "In the steady state, a server promised a higher ballot although there was no fault.",
+                    "The highest promise rose from ballot %s to ballot %s although there was no fault."
+                            .formatted(ballot, highest));
+        }
+    }
+}
