@@ -1,13 +1,14 @@
 package dev.assay.grader.verify;
 
+import dev.assay.grader.course.Student;
 import dev.assay.grader.intake.Intake;
-import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.questions.Question;
 import dev.assay.grader.questions.QuestionSheet;
 import dev.assay.grader.questions.Questioner;
 import dev.assay.grader.questions.format.QuestionFormat;
+import dev.assay.grader.questions.marking.AnswerKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,11 +23,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Asks twelve questions about solutions of labs, and prints how many there were and what they cost. Run by {@code
+ * Asks eight questions about solutions of labs, and prints how many there were and what they cost. Run by {@code
  * questions} beside it. It stands in the package that knows how to read unusual solutions.
  */
 final class QuestionSurvey {
-    private static final int WANTED = 12;
+    private static final int WANTED = 8;
+    private static final List<AnswerKey.Sheet> KEY = new ArrayList<>();
 
     public static void main(String[] arguments) throws Exception {
         Installation program = Installation.fromSystemProperties();
@@ -43,6 +45,7 @@ final class QuestionSurvey {
                 }
             }
         }
+        write(out.resolve("keys").resolve(AnswerKey.FILE), new AnswerKey(KEY).json().getBytes(StandardCharsets.UTF_8));
         System.out.printf("%d of %d solutions got %d questions%n", full, asked, WANTED);
     }
 
@@ -73,11 +76,9 @@ final class QuestionSurvey {
                     sheet.questions().stream()
                             .collect(Collectors.groupingBy(Question::kind, TreeMap::new, Collectors.counting())));
             write(out.resolve("keys").resolve(name + ".md"), QuestionFormat.MARKDOWN.key(sheet));
-            Path student = out.resolve("students").resolve(name);
-            write(student.resolve("questions.md"), QuestionFormat.MARKDOWN.questions(sheet));
-            for (SourceFile file : code.files()) {
-                write(student.resolve(file.path()), file.text().getBytes(StandardCharsets.UTF_8));
-            }
+            write(out.resolve("sheets").resolve(name + ".md"), QuestionFormat.MARKDOWN.questions(sheet));
+            write(out.resolve("code").resolve(name + ".md"), QuestionFormat.MARKDOWN.code(sheet));
+            KEY.add(AnswerKey.Sheet.of(Student.of(name), List.of(), sheet));
             return sheet.questions().size();
         } catch (Questioner.NothingToAsk nothing) {
             System.out.printf("%-56s %s%n", name, nothing.getMessage());

@@ -3,7 +3,6 @@ package dev.assay.grader.mutate;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * One small change of a program.
@@ -14,25 +13,8 @@ import java.util.Optional;
  * @param start where the changed text begins in the source, in characters from 0
  * @param before the text that is replaced, of one line or more
  * @param after what stands there instead; empty if the text is left out
- * @param method the lines of the outermost method or constructor that it is in; empty if it is in none
  */
-public record Mutant(String file, int line, Kind kind, int start, String before, String after, Optional<Lines> method) {
-    /** One of which it is not known in which method it is. */
-    public Mutant(String file, int line, Kind kind, int start, String before, String after) {
-        this(file, line, kind, start, before, after, Optional.empty());
-    }
-
-    /** Lines of a source, counted from 1; the last one is among them. */
-    public record Lines(int first, int last) {
-        boolean contain(int line) {
-            return first <= line && line <= last;
-        }
-
-        boolean overlap(Lines other) {
-            return first <= other.last && other.first <= last;
-        }
-    }
-
+public record Mutant(String file, int line, Kind kind, int start, String before, String after) {
     /** What kind of change it is. */
     public enum Kind {
         /** A statement is left out: a call, an assignment, a jump, a loop, or an {@code if} without an else. */

@@ -59,17 +59,6 @@ public final class Mutants {
         }
     }
 
-    /**
-     * The mutants of what a student has written: none that changes a line which stands in the skeleton too.
-     *
-     * @param sources a submission that compiles
-     * @param skeleton what the student started from
-     */
-    public static List<Mutant> of(SubmittedSources sources, SubmittedSources skeleton) {
-        OwnLines own = new OwnLines(sources, skeleton);
-        return of(sources).stream().filter(own::areTouchedBy).toList();
-    }
-
     /** One parser reads all files: making it costs more than reading one. */
     private static List<Mutant> of(List<SourceFile> sources) {
         if (sources.isEmpty()) {

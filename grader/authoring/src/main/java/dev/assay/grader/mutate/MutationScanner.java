@@ -333,14 +333,7 @@ final class MutationScanner extends TreePathScanner<Void, Void> {
     }
 
     private void replace(Mutant.Kind kind, int start, int end, String after) {
-        Optional<Mutant.Lines> method = Optional.empty();
-        for (Tree around : getCurrentPath()) {
-            if (around instanceof MethodTree) {
-                method = Optional.of(new Mutant.Lines(line(start(around)), line(end(around) - 1)));
-            }
-        }
-        found.add(new Mutant(
-                source.path(), line(start), kind, start, source.text().substring(start, end), after, method));
+        found.add(new Mutant(source.path(), line(start), kind, start, source.text().substring(start, end), after));
     }
 
     private int line(int position) {

@@ -141,18 +141,6 @@ class MutantsTest {
     }
 
     @Test
-    void lines_of_the_skeleton_are_left_alone() {
-        SubmittedSources skeleton = more("void run() {\n  open();\n  // Your code.\n  close();\n}");
-        SubmittedSources written = more("void run() {\n    open();\n  work();\n  close();\n  close();\n}");
-        assertEquals(
-                List.of("work();", "close();"),
-                Mutants.of(written, skeleton).stream()
-                        .filter(one -> one.kind() == Mutant.Kind.STATEMENT_LEFT_OUT)
-                        .map(Mutant::before)
-                        .toList());
-    }
-
-    @Test
     void a_text_that_is_no_java_is_refused_with_its_line() {
         Exception e = assertThrows(IllegalArgumentException.class, () -> Mutants.of(more("void run() {\n  if if\n}")));
         assertTrue(e.getMessage().startsWith("tiny/More.java:4: "), e.getMessage());

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVPrinter;
 import org.apache.commons.csv.CSVRecord;
 
 /**
@@ -112,6 +113,21 @@ public record DelimitedTable(String place, List<CSVRecord> rows, boolean isGuess
             }
         }
         return best;
+    }
+
+    /** Writes rows as CSV that Excel opens as UTF-8, and in which no spreadsheet takes a cell for a formula. */
+    public static String csv(List<List<String>> rows) {
+        StringBuilder text = new StringBuilder("\uFEFF");
+        try (CSVPrinter printer = new CSVPrinter(text, CSVFormat.DEFAULT)) {
+            for (List<String> row : rows) {
+                printer.printRecord(row.stream()
+                        .map(cell -> !cell.isEmpty() && "=+-@\t\r".indexOf(cell.charAt(0)) >= 0 ? "'" + cell : cell)
+                        .toList());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("memory cannot fail to be written", e);
+        }
+        return text.toString();
     }
 
     /** The same table without its first rows: what stands above the header is not for programs. */

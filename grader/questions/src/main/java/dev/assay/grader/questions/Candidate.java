@@ -1,57 +1,57 @@
 package dev.assay.grader.questions;
 
-import dev.assay.grader.mutate.Mutant;
+import dev.assay.grader.questions.Question.Fact;
+import dev.assay.grader.questions.recording.Line;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * A question that can be asked.
+ * A question that could go on a sheet.
  *
- * @param change the change whose result is the true answer
- * @param truth what it breaks
- * @param wrong what its wrong answers are: {@linkplain #place places} of changes, or ids of consequences
- * @param difficulty from 0, for what everybody knows who wrote the code, to {@value #HARD}
- * @param plausibility of the worst of its wrong answers
- * @param isGuessable whether {@link WordMatch} finds the true answer
+ * @param scenario what the student has to follow to answer it
+ * @param quality how much the question itself adds to the value of its scenario, from about -2 to 2
+ * @param lines the lines that it names or asks for; no two questions on a sheet share one
  */
-record Candidate(
-        Question question,
-        Mutant change,
-        Consequence truth,
-        Set<String> wrong,
-        int difficulty,
-        Plausibility plausibility,
-        boolean isGuessable) {
-    static final int HARD = 6;
+record Candidate(Question question, Scenario scenario, double quality, Set<Line> lines) {
+    private static final int MAX_FACT_CHARS = 900;
+    private static final int MAX_ENTRY_CHARS = 330;
 
-    /** How true a wrong answer looks, the best first. */
-    enum Plausibility {
-        /** Whoever knows the code can rule it out. */
-        FAIR,
-        /** It is about another file, so its topic may be enough to rule it out. */
-        LOW,
-        /** It does harm of the same sort; to rule it out one has to know what the test does. */
-        HIGH,
-        /** Only running the test rules it out. */
-        TOO_HIGH;
-
-        /** Of the three, the first that holds counts. */
-        static Plausibility of(boolean isTooHigh, boolean isHigh, boolean isLow) {
-            return isTooHigh ? TOO_HIGH : isHigh ? HIGH : isLow ? LOW : FAIR;
+    /**
+     * What a kind of question adds to the givens.
+     *
+     * @param facts further facts, which the text refers to
+     */
+    record Draft(Question.Kind kind, List<Fact> facts, String text, Answer answer, String because, String followUp) {
+        /** The complete question, or empty if its facts are too long or cannot all be shown. */
+        Optional<Candidate> about(Scenario scenario, Givens givens, double quality, Set<Line> lines) {
+            List<Fact> all = new ArrayList<>(givens.facts());
+            all.addAll(facts);
+            Question question = new Question(
+                    kind,
+                    scenario.test().title(),
+                    givens.introduction(),
+                    all,
+                    text,
+                    answer,
+                    new Question.Key(because, scenario.listing(), followUp));
+            return chars(all) <= MAX_FACT_CHARS && all.stream().allMatch(Candidate::isReadable)
+                    ? Optional.of(new Candidate(question, scenario, quality, lines))
+                    : Optional.empty();
         }
     }
 
-    /** Copies the set. */
-    Candidate {
-        wrong = Set.copyOf(wrong);
+    static boolean isReadable(Fact fact) {
+        return !fact.label().contains(ValueText.UNKNOWN) && fact.entries().stream()
+                .allMatch(entry -> entry.length() <= MAX_ENTRY_CHARS && !entry.contains(ValueText.UNKNOWN));
     }
 
-    /** One whose wrong answers have nothing to do with those of other questions. */
-    Candidate(Question question, Mutant change, Consequence truth, int difficulty) {
-        this(question, change, truth, Set.of(), difficulty, Plausibility.FAIR, false);
-    }
-
-    /** The line in which a change begins, as {@code FILE:LINE}. */
-    static String place(Mutant change) {
-        return change.file() + ":" + change.line();
+    /** How much the student has to read. */
+    static int chars(List<Fact> facts) {
+        return facts.stream()
+                .flatMap(fact -> fact.entries().stream())
+                .mapToInt(String::length)
+                .sum();
     }
 }

@@ -2,52 +2,52 @@ package dev.assay.grader.questions;
 
 import dev.assay.grader.Parallel;
 import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.ClassStore.Filed;
-import dev.assay.grader.course.StoredScore;
 import dev.assay.grader.course.Student;
 import dev.assay.grader.course.feedback.FolderNames;
+import dev.assay.grader.course.feedback.UploadPackages;
+import dev.assay.grader.course.feedback.UploadPackages.Parcel;
 import dev.assay.grader.course.gradebook.Mark;
+import dev.assay.grader.course.people.ClassList;
+import dev.assay.grader.course.people.Identifier;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.questions.Questioner.NothingToAsk;
+import dev.assay.grader.questions.format.AnswerForm;
 import dev.assay.grader.questions.format.QuestionFormat;
+import dev.assay.grader.questions.marking.AnswerKey;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ObjIntConsumer;
-import java.util.stream.Collectors;
 
 /**
- * The questions to a whole class: for each student a sheet about the submission that counts, and apart from that a key;
- * for platforms one file with all quizzes. The same store, lab, count and key give the same bytes.
+ * The questions for a whole class, each about the submission that counts. The same grade database, lab, count and key
+ * give the same files.
  *
- * @param files all of it, by path
- * @param students how many are asked something
- * @param silent students who are asked nothing, and why
+ * @param sheets the sheet of each student who has one
+ * @param silent the students who get no questions, and why
+ * @param failed the students whose submission ran into an internal error, and the error
  */
-public record ClassQuestions(Bundle files, int students, Map<Student, String> silent) {
-    private static final String STUDENTS = "students/";
-    private static final String KEYS = "keys/";
+public record ClassQuestions(
+        Map<Mark, QuestionSheet> sheets, Map<Student, String> silent, Map<Student, RuntimeException> failed) {
+    private sealed interface Result {
+        record Asked(QuestionSheet sheet) implements Result {}
 
-    /** What one student is asked. */
-    private sealed interface Asked {
-        record Sheet(Student student, QuestionSheet sheet) implements Asked {}
+        record Nothing(String why) implements Result {}
 
-        record Nothing(Student student, String why) implements Asked {}
+        record Failed(RuntimeException error) implements Result {}
     }
 
     /**
-     * Asks everybody.
+     * Generates all sheets, one for each processor at a time.
      *
-     * @param questioner asks about the lab of the marks
      * @param key a secret of the course; the student's id is added
-     * @param count how many questions are wanted for each
-     * @param progress is told whose turn it is, and how many were before
+     * @param progress is told whose turn it is, and how many students came before
      */
     public static ClassQuestions of(
             ClassStore store,
@@ -55,66 +55,99 @@ public record ClassQuestions(Bundle files, int students, Map<Student, String> si
             Questioner questioner,
             String key,
             int count,
-            Collection<QuestionFormat> formats,
             ObjIntConsumer<Student> progress) {
-        // A student for each processor: one child that stays busy costs less than several that each have to warm up.
-        int processors = Runtime.getRuntime().availableProcessors();
-        int childrenEach = Math.max(1, processors / Math.max(1, marks.size()));
         AtomicInteger begun = new AtomicInteger();
-        List<Asked> all = Parallel.map(marks, processors, mark -> {
+        List<Result> results = Parallel.map(marks, Runtime.getRuntime().availableProcessors(), mark -> {
             Student student = mark.student();
-            Optional<Filed> grade;
             Optional<SubmittedSources> submission;
             synchronized (begun) {
                 progress.accept(student, begun.getAndIncrement());
-                grade = mark.filed(store);
-                submission = grade.flatMap(filed -> store.submission(filed.key().submission()));
+                submission = mark.filed(store)
+                        .flatMap(filed -> store.submission(filed.key().submission()));
             }
+            // The id tells students with the same name apart.
+            String name = student.name().equals(student.id())
+                    ? student.id()
+                    : "%s (%s)".formatted(student.name(), student.id());
             try {
                 SubmittedSources code = submission.orElseThrow(() -> new NothingToAsk("no submission"));
-                return new Asked.Sheet(student, questioner.ask(
-                        code, student.name(), key + '\n' + student.id(), count, grade.flatMap(ClassQuestions::failed),
-                        childrenEach));
+                return new Result.Asked(questioner.ask(code, name, key + '\n' + student.id(), count));
             } catch (NothingToAsk nothing) {
-                return new Asked.Nothing(student, nothing.getMessage());
+                return new Result.Nothing(nothing.getMessage());
+            } catch (RuntimeException error) {
+                return new Result.Failed(error);
             }
         });
-        return written(all, formats);
+        ClassQuestions all = new ClassQuestions(new LinkedHashMap<>(), new LinkedHashMap<>(), new LinkedHashMap<>());
+        for (int i = 0; i < marks.size(); i++) {
+            Mark mark = marks.get(i);
+            switch (results.get(i)) {
+                case Result.Asked(QuestionSheet sheet) -> all.sheets.put(mark, sheet);
+                case Result.Nothing(String why) -> all.silent.put(mark.student(), why);
+                case Result.Failed(RuntimeException error) -> all.failed.put(mark.student(), error);
+            }
+        }
+        return all;
     }
 
-    /** Ids of the tests that have failed by a grade; empty if none has been run for it. */
-    private static Optional<Set<String>> failed(Filed grade) {
-        return Optional.of(StoredScore.read(grade.scoreJson()))
-                .filter(StoredScore::isGraded)
-                .map(score -> score.tests().stream()
-                        .filter(StoredScore.Test::hasFailed)
-                        .map(StoredScore.Test::id)
-                        .collect(Collectors.toSet()));
-    }
-
-    private static ClassQuestions written(List<Asked> all, Collection<QuestionFormat> formats) {
+    /**
+     * The sheets, their keys, the common form, and the packages that return the sheets to a platform.
+     *
+     * @param packages gets each student's sheet, if the platform's download is known
+     */
+    public Bundle files(Collection<QuestionFormat> formats, ClassList people, Optional<UploadPackages> packages) {
         Bundle files = new Bundle();
+        if (sheets.isEmpty()) {
+            return files;
+        }
         FolderNames folders = new FolderNames();
-        List<QuestionSheet> sheets = new ArrayList<>();
-        Map<Student, String> silent = new LinkedHashMap<>();
-        for (Asked asked : all) {
-            switch (asked) {
-                case Asked.Nothing(Student student, String why) -> silent.put(student, why);
-                case Asked.Sheet(Student student, QuestionSheet sheet) -> {
-                    String folder = folders.of(student.id());
-                    formats.stream().filter(QuestionFormat::isForPeople).forEach(format -> {
-                        files.add(STUDENTS + folder + "/questions." + format.ending(), format.questions(sheet));
-                        files.add(KEYS + folder + "." + format.ending(), format.key(sheet));
-                    });
-                    sheets.add(sheet);
-                }
-            }
+        List<AnswerKey.Sheet> answers = new ArrayList<>();
+        sheets.forEach((mark, sheet) -> {
+            String folder = folders.of(mark.student().id());
+            formats.stream().filter(QuestionFormat::isForPeople).forEach(format -> {
+                files.add("students/%s/questions.%s".formatted(folder, format.ending()), format.questions(sheet));
+                files.add("students/%s/code.%s".formatted(folder, format.ending()), format.code(sheet));
+                files.add("keys/%s.%s".formatted(folder, format.ending()), format.key(sheet));
+            });
+            answers.add(AnswerKey.Sheet.of(mark.student(), aliases(people, mark.student()), sheet));
+            packages.ifPresent(all -> all.add(mark, parcel(folder, sheet), ClassQuestions::together));
+        });
+        List<QuestionSheet> all = List.copyOf(sheets.values());
+        formats.stream()
+                .filter(format -> !format.isForPeople())
+                .forEach(format -> files.add("quizzes." + format.ending(), format.quiz(all)));
+        AnswerKey key = new AnswerKey(answers);
+        files.add(AnswerKey.FILE, key.json());
+        List<Student> students = sheets.keySet().stream().map(Mark::student).toList();
+        AnswerForm.addTo(files, all.getFirst().labId(), all.getFirst().labTitle(), key.count(), students);
+        packages.ifPresent(one -> one.addTo(files));
+        return files;
+    }
+
+    /** Moodle's participant numbers and the names of files do not occur in a table of responses. */
+    private static List<String> aliases(ClassList people, Student student) {
+        return people.withId(student.id()).orElseThrow().identifiers().stream()
+                .filter(one -> one.kind() != Identifier.Kind.MOODLE && one.kind() != Identifier.Kind.FILE)
+                .map(Identifier::value)
+                .filter(value -> !value.equals(student.id()))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** The members of a group get each other's files, so the names say whose they are. */
+    private static Parcel parcel(String student, QuestionSheet sheet) {
+        Bundle files = new Bundle()
+                .add("questions-%s.html".formatted(student), QuestionFormat.HTML.questions(sheet))
+                .add("code-%s.html".formatted(student), QuestionFormat.HTML.code(sheet));
+        return new Parcel(files, new String(QuestionFormat.MARKDOWN.questions(sheet), StandardCharsets.UTF_8));
+    }
+
+    private static Parcel together(Parcel first, Parcel second) {
+        Bundle files = new Bundle();
+        for (Parcel parcel : List.of(first, second)) {
+            parcel.files().items().forEach((path, item) -> files.add(path, item.bytes()));
         }
-        for (QuestionFormat format : formats) {
-            if (!format.isForPeople() && !sheets.isEmpty()) {
-                files.add("quizzes." + format.ending(), format.quiz(sheets));
-            }
-        }
-        return new ClassQuestions(files, sheets.size(), silent);
+        return new Parcel(files, first.text() + "\n" + second.text());
     }
 }

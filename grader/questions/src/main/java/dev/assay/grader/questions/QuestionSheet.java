@@ -1,43 +1,38 @@
 package dev.assay.grader.questions;
 
+import dev.assay.grader.intake.SubmittedSources;
 import java.util.List;
 
 /**
- * The questions to one student.
+ * The questions for one student.
  *
- * @param labId the lab's id
- * @param labTitle what people call the lab
- * @param student what people call the student; empty if nobody has said
- * @param submission the digest of what was handed in
- * @param tests ids of the short tests: none of them says a wrong answer to what goes wrong with a change
- * @param questions from easy to hard
+ * @param student the student's name, followed by the id in a class; empty if unknown
+ * @param submission the code that the questions are about
+ * @param questions from short to long
  */
 public record QuestionSheet(
-        String labId,
-        String labTitle,
-        String student,
-        String submission,
-        List<String> tests,
-        List<Question> questions) {
-    /** What students have to be told, for questions speak of it. */
-    public static final String SHORT_TEST = "A short test is a test of the lab that runs one small case.";
+        String labId, String labTitle, String student, SubmittedSources submission, List<Question> questions) {
+    /** What students need to know to read any of the questions. */
+    public static final String INSTRUCTIONS = "Each question describes one call of your program in a public test."
+            + " Work out the answer by reading the code that you submitted, even where that code is wrong. A question"
+            + " lists the values that you need, and abbreviates the others as \u201c\u2026\u201d. Take the results of"
+            + " the listed calls as given, and do not follow them into any code. Other calls to the lab return"
+            + " normally. If a statement has several lines, use its first line.";
 
-    /** So many digits of a digest tell submissions of a class apart. */
+    /** This many digits of a digest tell the submissions of a class apart. */
     private static final int DIGITS = 12;
 
-    /** Copies the lists. */
     public QuestionSheet {
-        tests = List.copyOf(tests);
         questions = List.copyOf(questions);
     }
 
-    /** What the sheet is called: the lab, and whose it is. */
+    /** The lab's title and the student's name. */
     public String title() {
         return student.isEmpty() ? labTitle : "%s: %s".formatted(labTitle, student);
     }
 
     /** The beginning of the submission's digest. */
     public String submissionMark() {
-        return submission.substring(0, Math.min(submission.length(), DIGITS));
+        return submission.digest().substring(0, DIGITS);
     }
 }

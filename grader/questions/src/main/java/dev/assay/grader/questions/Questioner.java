@@ -1,43 +1,54 @@
 package dev.assay.grader.questions;
 
 import dev.assay.grader.SolutionExaminer;
+import dev.assay.grader.SolutionResult;
 import dev.assay.grader.aot.AotCaches;
+import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.ExaminationProgress;
+import dev.assay.grader.examine.ExaminationRequest;
+import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
+import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
-import dev.assay.grader.mutate.Mutant;
-import dev.assay.grader.mutate.Mutants;
+import dev.assay.grader.questions.recording.Recorder;
+import dev.assay.grader.questions.recording.SourceText;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /**
- * Asks questions about submissions to one lab. It changes a submission a little, lets the lab's tests say what each
- * change breaks, and asks about that: so every answer is computed, the wrong ones too. The same submission, lab, count
- * and key give the same questions. Safe for use by several threads.
+ * Generates questions about submissions to one lab. It records a submission in the public tests and asks about the
+ * recorded calls, so every answer is what the program really did. The same submission, lab, count and key give the same
+ * questions. Safe for use by several threads.
  */
 public final class Questioner implements AutoCloseable {
+    /** How many public tests are recorded unless all are asked for. */
+    private static final int MAX_TESTS = 16;
+
     private final Lab lab;
     private final Compiler compiler;
     private final Examiner examiner;
     private final SolutionExaminer solutions;
-    private final Background<SortedMap<String, byte[]>> reference;
-    private final Optional<SubmittedSources> skeleton;
+    private final List<SourceFile> skeleton;
+    /** Only reads class files, and never defines a class. */
+    private final URLClassLoader contract;
 
-    /**
-     * @param announce is told when something has to be made first that takes seconds and is kept for later
-     */
+    /** Starts the compiler's process. {@code announce} is told when a cache has to be made first. */
     public Questioner(Installation program, Lab lab, Consumer<String> announce) {
         this.lab = lab;
         AotCaches caches = AotCaches.in(program.cache(), announce);
@@ -46,22 +57,32 @@ public final class Questioner implements AutoCloseable {
         this.examiner = Examiner.on(program, caches, announce);
         this.solutions = new SolutionExaminer(
                 program, lab, compiler, request -> examiner.examine(request, ExaminationProgress.NONE));
-        this.reference = new Background<>(solutions::reference);
         this.skeleton = skeleton(program, lab.manifest().id());
+        this.contract = new URLClassLoader(new URL[] {url(lab.contractJar()), url(program.kitJar())}, null);
     }
 
-    private static Optional<SubmittedSources> skeleton(Installation program, String labId) {
+    private static URL url(Path jar) {
+        try {
+            return jar.toUri().toURL();
+        } catch (MalformedURLException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static List<SourceFile> skeleton(Installation program, String labId) {
         Optional<Path> folder = program.sources(labId)
                 .map(sources -> sources.resolve("skeletons").resolve(labId))
                 .filter(Files::isDirectory);
         try {
-            return folder.isPresent() ? Optional.of(new Intake().read(folder.get().toString())) : Optional.empty();
+            return folder.isPresent()
+                    ? new Intake().read(folder.get().toString()).files()
+                    : List.of();
         } catch (Rejected e) {
             throw new IllegalStateException("the skeleton of %s cannot be read".formatted(labId), e);
         }
     }
 
-    /** Why nothing can be asked about a submission. */
+    /** Says why no question can be asked about a submission. */
     public static final class NothingToAsk extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -71,63 +92,84 @@ public final class Questioner implements AutoCloseable {
     }
 
     /**
-     * The questions to one student.
+     * Generates one student's questions.
      *
-     * @param student what people call the student; empty if nobody has said
-     * @param key makes the questions others than those about the same code under another key: a student's id, a secret
-     *     of the course, or both
-     * @param count how many are wanted, at least 1; there are fewer if the submission is short
-     * @throws NothingToAsk if the submission does not compile, is refused, or has nothing in it that its author wrote
+     * @param student the name to print on the sheet; may be empty
+     * @param key makes the questions differ from others about the same code: a student's id, a secret of the course, or
+     *     both
+     * @param count how many questions are wanted, at least 1; a short submission yields fewer
+     * @throws NothingToAsk if the submission does not compile, fails the allow-list check, or has too little code
      */
     public QuestionSheet ask(SubmittedSources submission, String student, String key, int count) throws NothingToAsk {
-        return ask(submission, student, key, count, Optional.empty(), Runtime.getRuntime().availableProcessors());
+        return ask(submission, student, key, count, MAX_TESTS);
     }
 
-    /**
-     * The same, but the submission's first failure is looked for in all tests. Otherwise a large program meets only the
-     * beginning of each hidden test that is not short, because all of them take as long as a grade.
-     */
+    /** Like {@link #ask}, but records all public tests, however many the lab has. */
     public QuestionSheet askAfterAllTests(SubmittedSources submission, String student, String key, int count)
             throws NothingToAsk {
-        Set<String> all = lab.manifest().tests().stream().map(LabManifest.Test::id).collect(Collectors.toSet());
-        return ask(submission, student, key, count, Optional.of(all), Runtime.getRuntime().availableProcessors());
+        return ask(submission, student, key, count, Integer.MAX_VALUE);
     }
 
-    /**
-     * @param suspects as for {@link LongTests#firstFailure}
-     * @param atOnce how many children work at the same time; the questions do not depend on it
-     */
-    QuestionSheet ask(
-            SubmittedSources submission, String student, String key, int count, Optional<Set<String>> suspects,
-            int atOnce) throws NothingToAsk {
+    private QuestionSheet ask(SubmittedSources submission, String student, String key, int count, int maxTests)
+            throws NothingToAsk {
         LabManifest manifest = lab.manifest();
-        Draw draw = new Draw(String.join("\n", manifest.id(), manifest.version(), submission.digest(),
-                Integer.toString(count), key));
-        try (ProgramRuns runs = new ProgramRuns(lab, solutions, examiner, reference::result, submission)) {
-            Background<List<Mutant>> changes = new Background<>(() -> changes(submission));
-            ShortTests tests = new ShortTests(manifest, runs, atOnce);
-            if (tests.all().isEmpty()) {
-                throw new NothingToAsk("no questions, because the submission passes no test");
+        Draw draw = new Draw(String.join("\n", manifest.id(), manifest.version(), submission.digest(), key));
+        List<LabManifest.Test> tests = draw.shuffled(manifest.tests(), LabManifest.Test::id).stream()
+                .filter(test -> !test.isHidden())
+                .sorted(Comparator.comparing(test -> !SheetMaker.isAboutFaults(test)))
+                .limit(maxTests)
+                .toList();
+        if (tests.isEmpty()) {
+            throw new NothingToAsk("no questions, because the lab has no public test; questions show a test's values");
+        }
+        // Each submission gets its own incremental compiler, so its classes do not depend on the submission before.
+        SolutionExaminer own =
+                solutions.forAnotherProgram(request -> examiner.examine(request, ExaminationProgress.NONE));
+        if (!(own.compile(submission) instanceof Compiled.Classes classes)) {
+            throw unfit(own, submission);
+        }
+        SourceText source = new SourceText(submission, skeleton);
+        Examiner process = examiner.keepingChildren();
+        try {
+            Recorder recorder =
+                    new Recorder(classes, source, contract, own::classes, (test, code) -> printed(process, test, code));
+            if (!recorder.isAdmitted()) {
+                throw unfit(own, submission);
             }
-            List<Question> questions = new SheetMaker(
-                            manifest, new ConsequenceReader(manifest), runs, tests, draw, atOnce)
-                    .questions(new ChangeWords(submission), changes.result(), suspects, count);
+            List<Question> questions = new SheetMaker(recorder, draw).questions(tests, count);
             if (questions.isEmpty()) {
-                throw new NothingToAsk("no questions, because no test detects any change to the submission");
+                throw new NothingToAsk("no questions, because the public tests run too little of the student's code");
             }
-            List<String> ids =
-                    manifest.tests().stream().map(LabManifest.Test::id).filter(tests.ids()::contains).toList();
-            return new QuestionSheet(manifest.id(), manifest.title(), student, submission.digest(), ids, questions);
+            return new QuestionSheet(manifest.id(), manifest.title(), student, submission, questions);
+        } finally {
+            process.endIdleChildren();
         }
     }
 
-    private List<Mutant> changes(SubmittedSources submission) {
-        return skeleton.map(given -> Mutants.of(submission, given)).orElseGet(() -> Mutants.of(submission));
+    /** Runs a test in the sandbox. The request has no reference solution, just as on the student's machine. */
+    private String printed(Examiner process, LabManifest.Test test, SortedMap<String, byte[]> classes) {
+        ExaminationRequest request = ExaminationRequest.of(lab, classes).withTests(List.of(test.withoutNeeds()));
+        return switch (process.examine(request, ExaminationProgress.NONE)) {
+            case ExaminationResult.Outcomes outcomes -> outcomes.printed();
+            case ExaminationResult.Trouble failure -> throw new IllegalStateException(failure.message());
+        };
+    }
+
+    private static NothingToAsk unfit(SolutionExaminer solutions, SubmittedSources submission) {
+        String why = solutions.prepare(submission) instanceof SolutionResult.Unfit unfit
+                ? unfit.why()
+                : "has a method that is too large to be recorded";
+        return new NothingToAsk("no questions, because the submission " + why);
     }
 
     /** Ends the compiler's process. */
     @Override
     public void close() {
         compiler.close();
+        try {
+            contract.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException("the lab's contract cannot be closed", e);
+        }
     }
 }

@@ -1,134 +1,167 @@
 package dev.assay.grader.questions;
 
-import dev.assay.grader.Parallel;
-import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.LabManifest;
-import dev.assay.grader.mutate.Mutant;
-import dev.assay.grader.questions.ShortTests.ShortTest;
-import dev.assay.grader.trace.FailedRun;
+import dev.assay.grader.questions.recording.Call;
+import dev.assay.grader.questions.recording.Event;
+import dev.assay.grader.questions.recording.Line;
+import dev.assay.grader.questions.recording.Recorder;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Makes the questions of one sheet: examines changes until there are enough, chooses, and records their runs. */
+/** Makes the questions of one sheet: records the tests, picks the scenarios, drafts questions, and chooses the best. */
 final class SheetMaker {
-    /** To be the true answer of a question counts like being a wrong one of so many. */
-    private static final int WEIGHT_OF_TRUTH = 2;
+    /** Words by which a test's title says that it is about faults or concurrency. */
+    private static final Pattern TOPIC = Pattern.compile(
+            "(?i)crash|restart|dies|los[et]|retr[yi]|twice|duplicate|again|unavailable|time[sd]? ?out|expire|cut.off"
+                    + "|partitioned|same time|at once|concurren|race|away|offline|late|stale|older|replaced|conflict");
 
-    private final LabManifest lab;
-    private final ConsequenceReader reader;
-    private final ProgramRuns runs;
-    private final ShortTests tests;
+    private static final int MIN_OWN_STATEMENTS = 2;
+    private static final int MAX_SCENARIOS = 250;
+
+    private final Recorder recorder;
     private final Draw draw;
-    private final int atOnce;
-    private final Findings findings;
+    /** For each scenario's {@link Scenario#id}, how much its test has to do with it. */
+    private final Map<String, Double> relevance = new HashMap<>();
 
-    /** @param atOnce how many children work at the same time, at least 1; the questions do not depend on it */
-    SheetMaker(LabManifest lab, ConsequenceReader reader, ProgramRuns runs, ShortTests tests, Draw draw, int atOnce) {
-        this.lab = lab;
-        this.reader = reader;
-        this.runs = runs;
-        this.tests = tests;
+    private record Occurrence(LabManifest.Test test, Call call) {}
+
+    private record Rated<T>(T item, double score) {}
+
+    SheetMaker(Recorder recorder, Draw draw) {
+        this.recorder = recorder;
         this.draw = draw;
-        this.atOnce = atOnce;
-        this.findings = new Findings(reader);
     }
 
-    /**
-     * The questions, from easy to hard; fewer than are wanted if no more can be asked.
-     *
-     * @param changes all that may be asked about
-     * @param suspects as for {@link LongTests#firstFailure}
-     */
-    List<Question> questions(ChangeWords words, List<Mutant> changes, Optional<Set<String>> suspects, int count) {
-        LongTests longTests = new LongTests(lab, runs, tests, atOnce);
-        Optional<Outcome> failure = longTests.firstFailure(suspects);
-        failure.ifPresent(findings::exclude);
-        // What only hidden tests notice can seldom be told in more words than a title.
-        Predicate<Mutant> isDull = change -> words.isToGuard(change) || !tests.hasPublic(tests.running(change));
-        ChangeSearch search = new ChangeSearch(
-                runs, tests, findings, ChangeBatches.of(changes, tests::running, isDull, draw), count, atOnce);
-        search.begin();
-        boolean triesAllTests = failure.isEmpty() && runs.isSmall();
-        List<Candidate> madeOnce = new ArrayList<>(new NextStepSearch(runs, tests, findings, draw).questions());
-        new LineQuestions(words, findings, draw, _ -> 0).unnoticed(triesAllTests)
-                .filter(one -> !triesAllTests || longTests.arePassedWith(one.change()))
-                .ifPresent(madeOnce::add);
-        failure.flatMap(this::ownFailure).ifPresent(madeOnce::add);
-        List<Candidate> chosen;
-        do {
-            chosen = new QuestionChoice(lab, findings, draw, count).from(candidates(madeOnce, words));
-        } while (search.widen(chosen));
-        return Parallel.map(withFewRepeats(chosen, words, triesAllTests), atOnce, this::recorded);
+    static boolean isAboutFaults(LabManifest.Test test) {
+        return TOPIC.matcher(test.title()).find();
     }
 
-    /** All that can be asked by the findings so far. */
-    private List<Candidate> candidates(List<Candidate> madeOnce, ChangeWords words) {
-        List<Candidate> all = new ArrayList<>(madeOnce);
-        // A longer test, once it counts as short, may notice a change.
-        all.removeIf(one -> one.question().kind() == Question.Kind.UNNOTICED
-                && !findings.get(one.change()).isUnnoticed());
-        all.addAll(new ConsequenceQuestions(words, findings, draw, _ -> 0).all());
-        all.addAll(new LineQuestions(words, findings, draw, _ -> 0).aboutFailures());
-        return all;
-    }
-
-    /**
-     * The same questions with wrong answers that are, where there is a choice, not the true ones of other questions and
-     * not the same again and again: else one question helps to solve the next.
-     */
-    private List<Candidate> withFewRepeats(List<Candidate> chosen, ChangeWords words, boolean triesAllTests) {
-        Map<String, Integer> uses = new HashMap<>();
-        for (Candidate one : chosen) {
-            uses.merge(Candidate.place(one.change()), WEIGHT_OF_TRUTH, Integer::sum);
-            uses.merge(one.truth().id(), WEIGHT_OF_TRUTH, Integer::sum);
+    /** At most {@code count} questions, from short to long. */
+    List<Question> questions(List<LabManifest.Test> tests, int count) {
+        List<Scenario> scenarios = scenarios(tests);
+        LineQuestions lines = new LineQuestions(recorder.program().sites(), scenarios);
+        List<Candidate> all = new ArrayList<>(new MissingQuestions(recorder).about(scenarios, (count + 2) / 4));
+        for (Scenario scenario : scenarios) {
+            Stream.of(lines.about(scenario), ValueQuestions.about(scenario), PathQuestions.about(scenario, draw))
+                    .forEach(candidates -> candidates.forEach(all::add));
         }
-        LineQuestions lines = new LineQuestions(words, findings, draw, id -> uses.getOrDefault(id, 0));
-        ConsequenceQuestions consequences =
-                new ConsequenceQuestions(words, findings, draw, id -> uses.getOrDefault(id, 0));
-        List<Candidate> all = new ArrayList<>();
-        for (Candidate one : chosen) {
-            Optional<Candidate> again = switch (one.question().kind()) {
-                case WHAT_BREAKS -> consequences.whatBreaks(findings.get(one.change()));
-                case WHICH_TEST -> consequences.whichTest(findings.get(one.change()));
-                case WHICH_LINE -> lines.whichLine(findings.get(one.change()), one.truth());
-                case UNNOTICED -> lines.unnoticed(findings.get(one.change()), triesAllTests);
-                case NEXT_STEP, OWN_FAILURE -> Optional.empty();
-            };
-            all.add(again.orElse(one));
-            all.getLast().wrong().forEach(id -> uses.merge(id, 1, Integer::sum));
-        }
-        return all;
-    }
-
-    /** The question about the first failure of a submission that fails. */
-    private Optional<Candidate> ownFailure(Outcome outcome) {
-        LabManifest.Test test = lab.test(outcome.testId()).orElseThrow();
-        Optional<FailedRun> run = test.isHidden() || outcome.status() != Outcome.Status.FAILED
-                ? Optional.empty()
-                : runs.failure(runs.classes(), test, lab.fuelPerTest());
-        List<Consequence> sentences = findings.consequences().stream()
-                .filter(one -> one.isBrief() && !one.rule().equals(outcome.rule()))
+        return choose(all, count).stream()
+                .sorted(Comparator.comparingInt(one -> one.scenario().steps().size()))
+                .map(Candidate::question)
                 .toList();
-        List<Consequence> titles = tests.all().stream().map(one -> reader.title(one.own())).toList();
-        return reader.read(outcome)
-                .filter(Consequence::isBrief)
-                .flatMap(one -> OwnFailure.about(one, test.title(), run, sentences, draw))
-                .or(() -> OwnFailure.about(reader.title(outcome), test.title(), run, titles, draw));
     }
 
-    /** The question with the recording of a run in which its true answer shows. */
-    private Question recorded(Candidate one) {
-        return switch (one.question().kind()) {
-            case WHAT_BREAKS, WHICH_TEST, WHICH_LINE -> {
-                ShortTest test = tests.get(one.truth().testId());
-                yield one.question().with(runs.failure(runs.classes(one.change()), test.test(), test.fuel()));
+    /** One scenario for each path that a method has taken, the most instructive first. */
+    private List<Scenario> scenarios(List<LabManifest.Test> tests) {
+        Map<List<Integer>, List<Occurrence>> byPath = new LinkedHashMap<>();
+        for (LabManifest.Test test : tests) {
+            for (Call call : recorder.record(test)) {
+                if (call.method().isNamed()) {
+                    List<Integer> path = new ArrayList<>();
+                    call.events().forEach(event -> path.add(event.site().id()));
+                    byPath.computeIfAbsent(path, _ -> new ArrayList<>()).add(new Occurrence(test, call));
+                }
             }
-            case UNNOTICED, NEXT_STEP, OWN_FAILURE -> one.question();
-        };
+        }
+        List<Rated<Scenario>> rated = new ArrayList<>();
+        byPath.forEach((path, occurrences) -> {
+            Occurrence one = occurrences.get(draw.below(occurrences.size(), "path " + path));
+            Scenario scenario = Scenario.of(recorder.program(), one.test(), one.call());
+            if (ownStatements(scenario).size() >= MIN_OWN_STATEMENTS) {
+                // A path that only one test takes is what that test is about.
+                long sharing = occurrences.stream()
+                        .map(other -> other.test().id())
+                        .distinct()
+                        .count();
+                relevance.put(scenario.id(), (isAboutFaults(one.test()) ? 3.0 : 1.0) / Math.sqrt((double) sharing));
+                rated.add(new Rated<>(scenario, score(scenario)));
+            }
+        });
+        return rated.stream()
+                .sorted(Comparator.comparingDouble(one -> -one.score()))
+                .limit(MAX_SCENARIOS)
+                .map(Rated::item)
+                .toList();
+    }
+
+    private static Set<Line> ownStatements(Scenario scenario) {
+        return scenario.steps().stream()
+                .map(Event::line)
+                .filter(line -> scenario.statement(line).isOwn())
+                .collect(Collectors.toSet());
+    }
+
+    /** Prefers what the lab teaches to arithmetic, and a call of some substance to a trivial or a tedious one. */
+    private double score(Scenario scenario) {
+        boolean hasFault = IntStream.range(0, scenario.events().size()).anyMatch(scenario::fails);
+        boolean usesLab = scenario.events().stream().anyMatch(Event::isLabCall);
+        return relevance.get(scenario.id())
+                + (hasFault ? 3 : 0)
+                + (usesLab ? 1.5 : 0)
+                + Math.min(ownStatements(scenario).size(), 10) / 3.0
+                - Math.max(0, scenario.steps().size() - 20) / 6.0
+                + chance(scenario.id());
+    }
+
+    /** From 0 to 1. It makes the sheets of students with the same code differ. */
+    private double chance(String label) {
+        return draw.below(1_000, label) / 1_000.0;
+    }
+
+    private List<Candidate> choose(List<Candidate> all, int count) {
+        List<Rated<Candidate>> left = all.stream()
+                .map(one -> new Rated<>(
+                        one,
+                        score(one.scenario())
+                                + one.quality()
+                                - Candidate.chars(one.question().facts()) / 250.0
+                                + chance(one.question().text())))
+                .toList();
+        List<Candidate> chosen = new ArrayList<>();
+        while (chosen.size() < count && !left.isEmpty()) {
+            Candidate best = Collections.max(left, Comparator.comparingDouble(Rated::score))
+                    .item();
+            chosen.add(best);
+            Set<Line> covered = ownStatements(best.scenario());
+            left = left.stream()
+                    .filter(other -> !givesAway(best, other.item()))
+                    .map(other -> new Rated<>(other.item(), other.score() - similarity(best, covered, other.item())))
+                    .toList();
+        }
+        return chosen;
+    }
+
+    /** Whether two questions are about the same line or the same moment, so that one helps to answer the other. */
+    private static boolean givesAway(Candidate one, Candidate other) {
+        List<Event> first = one.scenario().events();
+        List<Event> second = other.scenario().events();
+        boolean isSameMoment = one.scenario().test().equals(other.scenario().test())
+                && first.getFirst().index() <= second.getLast().index()
+                && second.getFirst().index() <= first.getLast().index();
+        return isSameMoment
+                || !Collections.disjoint(one.lines(), other.lines())
+                || one.question().answer().equals(other.question().answer());
+    }
+
+    private static double similarity(Candidate chosen, Set<Line> covered, Candidate other) {
+        Set<Line> statements = ownStatements(other.scenario());
+        Set<Line> shared = new HashSet<>(statements);
+        shared.retainAll(covered);
+        // Values are the easiest to guess, because the lab's contract determines many of them.
+        int repetition = chosen.question().kind() == Question.Kind.VALUE ? 5 : 2;
+        return (chosen.question().kind() == other.question().kind() ? repetition : 0)
+                + (chosen.scenario().method().equals(other.scenario().method()) ? 2 : 0)
+                + 2.5 * shared.size() / Math.max(1, statements.size());
     }
 }

@@ -1,6 +1,7 @@
 /**
- * Questions to students about the code that they handed in. Begin with {@link dev.assay.grader.questions.Questioner},
- * which changes a submission a little, finds out what each change breaks, and asks about that.
+ * Generates questions for students about their own code. A question describes one recorded call of the student's
+ * program, and asks for something that the student can work out by reading. Start with {@link
+ * dev.assay.grader.questions.Questioner}.
  *
  * <p>Internal: not part of the supported API.
  */

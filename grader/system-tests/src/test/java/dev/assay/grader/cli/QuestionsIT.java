@@ -10,21 +10,26 @@ import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.questions.Question;
 import dev.assay.grader.questions.Questioner;
 import dev.assay.grader.questions.format.QuestionFormat;
+import dev.assay.grader.questions.marking.AnswerKey;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
+import java.util.stream.Collectors;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Sheets of questions, made as an instructor makes them. {@link QuestionKeysIT} tries their answers out. */
+/** Sheets of questions, made as an instructor makes them. */
 @DisplayName("Questions about a student's own code")
 class QuestionsIT {
 
@@ -48,21 +53,27 @@ class QuestionsIT {
     }
 
     @Test
-    @DisplayName("ask about a failure late in a long test, where a grade or all tests have shown it")
-    @Tag("nightly")
-    void lateFailure() throws Exception {
-        Path code = folder.resolve("in/ada");
-        for (SourceFile file : flawed("payment-gateway", "OutboxAfterCommit").files()) {
-            Files.createDirectories(code.resolve(file.path()).getParent());
-            Files.writeString(code.resolve(file.path()), file.text());
+    @DisplayName("are asked about a buggy service that prints a lot, and only from public tests")
+    void buggyService() throws Exception {
+        String noise = "System.out.println(\"@@\" + \"x\".repeat(70_000));";
+        SubmittedSources code = SubmittedSources.of(
+                flawed("hotel-booking", "AdjustChecksOnlyWhatIsOnSale").files().stream()
+                        .map(file -> SourceFile.of(
+                                file.path(), file.text().replace("this.ports = ports;", "this.ports = ports;" + noise)))
+                        .toList(),
+                List.of());
+        Installation program = Installation.fromSystemProperties();
+        Lab lab = program.labFolders().lab("hotel-booking");
+        List<String> titles = lab.manifest().tests().stream()
+                .filter(test -> !test.isHidden())
+                .map(LabManifest.Test::title)
+                .toList();
+        try (Questioner hotel = new Questioner(program, lab, said -> {})) {
+            List<Question> questions = hotel.ask(code, "", "", 8).questions();
+            assertEquals(8, questions.size());
+            questions.forEach(question -> assertTrue(titles.contains(question.test()), question.test()));
+            assertTrue(questions.stream().anyMatch(question -> question.test().contains("crashes")));
         }
-        Program assay = new Program(folder);
-        assertEquals(0, assay.run("class", "grade", "--lab", "payment-gateway", "--submissions", "in").exitCode());
-        assertEquals(0, assay.run("class", "questions", "--lab", "payment-gateway", "--count", "2").exitCode());
-        assertEquals(0, assay.run("questions", "payment-gateway", "in/ada", "--count", "2", "--student", "ada",
-                "--all-tests", "--out", "alone").exitCode());
-        assertTrue(Files.readString(folder.resolve("alone/questions.html")).contains("with your program as submitted"));
-        assertEquals(-1, Files.mismatch(folder.resolve("questions/keys/ada.html"), folder.resolve("alone/key.html")));
     }
 
     /** A lab's reference with the edits of a flawed solution. */
@@ -87,31 +98,49 @@ class QuestionsIT {
     }
 
     @Test
-    @DisplayName("come as a page for the student, which a phone can show, and a key apart from it; for a class too")
-    void pages() throws Exception {
-        StudentProject.in(Files.createDirectories(folder.resolve("in/ada")))
+    @DisplayName("go to a class as feedback files, and the responses in one form become points")
+    void wholeClass() throws Exception {
+        StudentProject.in(Files.createDirectories(folder.resolve("in/Student One_1_assignsubmission_file")))
                 .edited("votes.size() > ctx.clusterSize() / 2", "votes.size() == ctx.clusterSize()");
-        StudentProject.in(Files.createDirectories(folder.resolve("in/grace")));
+        StudentProject.in(Files.createDirectories(folder.resolve("in/Student One_2_assignsubmission_file")));
         Program assay = new Program(folder);
         assertEquals(0, assay.run("class", "grade", "--lab", "raft-election", "--submissions", "in").exitCode());
-        Program.Result asked = assay.run(
-                "class", "questions", "--lab", "raft-election", "--count", "4", "--format", "html,moodle");
+        Program.Result asked = assay.run("class", "questions", "--lab", "raft-election", "--count", "4", "--format",
+                "html,moodle", "--submissions", "in");
         assertEquals(0, asked.exitCode(), asked.err());
-        Path page = folder.resolve("questions/students/ada/questions.html");
+        Path page = folder.resolve("questions/students/1/questions.html");
         assertFalse(Files.readString(page).contains("Follow-up question"));
-        assertTrue(Files.readString(folder.resolve("questions/keys/ada.html")).contains("Follow-up question"));
-        assertTrue(Files.exists(folder.resolve("questions/quizzes.moodle.xml")));
-        // Alone, a student has all processors; beside another one, fewer.
-        assertEquals(0, assay.run("class", "questions", "--lab", "raft-election", "--count", "4", "--student", "grace",
-                "--out", "alone").exitCode());
-        assertEquals(-1, Files.mismatch(folder.resolve("questions/keys/grace.html"), folder.resolve("alone/keys/grace.html")));
+        assertTrue(Files.readString(folder.resolve("questions/keys/1.html")).contains("Follow-up question"));
+        String quizzes = Files.readString(folder.resolve("questions/quizzes.moodle.xml"));
+        assertTrue(quizzes.contains("/Student One (1)<") && quizzes.contains("/Student One (2)<"), quizzes);
+        try (ZipFile zip = new ZipFile(folder.resolve("questions/moodle.zip").toFile())) {
+            assertEquals(
+                    List.of("Student One_1_assignsubmission_file/code-1.html",
+                            "Student One_1_assignsubmission_file/questions-1.html",
+                            "Student One_2_assignsubmission_file/code-2.html",
+                            "Student One_2_assignsubmission_file/questions-2.html"),
+                    zip.stream().map(ZipEntry::getName).toList());
+        }
+
+        String answers = AnswerKey.read(folder.resolve("questions/key.json")).sheets().getFirst().entries().stream()
+                .limit(3)
+                .map(entry -> '"' + entry.answer().accepted().getLast() + '"')
+                .collect(Collectors.joining(";"));
+        Files.writeString(folder.resolve("responses.csv"), "student;Q1;Q2;Q3;Q4\n1;%s;no idea\n".formatted(answers));
+        Program.Result marked = assay.run("class", "answers", "responses.csv", "--points", "10");
+        assertTrue(marked.out().startsWith("1 student: 3 of 4 answers correct"), marked.out() + marked.err());
+        assertTrue(marked.out().contains("no response from 2 (Student One)"), marked.out());
+        assertTrue(Files.readString(folder.resolve("answers.csv")).contains(",7.5,3 of 4 answers correct,"));
+        Program.Result imported = assay.run("class", "points", "answers.csv", "--lab", "raft-election");
+        assertTrue(imported.out().contains("1 row new or changed"), imported.out() + imported.err());
+
         Optional<Path> browser = Browser.find();
         if (browser.isEmpty()) {
             System.err.println("QuestionsIT: there is no Chromium on the path, so nobody has looked at the page");
             return;
         }
         try (Browser look = new Browser(browser.get())) {
-            for (Path file : List.of(page, folder.resolve("questions/keys/ada.html"))) {
+            for (Path file : List.of(page, page.resolveSibling("code.html"), folder.resolve("questions/keys/1.html"))) {
                 for (int width : new int[] {390, 1280}) {
                     look.screen(width, 900, width < 1000 ? "light" : "dark", "screen");
                     look.open(file.toUri());

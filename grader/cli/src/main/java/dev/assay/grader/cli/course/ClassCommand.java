@@ -20,6 +20,7 @@ import picocli.CommandLine.Command;
             ClassReportCommand.class,
             ClassFeedbackCommand.class,
             ClassQuestionsCommand.class,
+            ClassAnswersCommand.class,
             ClassRegradeCommand.class,
             ClassDisputeCommand.class,
             ClassCorrectCommand.class,

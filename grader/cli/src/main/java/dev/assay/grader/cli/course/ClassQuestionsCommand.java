@@ -6,6 +6,10 @@ import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.GradingSettings;
+import dev.assay.grader.course.Student;
+import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.feedback.ClassFeedback;
+import dev.assay.grader.course.feedback.UploadPackages;
 import dev.assay.grader.course.gradebook.Mark;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.lab.Installation;
@@ -28,10 +32,11 @@ import picocli.CommandLine.Option;
         name = "questions",
         description = {
             "Generate questions for each student about their own code.",
-            "Each student gets a page of questions about the submission that counts for their grade. The answer keys"
-                    + " are written separately. No two students get the same questions, even if their code is"
-                    + " identical.",
-            "See docs/how-to/questions.md for how to use them in a quiz or an oral exam."
+            "Each student gets a sheet of questions about the submission that counts for their grade. Students with"
+                    + " identical code get different sheets. The answer keys are written separately.",
+            "With --submissions, it also writes a zip that returns the sheets through Canvas or Moodle. Everyone"
+                    + " answers in one common form, and `assay class answers` marks its export. See"
+                    + " docs/how-to/questions.md."
         },
         exitCodeList = {
             "0:The questions were written.",
@@ -39,7 +44,7 @@ import picocli.CommandLine.Option;
             ExitCode.ERROR_HELP
         },
         footer = {
-            "  assay class questions --lab raft-election --out questions",
+            "  assay class questions --lab raft-election --submissions submissions.zip",
             "  assay class questions --lab raft-election --student student-1 --student student-2 --count 5",
             "  assay class questions --lab raft-election --format moodle"
         })
@@ -56,6 +61,13 @@ final class ClassQuestionsCommand extends LabCommand {
             paramLabel = "ID",
             description = "Generate questions only for this student. Repeat the option to select several students.")
     private List<String> only = List.of();
+
+    @Option(
+            names = "--submissions",
+            paramLabel = "PATH",
+            description = "The Canvas or Moodle download that you passed to `assay class grade`. The platform uses its"
+                    + " file names to return each sheet to its student.")
+    private Path submissions;
 
     @Mixin
     private QuestionsOption wanted;
@@ -92,17 +104,23 @@ final class ClassQuestionsCommand extends LabCommand {
                 Questioner questioner = new Questioner(program, lab, line::announce)) {
             GradingSettings.of(lab).differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
             List<Mark> asked = chosen(grades, marks.of(store, grades, labId));
+            Optional<UploadPackages> packages = submissions == null
+                    ? Optional.empty()
+                    : Optional.of(new UploadPackages(submissions, grades.ledger()));
             ClassQuestions questions = ClassQuestions.of(
-                    grades, asked, questioner, QuestionsOption.secret(lab), count, wanted.formats(),
+                    grades, asked, questioner, QuestionsOption.secret(lab), count,
                     (student, before) -> line.show("%d of %d: %s".formatted(
                             before + 1, asked.size(), PrintableText.line(student.name(), MOST_CHARS))));
             line.clear();
-            folder.write(questions.files());
-            tell(questions);
+            folder.write(questions.files(wanted.formats(), grades.ledger().classList(), packages));
+            tell(questions, count);
+            packages.ifPresent(this::tell);
+            return questions.failed().isEmpty() ? ExitCode.HOLDS : ExitCode.TROUBLE;
+        } catch (UnusableDataException unfit) {
+            throw usage("--submissions: " + unfit.getMessage());
         } finally {
             line.clear();
         }
-        return ExitCode.HOLDS;
     }
 
     private List<Mark> chosen(ClassStore grades, List<Mark> all) {
@@ -110,10 +128,37 @@ final class ClassQuestionsCommand extends LabCommand {
         return only.isEmpty() ? all : all.stream().filter(mark -> ids.contains(mark.student().id())).toList();
     }
 
-    private void tell(ClassQuestions questions) {
-        terminal.out().println("%s: questions for %s".formatted(labId, Wording.count(questions.students(), "student")));
-        questions.silent().forEach((student, why) -> terminal.out().println("  %s: %s".formatted(
-                PrintableText.line(student.name(), MOST_CHARS), Wording.firstLine(why))));
+    private void tell(ClassQuestions questions, int count) {
+        terminal.out().println(
+                "%s: questions for %s".formatted(labId, Wording.count(questions.sheets().size(), "student")));
+        questions.sheets().forEach((mark, sheet) -> {
+            if (sheet.questions().size() < count) {
+                tell(mark.student(), "only " + Wording.count(sheet.questions().size(), "question"));
+            }
+        });
+        questions.silent().forEach((student, why) -> tell(student, Wording.firstLine(why)));
+        questions.failed().forEach((student, error) -> store.say(
+                "%s has no questions because of an internal error: %s".formatted(student.label(), error)));
         terminal.say("wrote " + out);
+    }
+
+    private void tell(Student student, String note) {
+        terminal.out().println("  %s: %s".formatted(PrintableText.line(student.label(), MOST_CHARS), note));
+    }
+
+    private void tell(UploadPackages packages) {
+        if (packages.canvas() > 0) {
+            terminal.say("wrote %s, %s".formatted(
+                    out.resolve(ClassFeedback.CANVAS), Wording.count(packages.canvas(), "student")));
+        }
+        if (packages.moodle() > 0) {
+            terminal.say("wrote %s, %s".formatted(
+                    out.resolve(ClassFeedback.MOODLE), Wording.count(packages.moodle(), "student")));
+        }
+        if (!packages.unreturned().isEmpty()) {
+            store.say("%s has no submission from these students, so their sheets are not in the upload zip: %s"
+                    .formatted(submissions,
+                            packages.unreturned().stream().map(Student::label).collect(Collectors.joining(", "))));
+        }
     }
 }

@@ -27,15 +27,16 @@ import picocli.CommandLine.Parameters;
         name = "questions",
         description = {
             "Generate questions that test whether a student understands their code.",
-            "The questions ask what breaks if a line is removed, which line enforces a rule, or what the program does"
-                    + " next. Assay computes every answer by making a small change to the program and running the"
-                    + " lab's tests.",
-            "Give questions.html to the student; key.html has the answers. See docs/how-to/questions.md."
+            "Each question describes one call of the program in a public test. It asks for a value, a line, the order"
+                    + " of statements, or the statement that a buggy copy lacks. Assay gets every answer by running the"
+                    + " program.",
+            "Give questions.html and code.html to the student; key.html has the answers. See docs/how-to/questions.md."
         },
         exitCodeList = {
             "0:The questions were written.",
             "2:The lab or path does not exist.",
-            "3:No questions could be generated: the code does not compile, or no test detects a change to it.",
+            "3:No questions could be generated: the code does not compile, or the"
+                    + " public tests run too little of it.",
             "4:Internal error. Nothing was written."
         },
         footer = {
@@ -62,9 +63,7 @@ public final class QuestionsCommand extends LabCommand {
 
     @Option(
             names = "--all-tests",
-            description = "Run all tests to find the submission's first failure, which takes as long as grading."
-                    + " Without this option, Assay runs only the start of each hidden test on a large program, and asks"
-                    + " no question about a failure that occurs later.")
+            description = "Look for questions in all public tests. Without this option, Assay uses at most 16.")
     private boolean withAllTests;
 
     @Mixin
@@ -87,7 +86,7 @@ public final class QuestionsCommand extends LabCommand {
         QuestionSheet sheet;
         try (Questioner questioner = new Questioner(program, lab, line::announce)) {
             SubmittedSources submission = new Intake().forPackage(lab.manifest().studentPackage()).read(path);
-            line.show("testing small changes to the program");
+            line.show("recording the public tests");
             String key = QuestionsOption.secret(lab) + '\n' + student;
             sheet = withAllTests
                     ? questioner.askAfterAllTests(submission, student, key, count)

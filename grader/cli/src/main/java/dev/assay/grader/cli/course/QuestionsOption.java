@@ -23,7 +23,7 @@ final class QuestionsOption {
     @Option(
             names = "--count",
             paramLabel = "N",
-            defaultValue = "12",
+            defaultValue = "8",
             description = "Number of questions, from 1 to 40 (default: ${DEFAULT-VALUE}). A short program may yield"
                     + " fewer questions.")
     private int count;

@@ -1,8 +1,6 @@
 package dev.assay.grader.questions.format;
 
 import dev.assay.grader.publish.Bundle;
-import dev.assay.grader.questions.Question;
-import dev.assay.grader.questions.QuestionSheet;
 import dev.assay.grader.report.html.Element;
 import java.util.HashSet;
 import java.util.List;
@@ -10,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Quizzes for Canvas: a package of IMS QTI 1.2, as Canvas itself exports it, with a quiz for each student.
+ * Quizzes for Canvas: a package of IMS QTI 1.2, as Canvas itself exports it.
  */
 final class CanvasQti {
     private static final String QTI = "http://www.imsglobal.org/xsd/ims_qtiasiv1p2";
@@ -19,7 +17,7 @@ final class CanvasQti {
 
     private CanvasQti() {}
 
-    static Bundle files(List<QuestionSheet> sheets) {
+    static Bundle files(List<Quiz> quizzes) {
         Bundle files = new Bundle();
         Set<String> ids = new HashSet<>();
         XmlWriter manifest = new XmlWriter();
@@ -27,10 +25,10 @@ final class CanvasQti {
             manifest.in("metadata", () -> manifest.text("schema", "IMS Content").text("schemaversion", "1.1.3"));
             manifest.text("organizations", "");
             manifest.in("resources", () -> {
-                for (QuestionSheet sheet : sheets) {
-                    String id = id(sheet, ids);
+                for (Quiz quiz : quizzes) {
+                    String id = id(quiz, ids);
                     String file = "%s/%s.xml".formatted(id, id);
-                    files.add(file, quiz(sheet, id));
+                    files.add(file, quiz(quiz, id));
                     manifest.in("resource", Map.of("identifier", id, "type", "imsqti_xmlv1p2", "href", file), () ->
                             manifest.text("file", Map.of("href", file), ""));
                 }
@@ -40,8 +38,8 @@ final class CanvasQti {
     }
 
     /** Two students can have handed in the same code. */
-    private static String id(QuestionSheet sheet, Set<String> taken) {
-        String id = "assay_%s_%s".formatted(sheet.labId().replace('-', '_'), sheet.submissionMark());
+    private static String id(Quiz quiz, Set<String> taken) {
+        String id = quiz.id();
         String free = id;
         for (int i = 2; !taken.add(free); i++) {
             free = id + "_" + i;
@@ -49,14 +47,14 @@ final class CanvasQti {
         return free;
     }
 
-    private static byte[] quiz(QuestionSheet sheet, String id) {
+    private static byte[] quiz(Quiz quiz, String id) {
         XmlWriter xml = new XmlWriter();
         xml.in("questestinterop", Map.of("xmlns", QTI), () ->
-                xml.in("assessment", Map.of("ident", id, "title", sheet.title()), () -> {
+                xml.in("assessment", Map.of("ident", id, "title", quiz.labTitle() + ": " + quiz.name()), () -> {
                     xml.in("qtimetadata", () -> field(xml, "cc_maxattempts", "1"));
                     xml.in("section", Map.of("ident", "root_section"), () -> {
-                        for (int i = 0; i < sheet.questions().size(); i++) {
-                            item(xml, sheet.questions().get(i), id, i + 1);
+                        for (int i = 0; i < quiz.items().size(); i++) {
+                            item(xml, quiz.items().get(i), id, i + 1);
                         }
                     });
                 }));
@@ -67,22 +65,16 @@ final class CanvasQti {
         xml.in("qtimetadatafield", () -> xml.text("fieldlabel", label).text("fieldentry", entry));
     }
 
-    private static void item(XmlWriter xml, Question question, String quiz, int number) {
-        String id = "%s_q%d".formatted(quiz, number);
-        xml.in("item", Map.of("ident", id, "title", "Question " + number), () -> {
+    private static void item(XmlWriter xml, Quiz.Item item, String quiz, int number) {
+        xml.in("item", Map.of("ident", "%s_q%d".formatted(quiz, number), "title", "Question " + number), () -> {
             xml.in("itemmetadata", () -> xml.in("qtimetadata", () -> {
-                field(xml, "question_type", "multiple_choice_question");
-                field(xml, "points_possible", "1");
+                field(xml, "question_type", "short_answer_question");
+                field(xml, "points_possible", item.accepted().isEmpty() ? "0" : "1");
             }));
             xml.in("presentation", () -> {
-                material(xml, HtmlParts.alone(question));
-                xml.in("response_lid", Map.of("ident", RESPONSE, "rcardinality", "Single"), () ->
-                        xml.in("render_choice", () -> {
-                            for (int i = 0; i < question.answers().size(); i++) {
-                                Element answer = HtmlParts.answer(question.answers().get(i));
-                                xml.in("response_label", Map.of("ident", answerId(number, i)), () -> material(xml, answer));
-                            }
-                        }));
+                material(xml, item.text());
+                xml.in("response_str", Map.of("ident", RESPONSE, "rcardinality", "Single"), () ->
+                        xml.in("render_fib", () -> xml.text("response_label", Map.of("ident", "answer1"), "")));
             });
             xml.in("resprocessing", () -> {
                 xml.in("outcomes", () -> xml.text("decvar", Map.of(
@@ -91,20 +83,18 @@ final class CanvasQti {
                     xml.in("conditionvar", () -> xml.text("other", ""));
                     xml.text("displayfeedback", Map.of("feedbacktype", "Response", "linkrefid", "general_fb"), "");
                 });
-                xml.in("respcondition", Map.of("continue", "No"), () -> {
-                    xml.in("conditionvar", () -> xml.text(
-                            "varequal", Map.of("respident", RESPONSE), answerId(number, question.right())));
-                    xml.text("setvar", Map.of("action", "Set", "varname", "SCORE"), "100");
-                });
+                if (!item.accepted().isEmpty()) {
+                    xml.in("respcondition", Map.of("continue", "No"), () -> {
+                        // Canvas exports and imports the alternatives of a short answer as a plain list.
+                        xml.in("conditionvar", () -> item.accepted()
+                                .forEach(answer -> xml.text("varequal", Map.of("respident", RESPONSE), answer)));
+                        xml.text("setvar", Map.of("action", "Set", "varname", "SCORE"), "100");
+                    });
+                }
             });
             xml.in("itemfeedback", Map.of("ident", "general_fb"), () ->
-                    xml.in("flow_mat", () -> material(xml, MoodleXml.feedback(question))));
+                    xml.in("flow_mat", () -> material(xml, item.feedback())));
         });
-    }
-
-    /** Canvas takes whole numbers for these. */
-    private static String answerId(int question, int answer) {
-        return Integer.toString(1_000 * question + answer);
     }
 
     private static void material(XmlWriter xml, Element content) {

@@ -1,8 +1,5 @@
 package dev.assay.grader.questions.format;
 
-import dev.assay.grader.questions.Question;
-import dev.assay.grader.questions.QuestionSheet;
-import dev.assay.grader.report.html.Element;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -18,28 +15,21 @@ final class Gift {
 
     private Gift() {}
 
-    static byte[] bytes(List<QuestionSheet> sheets) {
+    static byte[] bytes(List<Quiz> quizzes) {
         StringBuilder text = new StringBuilder();
-        for (QuestionSheet sheet : sheets) {
-            text.append("$CATEGORY: ").append(escaped(MoodleXml.category(sheet))).append("\n\n");
-            for (int i = 0; i < sheet.questions().size(); i++) {
-                text.append(question(sheet.questions().get(i), i + 1)).append("\n\n");
-            }
+        for (Quiz quiz : quizzes) {
+            text.append("$CATEGORY: ").append(escaped(quiz.category())).append("\n\n");
+            quiz.items().forEach(item -> text.append(question(item)).append("\n\n"));
         }
         return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    private static String question(Question question, int number) {
-        StringBuilder text = new StringBuilder("::Question %02d::[html]%s{".formatted(
-                number, escaped(HtmlParts.alone(question).toString().strip())));
-        for (int i = 0; i < question.answers().size(); i++) {
-            text.append(i == question.right() ? '=' : '~')
-                    .append(escaped(HtmlParts.answer(question.answers().get(i)).toString().strip()))
-                    .append('#')
-                    .append(escaped(Element.of("span").text(question.key().others().get(i)).toString()))
-                    .append(' ');
-        }
-        return text.append("####").append(escaped(MoodleXml.feedback(question).toString().strip())).append('}').toString();
+    /** A question all of whose answers are correct is a short-answer question. */
+    private static String question(Quiz.Item item) {
+        StringBuilder text = new StringBuilder(
+                "::%s::[html]%s{".formatted(escaped(item.name()), escaped(item.text().toString().strip())));
+        item.accepted().forEach(answer -> text.append('=').append(escaped(answer)).append(' '));
+        return text.append("####").append(escaped(item.feedback().toString().strip())).append('}').toString();
     }
 
     private static String escaped(String text) {

@@ -1,16 +1,17 @@
 package dev.assay.grader.questions.format;
 
+import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.questions.Question;
 import dev.assay.grader.questions.QuestionSheet;
 import dev.assay.grader.report.html.Element;
 import dev.assay.grader.report.html.HtmlPage;
-import dev.assay.grader.report.html.TraceFigure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
-/** A sheet of questions as a page, for screen and paper, and the page with its answers. */
+/** A sheet of questions as a page for screen and paper, and the pages with its code and its answers. */
 final class HtmlSheet {
     private static final HtmlPage PAGE = HtmlPage.likeTheReport(style());
 
@@ -27,13 +28,23 @@ final class HtmlSheet {
     static byte[] questions(QuestionSheet sheet) {
         Element main = Element.of("main");
         for (int i = 0; i < sheet.questions().size(); i++) {
-            main.add(asked(sheet.questions().get(i), i + 1));
+            main.add(article(sheet.questions().get(i), i + 1).text("p", "blank", "Answer:"));
         }
         String student = sheet.student().isEmpty() ? "Name:" : sheet.student();
-        return page(sheet, "Questions about your program", student, "Each question has one correct answer. All"
-                + " questions are about the code that you submitted, and you do not need to run anything. "
-                + QuestionSheet.SHORT_TEST,
-                main);
+        return page(sheet, "Questions about your program", student, QuestionSheet.INSTRUCTIONS, main);
+    }
+
+    static byte[] code(QuestionSheet sheet) {
+        Element main = Element.of("main");
+        for (SourceFile file : sheet.submission().files()) {
+            Element listing = Element.of("pre", "code");
+            List<String> lines = file.text().lines().toList();
+            for (int i = 0; i < lines.size(); i++) {
+                listing.text("span", "no", "%4d  ".formatted(i + 1)).lines(lines.get(i)).lines("\n");
+            }
+            main.add(Element.of("section", "listing").text("h2", "", file.path()).add(listing));
+        }
+        return page(sheet, "Your program", sheet.student(), "The questions refer to these line numbers.", main);
     }
 
     static byte[] key(QuestionSheet sheet) {
@@ -41,9 +52,8 @@ final class HtmlSheet {
         for (int i = 0; i < sheet.questions().size(); i++) {
             main.add(answered(sheet.questions().get(i), i + 1));
         }
-        return page(sheet, "Answers", sheet.student(), "For instructors. Every answer was determined by changing the"
-                + " program and running the tests. The short tests are " + String.join(", ", sheet.tests())
-                + ".", main);
+        return page(sheet, "Answers", sheet.student(), "For instructors. Each answer is what the program did when Assay"
+                + " ran it.", main);
     }
 
     private static byte[] page(QuestionSheet sheet, String what, String whose, String about, Element main) {
@@ -58,36 +68,50 @@ final class HtmlSheet {
                 header, main, footer));
     }
 
-    private static Element asked(Question question, int number) {
-        Element answers = Element.of("ol", "answers");
-        question.answers().forEach(answer -> answers.add(Element.of("li").add(HtmlParts.answer(answer))));
-        return article(question, number).add(answers);
+    private static Element article(Question question, int number) {
+        return Element.of("article", "question").text("h2", "", "Question " + number).add(question(question));
     }
 
-    private static Element article(Question question, int number) {
-        return Element.of("article", "question").text("h2", "", "Question " + number).add(HtmlParts.question(question));
+    /** A question as HTML that needs no style, so that platforms can show it too. */
+    static Element question(Question question) {
+        Element whole = Element.of("div")
+                .add(sentence(Element.of("p").text("In the test \u201c%s\u201d, ".formatted(question.test())),
+                        question.introduction()));
+        Element facts = Element.of("dl", "givens");
+        for (Question.Fact fact : question.facts()) {
+            Element entries = Element.of("dd");
+            fact.entries().forEach(entry -> entries.add(Element.of("div").text("code", "", entry)));
+            facts.text("dt", "", fact.label()).add(entries);
+        }
+        if (!question.facts().isEmpty()) {
+            whole.add(facts);
+        }
+        return whole.add(sentence(Element.of("p", "asked"), question.text()));
+    }
+
+    /** Adds a text in which backticks enclose code. */
+    private static Element sentence(Element paragraph, String text) {
+        String[] parts = text.split("`", -1);
+        for (int i = 0; i < parts.length; i++) {
+            if (i % 2 == 0) {
+                paragraph.text(parts[i]);
+            } else {
+                paragraph.text("code", "", parts[i]);
+            }
+        }
+        return paragraph;
     }
 
     private static Element answered(Question question, int number) {
-        Element answers = Element.of("ol", "answers");
-        for (int i = 0; i < question.answers().size(); i++) {
-            Element answer = Element.of("li", i == question.right() ? "right" : "")
-                    .add(HtmlParts.answer(question.answers().get(i)));
-            if (i == question.right()) {
-                answer.text("strong", "truth", " \u2713 correct");
-            } else if (!question.key().others().get(i).isEmpty()) {
-                answer.text("div", "quiet", question.key().others().get(i));
-            }
-            answers.add(answer);
+        Element article = article(question, number)
+                .add(Element.of("p", "truth").text("strong", "", "Answer: ").text("code", "", question.answer().text()));
+        if (!question.key().because().isEmpty()) {
+            article.add(Element.of("p", "because").text("code", "", question.key().because()));
         }
-        Element article = article(question, number).add(answers)
-                .add(Element.of("p", "because").text("strong", "", "Why: ").text(question.key().because()))
-                .add(Element.of("p", "aloud").text("strong", "", "Follow-up question: ").text(question.key().followUp()));
-        question.key().run().ifPresent(run -> article.add(Element.of("details", "story").add(
-                Element.of("summary").text("Diagram of the failing run"),
-                Element.of("div", "drawing").with("tabindex", "0").with("role", "region")
-                        .with("aria-label", "Diagram for question " + number)
-                        .add(TraceFigure.element(run, "run_" + number, "What happens in question " + number)))));
-        return article;
+        Element steps = Element.of("pre", "code");
+        question.key().steps().forEach(step -> steps.text(step).lines("\n"));
+        return article.add(
+                Element.of("p", "aloud").text("strong", "", "Follow-up question: ").text(question.key().followUp()),
+                Element.of("details", "steps").add(Element.of("summary").text("The statements that run"), steps));
     }
 }

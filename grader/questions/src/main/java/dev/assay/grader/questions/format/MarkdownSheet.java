@@ -1,21 +1,19 @@
 package dev.assay.grader.questions.format;
 
 import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.questions.Question;
-import dev.assay.grader.questions.Question.Answer;
 import dev.assay.grader.questions.QuestionSheet;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** A sheet of questions in Markdown (CommonMark), and the same with its answers. */
 final class MarkdownSheet {
     private static final int MOST_CHARS = 2_000;
     /** What can mean something within a line. */
-    private static final Pattern PUNCTUATION = Pattern.compile("[\\\\`*_\\[\\]<>|~&!#:@$]");
+    private static final Pattern PUNCTUATION = Pattern.compile("[\\\\`*_\\[\\]<>|~&!#@$]|:(?! )");
     private static final Pattern TICKS = Pattern.compile("`+");
     private static final int SHORTEST_FENCE = 3;
 
@@ -31,20 +29,39 @@ final class MarkdownSheet {
         return new MarkdownSheet().written("Answers", sheet, true);
     }
 
+    static byte[] code(QuestionSheet sheet) {
+        MarkdownSheet page = new MarkdownSheet();
+        page.lines.add("# Your program: " + plain(sheet.title()));
+        for (SourceFile file : sheet.submission().files()) {
+            List<String> numbered = new ArrayList<>();
+            file.text().lines().forEach(line -> numbered.add("%4d  %s".formatted(numbered.size() + 1, line)));
+            page.paragraph("## " + plain(file.path()));
+            page.block(numbered);
+        }
+        return page.bytes(sheet);
+    }
+
     private byte[] written(String what, QuestionSheet sheet, boolean withAnswers) {
         lines.add("# %s: %s".formatted(what, plain(sheet.title())));
-        paragraph("Each question has one correct answer. " + QuestionSheet.SHORT_TEST);
+        paragraph(QuestionSheet.INSTRUCTIONS);
         for (int i = 0; i < sheet.questions().size(); i++) {
             Question question = sheet.questions().get(i);
             paragraph("## Question " + (i + 1));
             asked(question);
-            answers(question, withAnswers);
             if (withAnswers) {
-                paragraph("**%s is correct.** %s".formatted(
-                        Question.letter(question.right()), plain(question.key().because())));
+                paragraph("**Answer:** " + code(question.answer().text()));
+                if (!question.key().because().isEmpty()) {
+                    paragraph(code(question.key().because()));
+                }
                 paragraph("**Follow-up question:** " + plain(question.key().followUp()));
+                paragraph("The statements that run:");
+                block(question.key().steps());
             }
         }
+        return bytes(sheet);
+    }
+
+    private byte[] bytes(QuestionSheet sheet) {
         paragraph("Submission `%s`".formatted(sheet.submissionMark()));
         return (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
     }
@@ -54,37 +71,30 @@ final class MarkdownSheet {
         lines.add(text);
     }
 
+    private void block(List<String> code) {
+        String fence = "`".repeat(Math.max(SHORTEST_FENCE, longestTicks(String.join("\n", code)) + 1));
+        paragraph(fence);
+        code.forEach(line -> lines.add(PrintableText.lines(line, MOST_CHARS).stripTrailing()));
+        lines.add(fence);
+    }
+
     private void asked(Question question) {
-        paragraph(plain(question.text()));
-        question.code().ifPresent(code -> {
-            String text = PrintableText.lines(code.text(), MOST_CHARS);
-            String fence = "`".repeat(Math.max(SHORTEST_FENCE, longestTicks(text) + 1));
-            paragraph(code(code.path()));
-            paragraph(fence);
-            lines.add(text);
-            lines.add(fence);
-        });
-        if (!question.steps().isEmpty()) {
-            lines.add("");
-            for (int i = 0; i < question.steps().size(); i++) {
-                lines.add("%d. %s".formatted(i + 1, plain(question.steps().get(i))));
-            }
+        paragraph("In the test \u201c%s\u201d, %s".formatted(plain(question.test()), sentence(question.introduction())));
+        for (Question.Fact fact : question.facts()) {
+            paragraph(plain(fact.label()) + ":");
+            fact.entries().forEach(entry -> lines.add("- " + code(entry)));
         }
+        paragraph(sentence(question.text()));
     }
 
-    private void answers(Question question, boolean withAnswers) {
-        lines.add("");
-        for (int i = 0; i < question.answers().size(); i++) {
-            String why = withAnswers && i != question.right() ? question.key().others().get(i) : "";
-            lines.add("- **%s** %s%s".formatted(
-                    Question.letter(i), answer(question.answers().get(i)), why.isEmpty() ? "" : " (%s)".formatted(plain(why))));
+    /** A text in which backticks enclose code. */
+    private static String sentence(String text) {
+        StringBuilder sentence = new StringBuilder();
+        String[] parts = text.split("`", -1);
+        for (int i = 0; i < parts.length; i++) {
+            sentence.append(i % 2 == 0 || parts[i].isEmpty() ? plain(parts[i]) : code(parts[i]));
         }
-    }
-
-    private static String answer(Answer answer) {
-        return Stream.concat(Stream.of(plain(answer.words())), answer.code().lines().map(MarkdownSheet::code))
-                .filter(line -> !line.isEmpty())
-                .collect(Collectors.joining("\\\n  "));
+        return sentence.toString();
     }
 
     /** Code within a line, between more backticks than it has itself. */

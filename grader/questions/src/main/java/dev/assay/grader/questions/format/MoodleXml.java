@@ -1,67 +1,51 @@
 package dev.assay.grader.questions.format;
 
-import dev.assay.grader.questions.Question;
-import dev.assay.grader.questions.QuestionSheet;
 import dev.assay.grader.report.html.Element;
 import java.util.List;
 import java.util.Map;
 
-/** Questions for Moodle's question bank, in its own XML: a category for each student. */
+/** Questions for Moodle's question bank, in its own XML, with a category for each quiz. */
 final class MoodleXml {
-    private static final Map<String, String> HTML = Map.of("format", "html");
-
     private final XmlWriter xml = new XmlWriter();
 
     private MoodleXml() {}
 
-    static byte[] bytes(List<QuestionSheet> sheets) {
+    static byte[] bytes(List<Quiz> quizzes) {
         MoodleXml file = new MoodleXml();
-        file.xml.in("quiz", () -> sheets.forEach(file::sheet));
+        file.xml.in("quiz", () -> quizzes.forEach(file::quiz));
         return file.xml.bytes();
     }
 
-    /** Where a sheet's questions go; a slash in a name would begin another category. */
-    static String category(QuestionSheet sheet) {
-        String whose = sheet.student().isEmpty() ? sheet.submissionMark() : sheet.student();
-        return "$course$/top/%s/%s".formatted(name(sheet.labTitle()), name(whose));
+    private void quiz(Quiz quiz) {
+        xml.in(
+                "question",
+                Map.of("type", "category"),
+                () -> xml.in("category", () -> xml.text("text", quiz.category())));
+        quiz.items().forEach(this::question);
     }
 
-    /** Moodle reads a doubled slash as one that is part of the name. */
-    private static String name(String text) {
-        return text.replace("/", "//");
-    }
-
-    private void sheet(QuestionSheet sheet) {
-        xml.in("question", Map.of("type", "category"), () ->
-                xml.in("category", () -> xml.text("text", category(sheet))));
-        for (int i = 0; i < sheet.questions().size(); i++) {
-            question(sheet.questions().get(i), i + 1);
-        }
-    }
-
-    private void question(Question question, int number) {
-        xml.in("question", Map.of("type", "multichoice"), () -> {
-            xml.in("name", () -> xml.text("text", "Question %02d".formatted(number)));
-            html("questiontext", HtmlParts.alone(question));
-            html("generalfeedback", feedback(question));
-            xml.text("defaultgrade", "1").text("penalty", "0.3333333").text("hidden", "0");
-            xml.text("single", "true").text("shuffleanswers", "0").text("answernumbering", "ABCD");
-            for (int i = 0; i < question.answers().size(); i++) {
-                int answer = i;
-                xml.in("answer", Map.of("fraction", i == question.right() ? "100" : "0", "format", "html"), () -> {
-                    xml.text("text", HtmlParts.answer(question.answers().get(answer)).toString());
-                    html("feedback", Element.of("span").text(question.key().others().get(answer)));
-                });
+    /** A short-answer question needs a correct answer, so a field of the common form is a short plain-text essay. */
+    private void question(Quiz.Item item) {
+        boolean isField = item.accepted().isEmpty();
+        xml.in("question", Map.of("type", isField ? "essay" : "shortanswer"), () -> {
+            xml.in("name", () -> xml.text("text", item.name()));
+            html("questiontext", item.text());
+            html("generalfeedback", item.feedback());
+            xml.text("defaultgrade", "1").text("penalty", "0").text("hidden", "0");
+            if (isField) {
+                xml.text("responseformat", "plain").text("responserequired", "1");
+                xml.text("responsefieldlines", "2").text("attachments", "0").text("attachmentsrequired", "0");
+            } else {
+                xml.text("usecase", "0");
+                for (String answer : item.accepted()) {
+                    xml.in("answer", Map.of("fraction", "100", "format", "plain_text"), () -> xml.text("text", answer));
+                }
             }
         });
     }
 
-    /** Platforms show it to students after the quiz, so it is not the key's reason, which quotes hidden tests. */
-    static Element feedback(Question question) {
-        return Element.of("p").text("To think about: " + question.key().followUp());
-    }
-
+    /** Outside of CDATA, Moodle's import drops white space between two escaped tags. */
     private void html(String name, Element content) {
-        xml.in(name, HTML, () -> xml.text("text", content.toString()));
+        xml.in(name, Map.of("format", "html"), () -> xml.cdata("text", content.toString()));
     }
 }

@@ -28,7 +28,7 @@ public enum QuestionFormat {
         return ending;
     }
 
-    /** Whether it makes two files a student, one of them without answers; otherwise it makes one file for all. */
+    /** Whether it makes separate files for each student and for the key; otherwise it makes one file for all. */
     public boolean isForPeople() {
         return this == HTML || this == MARKDOWN;
     }
@@ -42,7 +42,16 @@ public enum QuestionFormat {
         };
     }
 
-    /** What those get who ask: the true answers, why the others are wrong, and a question to ask aloud. */
+    /** The student's code with line numbers, to go with the questions. */
+    public byte[] code(QuestionSheet sheet) {
+        return switch (this) {
+            case HTML -> HtmlSheet.code(sheet);
+            case MARKDOWN -> MarkdownSheet.code(sheet);
+            case MOODLE, GIFT, CANVAS -> throw new IllegalArgumentException(this + " is for platforms, not for people");
+        };
+    }
+
+    /** What the instructor gets: the answers, the statements that run, and a follow-up question. */
     public byte[] key(QuestionSheet sheet) {
         return switch (this) {
             case HTML -> HtmlSheet.key(sheet);
@@ -53,10 +62,11 @@ public enum QuestionFormat {
 
     /** What a platform reads, answers included: a category or a quiz for each student. */
     public byte[] quiz(List<QuestionSheet> sheets) {
+        List<Quiz> quizzes = sheets.stream().map(Quiz::of).toList();
         return switch (this) {
-            case MOODLE -> MoodleXml.bytes(sheets);
-            case GIFT -> Gift.bytes(sheets);
-            case CANVAS -> CanvasQti.files(sheets).zipped();
+            case MOODLE -> MoodleXml.bytes(quizzes);
+            case GIFT -> Gift.bytes(quizzes);
+            case CANVAS -> CanvasQti.files(quizzes).zipped();
             case HTML, MARKDOWN -> throw new IllegalArgumentException(this + " is for people, not for platforms");
         };
     }
@@ -65,6 +75,7 @@ public enum QuestionFormat {
     public void addTo(Bundle folder, QuestionSheet sheet) {
         if (isForPeople()) {
             folder.add("questions." + ending, questions(sheet));
+            folder.add("code." + ending, code(sheet));
             folder.add("key." + ending, key(sheet));
         } else {
             folder.add("quiz." + ending, quiz(List.of(sheet)));

@@ -56,6 +56,17 @@ final class XmlWriter {
         return text(name, Map.of(), text);
     }
 
+    /** An element with a text in a CDATA section. */
+    XmlWriter cdata(String name, String text) {
+        return in(name, () -> {
+            try {
+                out.writeCData(PrintableText.lines(text, MOST_CHARS).replace("]]>", "]]]]><![CDATA[>"));
+            } catch (XMLStreamException e) {
+                throw unwritable(e);
+            }
+        });
+    }
+
     /** In the order of their names, so that the same values give the same bytes. */
     private void start(String name, Map<String, String> attributes) throws XMLStreamException {
         out.writeStartElement(name);

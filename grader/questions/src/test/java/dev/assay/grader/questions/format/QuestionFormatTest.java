@@ -5,10 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.course.Student;
 import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.questions.Question;
 import dev.assay.grader.questions.QuestionSheet;
-import dev.assay.grader.questions.Sheets;
 import java.io.ByteArrayInputStream;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +27,7 @@ import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
+import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 import org.xml.sax.SAXParseException;
@@ -34,7 +36,7 @@ import org.xml.sax.helpers.DefaultHandler;
 /** Every format is read as those read it that it is for, with texts in it that mean something there. */
 class QuestionFormatTest {
     /** A question as a platform has understood it. */
-    private record Read(String question, List<String> answers, int right) {}
+    private record Read(String question, List<String> answers) {}
 
     @Test
     void whatStudentsGetHasNoAnswersInIt() {
@@ -42,7 +44,7 @@ class QuestionFormatTest {
             for (QuestionFormat format : List.of(QuestionFormat.HTML, QuestionFormat.MARKDOWN)) {
                 String page = new String(format.questions(Sheets.with(text)), StandardCharsets.UTF_8);
                 assertFalse(page.contains("secret"), page);
-                assertFalse(page.contains("class=\"right\""), page);
+                assertFalse(page.contains("4711"), page);
                 String key = new String(format.key(Sheets.with(text)), StandardCharsets.UTF_8);
                 assertTrue(key.contains("secret because") && key.contains("secret aloud"), key);
             }
@@ -50,7 +52,7 @@ class QuestionFormatTest {
     }
 
     @Test
-    void whatPlatformsShowAfterAQuizQuotesNoHiddenTest() throws Exception {
+    void whatPlatformsShowAfterAQuizLeavesOutTheExplanation() throws Exception {
         List<QuestionSheet> sheets = List.of(Sheets.with("x"));
         List<byte[]> files = new ArrayList<>(unzipped(QuestionFormat.CANVAS.quiz(sheets)).values());
         files.add(QuestionFormat.MOODLE.quiz(sheets));
@@ -68,7 +70,11 @@ class QuestionFormatTest {
                     Jsoup.parse(new String(QuestionFormat.HTML.questions(sheet), StandardCharsets.UTF_8));
             assertEquals(0, page.select("script, img").size());
             assertEquals(sheet.questions().size(), page.select("article").size());
-            assertEquals(normal(sheet.questions().getFirst().text()), page.select(".asked").first().text());
+            assertEquals(normal(text), page.select("dd code").first().text());
+            org.jsoup.nodes.Document code =
+                    Jsoup.parse(new String(QuestionFormat.HTML.code(sheet), StandardCharsets.UTF_8));
+            assertEquals(0, code.select("script, img").size());
+            assertTrue(code.select("pre").first().wholeText().startsWith("   1  class Server {\n   2      // "));
         }
     }
 
@@ -80,8 +86,8 @@ class QuestionFormatTest {
                     Jsoup.parse(HtmlRenderer.builder().build().render(Parser.builder().build().parse(source)));
             assertEquals(0, page.select("img, a, em, script").size(), source);
             assertEquals(2, page.select("h2").size(), source);
-            assertEquals(1, page.select("pre").size(), source);
-            assertTrue(page.text().contains(normal(Sheets.with(text).questions().getFirst().text())), page.text());
+            assertEquals(2, page.select("pre").size(), source);
+            assertEquals(normal(text), page.select("li code").first().text());
         }
     }
 
@@ -97,18 +103,41 @@ class QuestionFormatTest {
                     assertTrue(question.getTextContent().strip().startsWith("$course$/top/Raft/"));
                     continue;
                 }
-                assertEquals("multichoice", question.getAttribute("type"));
-                assertEquals("true", all(question, "single").getFirst().getTextContent());
+                assertEquals("shortanswer", question.getAttribute("type"));
                 List<Element> answers = all(question, "answer");
-                List<String> fractions = answers.stream().map(answer -> answer.getAttribute("fraction")).toList();
-                assertEquals(1, fractions.stream().filter("100"::equals).count());
+                answers.forEach(answer -> assertEquals("100", answer.getAttribute("fraction")));
                 read.add(new Read(
                         shown(all(all(question, "questiontext").getFirst(), "text").getFirst().getTextContent()),
-                        answers.stream().map(answer -> shown(all(answer, "text").getFirst().getTextContent())).toList(),
-                        fractions.indexOf("100")));
+                        answers.stream().map(answer -> answer.getTextContent().strip()).toList()));
             }
             assertReads(sheet, read);
         }
+    }
+
+    @Test
+    void moodleGetsHtmlAsCdataSoThatItKeepsTheWhiteSpaceBetweenTags() throws Exception {
+        Element quiz = xml(QuestionFormat.MOODLE.quiz(List.of(Sheets.with("x")))).getDocumentElement();
+        for (Element question : all(quiz, "questiontext")) {
+            assertEquals(Node.CDATA_SECTION_NODE, all(question, "text").getFirst().getFirstChild().getNodeType());
+        }
+    }
+
+    @Test
+    void theCommonFormHasAFieldForEachQuestionAndNoAnswers() throws Exception {
+        Bundle folder = new Bundle();
+        AnswerForm.addTo(folder, "raft", "Raft", 3, List.of(Student.of("student-1")));
+        Element moodle = xml(folder.items().get("form.moodle.xml").bytes()).getDocumentElement();
+        assertEquals(
+                List.of("category", "essay", "essay", "essay"),
+                all(moodle, "question").stream().map(question -> question.getAttribute("type")).toList());
+        String canvas = new String(
+                unzipped(folder.items().get("form.canvas.zip").bytes()).get("assay_raft_form/assay_raft_form.xml"),
+                StandardCharsets.UTF_8);
+        assertEquals(List.of(), qtiErrors(canvas));
+        assertTrue(canvas.contains(AnswerForm.prompt(3)) && !canvas.contains("varequal"), canvas);
+        assertEquals(
+                "\uFEFFstudent,name,question 1,question 2,question 3\r\nstudent-1,student-1,,,\r\n",
+                new String(folder.items().get("form.csv").bytes(), StandardCharsets.UTF_8));
     }
 
     @Test
@@ -142,16 +171,13 @@ class QuestionFormatTest {
         String asked = text.substring(text.indexOf("::", 2) + 2, open);
         assertTrue(asked.startsWith("[html]"), asked);
         String inside = text.substring(open + 1, close);
-        String[] answers = inside.substring(0, inside.lastIndexOf("####")).replace("=", "~=").split("~");
-        List<String> shown = new ArrayList<>();
-        int right = -1;
-        for (String answer : answers) {
-            if (!answer.isBlank()) {
-                right = answer.startsWith("=") ? shown.size() : right;
-                shown.add(shown(unescaped(answer.replaceFirst("^=", "").replaceFirst("#.*", ""), escapes)));
-            }
+        String answers = inside.substring(0, inside.lastIndexOf("####"));
+        assertFalse(answers.contains("~") || answers.contains("->"), "it would not be a short-answer question");
+        List<String> accepted = new ArrayList<>();
+        for (String answer : answers.substring(1).split("=", -1)) {
+            accepted.add(unescaped(answer.strip(), escapes));
         }
-        return new Read(shown(unescaped(asked.substring("[html]".length()), escapes)), shown, right);
+        return new Read(shown(unescaped(asked.substring("[html]".length()), escapes)), accepted);
     }
 
     private static String unescaped(String text, Map<String, String> escapes) {
@@ -191,7 +217,7 @@ class QuestionFormatTest {
 
     private static List<String> qtiErrors(String quiz) throws Exception {
         String typed = quiz.replace("<questestinterop", "<!DOCTYPE questestinterop SYSTEM \"%s\"><questestinterop"
-                .formatted(QuestionFormatTest.class.getResource("qti-choice.dtd")));
+                .formatted(QuestionFormatTest.class.getResource("qti-short-answer.dtd")));
         SAXParserFactory parsers = SAXParserFactory.newInstance();
         parsers.setValidating(true);
         List<String> errors = new ArrayList<>();
@@ -205,17 +231,14 @@ class QuestionFormatTest {
     }
 
     private static Read item(Element item) {
-        List<Element> labels = all(item, "response_label");
-        List<String> ids = labels.stream().map(label -> label.getAttribute("ident")).toList();
         Element condition = all(item, "varequal").getFirst();
-        assertEquals(all(item, "response_lid").getFirst().getAttribute("ident"), condition.getAttribute("respident"));
+        assertEquals(all(item, "response_str").getFirst().getAttribute("ident"), condition.getAttribute("respident"));
         assertEquals(
                 all(item, "itemfeedback").getFirst().getAttribute("ident"),
                 all(item, "displayfeedback").getFirst().getAttribute("linkrefid"));
         return new Read(
                 shown(all(item, "mattext").getFirst().getTextContent()),
-                labels.stream().map(label -> shown(label.getTextContent())).toList(),
-                ids.indexOf(condition.getTextContent()));
+                all(item, "varequal").stream().map(Element::getTextContent).toList());
     }
 
     @Test
@@ -236,9 +259,11 @@ class QuestionFormatTest {
         assertEquals(sheet.questions().size(), read.size());
         for (int i = 0; i < read.size(); i++) {
             Question question = sheet.questions().get(i);
-            assertEquals(question.right(), read.get(i).right());
-            assertTrue(read.get(i).question().startsWith(normal(question.text())), read.get(i).question());
-            assertEquals(question.answers().stream().map(answer -> normal(answer.line())).toList(), read.get(i).answers());
+            String asked = read.get(i).question();
+            assertTrue(asked.contains(normal(question.facts().getFirst().entries().getFirst())), asked);
+            assertTrue(asked.contains(question.text().replace("`", "")), asked);
+            assertTrue(read.get(i).answers().containsAll(question.answer().accepted()), read.get(i).toString());
+            read.get(i).answers().forEach(answer -> assertTrue(question.answer().accepts(answer), answer));
         }
     }
 

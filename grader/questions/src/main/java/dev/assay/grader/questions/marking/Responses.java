@@ -1,0 +1,175 @@
+package dev.assay.grader.questions.marking;
+
+import dev.assay.grader.course.DelimitedTable;
+import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.people.Identifier;
+import dev.assay.grader.questions.format.AnswerForm;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.commons.csv.CSVRecord;
+
+/**
+ * Reads a table of responses with a row for each attempt, as Moodle, Canvas, Google Forms or a spreadsheet exports it.
+ * Columns are recognized by their numbers and contents where possible, because platforms translate their titles.
+ */
+final class Responses {
+    private static final Pattern ENGLISH_TITLE =
+            Pattern.compile("(?i)\\b(?:question|answer|response|q)[ _#.]*0?(\\d{1,2})\\b(?! ?/)");
+    private static final Pattern OTHER_TITLE = Pattern.compile("[\\p{L}\\p{M} ]*0?(\\d{1,2})[.:)]?");
+    /** Exports can repeat a question's number in columns with its score or its correct answer. */
+    private static final Pattern NOT_A_RESPONSE =
+            Pattern.compile("(?i).*\\[(score|feedback)]|(right answer|points|feedback)\\b.*");
+
+    private static final List<String> ID_TITLES = List.of(
+            "student",
+            "student id",
+            "id",
+            "id number",
+            "sis id",
+            "sis user id",
+            "sis login id",
+            "username",
+            "login",
+            "ID-Nummer",
+            "Anmeldename",
+            "Matrikelnummer");
+    private static final List<String> NAME_TITLES =
+            List.of("name", "full name", "student name", "your name", "student");
+    private static final int MAX_ROWS_ABOVE_HEADER = 5;
+
+    /**
+     * One row.
+     *
+     * @param row its number in a spreadsheet
+     * @param ids the ids and e-mail addresses in it
+     * @param names the texts in it that may be a person's name
+     * @param attempt the number of the attempt, or 0 if the table has none
+     * @param answers the response to each question; empty where there is none
+     */
+    record Response(long row, List<String> ids, List<String> names, int attempt, List<String> answers) {
+        /** How a message refers to the row. */
+        String label() {
+            return "row %d (%s)"
+                    .formatted(
+                            row,
+                            Stream.concat(ids.stream(), names.stream())
+                                    .findFirst()
+                                    .orElse("no id, address or name"));
+        }
+    }
+
+    private Responses() {}
+
+    /**
+     * Reads the rows that have at least one answer.
+     *
+     * @param count the number of questions
+     * @throws UnusableDataException if a question has no column
+     */
+    static List<Response> read(DelimitedTable file, int count) throws UnusableDataException {
+        DelimitedTable table = IntStream.range(
+                        0, Math.min(MAX_ROWS_ABOVE_HEADER + 1, file.rows().size()))
+                .mapToObj(file::from)
+                .filter(rest -> rest.rows().size() > 1 && answerColumns(rest).containsKey(1))
+                .findFirst()
+                .orElse(file);
+        Map<Integer, Integer> columns = answerColumns(table);
+        for (int number = 1; number <= count; number++) {
+            if (!columns.containsKey(number)) {
+                throw new UnusableDataException(("%s has no column for question %d; export the responses rather than"
+                                + " the grades, or name the column \"question %d\"")
+                        .formatted(file.place(), number, number));
+            }
+        }
+        List<Response> all = new ArrayList<>();
+        for (CSVRecord row : table.rows().subList(1, table.rows().size())) {
+            // Moodle writes a hyphen for a question that was not answered.
+            List<String> answers = IntStream.rangeClosed(1, count)
+                    .mapToObj(number -> DelimitedTable.cell(row, columns.get(number)))
+                    .map(answer -> answer.equals("-") ? "" : answer)
+                    .toList();
+            if (answers.stream().anyMatch(answer -> !answer.isEmpty())) {
+                String attempt = DelimitedTable.cell(row, table.column("attempt"));
+                all.add(new Response(
+                        row.getRecordNumber(),
+                        ids(table, row, columns),
+                        names(table, row),
+                        attempt.matches("\\d{1,6}") ? Integer.parseInt(attempt) : 0,
+                        answers));
+            }
+        }
+        return all;
+    }
+
+    /** For each question number, the first column that has it in its title and holds responses. */
+    private static Map<Integer, Integer> answerColumns(DelimitedTable table) {
+        Map<Integer, Integer> columns = new TreeMap<>();
+        CSVRecord header = table.rows().getFirst();
+        for (int column = 0; column < header.size(); column++) {
+            Optional<Integer> number = number(DelimitedTable.cell(header, column));
+            if (number.isPresent() && !repeatsQuestion(table, column, number.get())) {
+                columns.putIfAbsent(number.get(), column);
+            }
+        }
+        // Moodle can export "Question 1" with the question's text, which the instructor may have reworded.
+        for (int number : List.copyOf(columns.keySet())) {
+            int explicit = table.column("response " + number, "Antwort " + number);
+            columns.compute(number, (_, found) -> explicit >= 0 ? explicit : found);
+        }
+        return columns;
+    }
+
+    private static Optional<Integer> number(String title) {
+        Matcher english = ENGLISH_TITLE.matcher(title);
+        Matcher other = OTHER_TITLE.matcher(title);
+        if (NOT_A_RESPONSE.matcher(title).matches()) {
+            return Optional.empty();
+        }
+        return english.find()
+                ? Optional.of(Integer.parseInt(english.group(1)))
+                : other.matches() ? Optional.of(Integer.parseInt(other.group(1))) : Optional.empty();
+    }
+
+    private static boolean repeatsQuestion(DelimitedTable table, int column, int number) {
+        List<String> cells = table.rows().stream()
+                .skip(1)
+                .map(row -> DelimitedTable.cell(row, column))
+                .filter(cell -> !cell.isEmpty() && !cell.equals("-"))
+                .toList();
+        return !cells.isEmpty() && cells.stream().allMatch(cell -> cell.contains(AnswerForm.prompt(number)));
+    }
+
+    private static List<String> ids(DelimitedTable table, CSVRecord row, Map<Integer, Integer> answerColumns) {
+        // An address among the answers is ignored, or a student could answer in the name of another.
+        Stream<String> addresses = IntStream.range(0, row.size())
+                .filter(column -> !answerColumns.containsValue(column))
+                .mapToObj(column -> DelimitedTable.cell(row, column))
+                .filter(Identifier::isAddress);
+        return Stream.concat(addresses, cells(table, row, ID_TITLES)).distinct().toList();
+    }
+
+    /** Moodle starts with the last and the first name, under titles in the instructor's language. */
+    private static List<String> names(DelimitedTable table, CSVRecord row) {
+        int first = table.column("first name", "given name");
+        int last = table.column("last name", "surname", "family name");
+        String joined = first >= 0 && last >= 0
+                ? DelimitedTable.cell(row, first) + " " + DelimitedTable.cell(row, last)
+                : DelimitedTable.cell(row, 1) + " " + DelimitedTable.cell(row, 0);
+        return Stream.concat(cells(table, row, NAME_TITLES), Stream.of(joined.strip()))
+                .filter(name -> !name.isEmpty())
+                .toList();
+    }
+
+    private static Stream<String> cells(DelimitedTable table, CSVRecord row, List<String> titles) {
+        return titles.stream()
+                .map(title -> DelimitedTable.cell(row, table.column(title)))
+                .filter(cell -> !cell.isEmpty());
+    }
+}
