@@ -76,6 +76,11 @@ public final class Device {
         return running;
     }
 
+    /** Whether {@link #sync} returns a request. It does not while a device that crashed before its first sync is down. */
+    boolean canSync() {
+        return engine != null || running != null;
+    }
+
     /** From now on it synchronises again and again, so long after each beginning, for so long. */
     public Device syncEvery(long millis) {
         syncMillis = millis;

@@ -13,7 +13,7 @@ public final class Disk implements DeviceDisk {
     public static final String NAME = "disk";
 
     private final World world;
-    private final Service port = new Service(NAME, Latency.NONE);
+    private final Service port = new Service(NAME, Latency.NONE).reliable();
     private Record kept;
 
     /** An empty disk. */

@@ -17,7 +17,7 @@ public final class Folder implements LocalFiles {
     public static final String NAME = "files";
 
     private final World world;
-    private final Service port = new Service(NAME, Latency.NONE);
+    private final Service port = new Service(NAME, Latency.NONE).reliable();
     private final Map<String, LocalFile> files = new TreeMap<>();
     private BiConsumer<String, byte[]> whenWritten = (path, content) -> {};
     private long revisions;

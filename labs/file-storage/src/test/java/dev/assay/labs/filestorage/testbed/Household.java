@@ -94,6 +94,7 @@ public final class Household {
             clients.request(name(d) + " syncs", device(d).instance()::isIdle, device(d)::sync);
         }
         clients.check("both have the same files", () -> {
+            world.runUntil(() -> devices.stream().allMatch(Device::canSync), 60_000);
             syncAll(6);
             requireConverged();
         });
