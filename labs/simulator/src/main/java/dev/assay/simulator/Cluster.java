@@ -4,6 +4,7 @@ import dev.assay.kit.Context;
 import dev.assay.kit.Node;
 import dev.assay.simulator.EventQueue.Event;
 import dev.assay.simulator.fuel.Chance;
+import dev.assay.simulator.play.Situation;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -105,6 +106,18 @@ public final class Cluster<M, N extends Node<M, C>, C extends Context<M>> {
         if (controls != null) {
             controls.showDisks(disks);
         }
+    }
+
+    /** Tells {@code assay explore} how to read each node's replicated log. It is also asked about crashed nodes. */
+    public void showLogs(IntFunction<Situation.Log> logs) {
+        if (controls != null) {
+            controls.showLogs(logs);
+        }
+    }
+
+    /** See {@link Observation#showAgain}. */
+    void showAgain(int id) {
+        observation.showAgain(id);
     }
 
     /** The network between the nodes. */

@@ -40,6 +40,8 @@ final class ClusterControls<M> implements Controls {
     /** For each node, how long the player has delayed its timers in total. */
     private final long[] timerDelayNanos;
     private IntFunction<?> disks = id -> null;
+    /** Null unless the lab shows logs. */
+    private IntFunction<Situation.Log> logs;
     private boolean isTakenOver;
 
     ClusterControls(Cluster<M, ?, ?> cluster, Timeline<M> timeline, Nodes<M, ?, ?> nodes, Trial trial) {
@@ -54,6 +56,10 @@ final class ClusterControls<M> implements Controls {
 
     void showDisks(IntFunction<?> contents) {
         disks = contents;
+    }
+
+    void showLogs(IntFunction<Situation.Log> contents) {
+        logs = contents;
     }
 
     long timerDelayNanos(int id) {
@@ -91,10 +97,12 @@ final class ClusterControls<M> implements Controls {
             case "release" -> held.remove(holder(move.among(decidable(), ClusterControls::name, "message or timer")));
             case "cut", "mend" -> changeLink(move);
             case "isolate" -> cluster.network().isolate(node(move, 0));
+            case "reconnect" -> reconnect(node(move, 0));
             case "heal" -> cluster.network().heal();
             case "crash" -> crash(move);
             case "boot" -> boot(node(move, 0));
-            default -> throw move.unknown("deliver, lose, double, timer, cut, mend, isolate, heal, crash, boot");
+            default ->
+                    throw move.unknown("deliver, lose, double, timer, cut, mend, isolate, reconnect, heal, crash, boot");
         }
         letTestbedAct();
     }
@@ -118,7 +126,13 @@ final class ClusterControls<M> implements Controls {
     @Override
     public Situation situation() {
         collect();
-        return new ClusterSituation<>(cluster, nodes, recording, disks).with(decidable(), this::isHeld);
+        return new ClusterSituation<>(cluster, nodes, recording, disks, logs).with(decidable(), this::isHeld);
+    }
+
+    @Override
+    public List<String> possibleMoves() {
+        collect();
+        return new ClusterSituation<>(cluster, nodes, recording, disks, logs).moves(decidable(), this::isHeld);
     }
 
     // ----------------------------------------------------------------------------------------------------- what waits
@@ -274,6 +288,15 @@ final class ClusterControls<M> implements Controls {
         cluster.network().setCarries(from, to, move.verb().equals("mend"));
         if (!rest.isEmpty()) {
             cluster.network().setCarries(to, from, move.verb().equals("mend"));
+        }
+    }
+
+    /** Repairs all links of a node, however they were cut. Other nodes that are isolated stay so. */
+    private void reconnect(int id) {
+        cluster.network().reconnect(id);
+        for (int other = 0; other < cluster.size(); other++) {
+            cluster.network().mend(id, other);
+            cluster.network().mend(other, id);
         }
     }
 

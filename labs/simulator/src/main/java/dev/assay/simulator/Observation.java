@@ -197,6 +197,27 @@ final class Observation<M> {
         }
     }
 
+    /**
+     * A failure has interrupted this node's handler, so its state was last shown before that handler. Lets the monitors
+     * look at the node again, until one shows its state. If that fails, the state is unknown from now on.
+     */
+    void showAgain(int id) {
+        Violation first = violation;
+        violation = null;
+        recording.reviseState(id, () -> {
+            try {
+                for (int i = 0; i < ofHandling.length && recording.stateOf(id).isEmpty(); i++) {
+                    ofHandling[i].handled(id);
+                }
+                return true;
+            } catch (RuntimeException | Error unfinished) {
+                // A half-finished handler may leave a node that cannot answer. The run has its failure already.
+                return false;
+            }
+        });
+        violation = first;
+    }
+
     void fault(String what) {
         if (recording != null) {
             recording.fault(timeline.nowNanos(), what);

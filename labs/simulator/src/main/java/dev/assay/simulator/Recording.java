@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 
 /**
  * Everything that happened in one run of a cluster, as plain data. No student code is called to print a
@@ -71,6 +72,7 @@ public final class Recording {
         private List<Field> shown;
         private Fate fate = Fate.UNDER_WAY;
         private boolean doubled;
+        private boolean late;
 
         private Message(int id, int from, int to, String type, List<Field> body, int sentBy, long sentNanos) {
             this.id = id;
@@ -128,6 +130,11 @@ public final class Recording {
             return fate;
         }
 
+        /** Whether it is a call that reaches its service after the caller has given up; until then it counts as lost. */
+        public boolean isLate() {
+            return late;
+        }
+
         /** Whether the network made a copy of it. */
         public boolean isDoubled() {
             return doubled;
@@ -153,6 +160,8 @@ public final class Recording {
         private int continued = NOTHING;
         private boolean unanswered;
         private List<Field> changes = List.of();
+        private List<Field> shownChanges = List.of();
+        private boolean hasState;
         private boolean struck;
 
         private Event(int id, long timeNanos, int node, Kind kind, int message, String what) {
@@ -230,12 +239,12 @@ public final class Recording {
         }
 
         /** The event that it continues though no message came, or -1. */
-        int continued() {
+        public int continued() {
             return continued;
         }
 
         /** Whether it continues another because a call got no answer, or a refusal. */
-        boolean isUnanswered() {
+        public boolean isUnanswered() {
             return unanswered;
         }
 
@@ -247,6 +256,11 @@ public final class Recording {
         /** What is different in the node's state afterwards; only what has changed. */
         public List<Field> changes() {
             return changes;
+        }
+
+        /** The {@link #changes}; in explore, also those of a handler that a failure has interrupted. */
+        public List<Field> shownChanges() {
+            return shownChanges;
         }
 
         /** Whether a crash struck inside it. */
@@ -471,6 +485,12 @@ public final class Recording {
         }
     }
 
+    void late(int message) {
+        if (message != NOTHING) {
+            messages.get(message).late = true;
+        }
+    }
+
     void doubled(int message) {
         if (message != NOTHING) {
             messages.get(message).doubled = true;
@@ -504,7 +524,31 @@ public final class Recording {
         List<Field> before = states.set(node, after);
         if (current != null && current.node == node) {
             current.changes = after.stream().filter(field -> !before.contains(field)).toList();
+            current.shownChanges = current.changes;
+            current.hasState = true;
         }
+    }
+
+    /** Whether a handler of this node has begun, and the node's state has not been shown since. */
+    boolean isStateStale(int node) {
+        return current != null && current.node == node && !current.hasState;
+    }
+
+    /**
+     * Replaces a stale state with the one that {@code show} shows. Nothing changes that runs are compared by.
+     *
+     * @param show returns whether it has succeeded; if it has and shows nothing, the lab shows states at other times
+     */
+    void reviseState(int node, BooleanSupplier show) {
+        Event interrupted = current;
+        List<Field> before = states.set(node, List.of());
+        current = null;
+        if (show.getAsBoolean() && states.get(node).isEmpty()) {
+            states.set(node, before);
+        }
+        current = interrupted;
+        current.shownChanges = states.get(node).stream().filter(field -> !before.contains(field)).toList();
+        current.hasState = true;
     }
 
     void ended() {

@@ -113,6 +113,11 @@ public final class ServiceRecording {
         recording.fate(message, Recording.Fate.LOST);
     }
 
+    /** A call will arrive after its caller has given up. */
+    public void late(int message) {
+        recording.late(message);
+    }
+
     /** A process has died. */
     public void crashed(long timeNanos, String instance) {
         recording.crashed(timeNanos, lane(instance, false));

@@ -4,10 +4,10 @@ import dev.assay.exam.protocol.PlayOrder;
 import dev.assay.exam.protocol.PlayReady;
 import dev.assay.exam.protocol.PlayView;
 import dev.assay.exam.protocol.PreparedPlay;
+import dev.assay.exam.protocol.Traced;
 import dev.assay.grader.trace.FailedRun;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,9 +24,7 @@ public record Branch(String name, PlayOrder.Start start, List<Turn> turns) {
     public static final int MOST_MOVES = 10_000;
 
     /** Nothing in a move needs escaping, in a terminal or in Java source. */
-    private static final Pattern MOVE = Pattern.compile("[a-z][A-Za-z0-9_./:*# -]{0,199}");
-    /** Of a failure, so many of the last events are a step each. */
-    private static final int SINGLE_STEPS = 2_000;
+    static final Pattern MOVE = Pattern.compile("[a-z][A-Za-z0-9_./:*# -]{0,199}");
 
     /** A move, and what is said about it; the note may be empty. */
     public record Turn(String move, String note) {}
@@ -66,19 +64,19 @@ public record Branch(String name, PlayOrder.Start start, List<Turn> turns) {
     }
 
     /**
-     * The run of a public test, followed to its end.
+     * The run of a public test, followed to its end, with one step for each event of its trace.
      *
      * @throws IOException as {@link PlayRunner#run} does
      */
     public static Branch ofFailure(String testId, FailedRun.Replay run, PlayRunner runner) throws IOException {
-        PlayView end = runner.run(
-                new PlayOrder(new PlayOrder.Start(testId, -1, run.seed(), run.acts()), List.of(), 0, false));
+        PlayView end =
+                runner.run(new PlayOrder(new PlayOrder.Start(testId, -1, run.seed(), run.acts()), List.of(), false));
         List<Turn> turns = new ArrayList<>();
-        int single = Math.clamp(end.followed(), 0, SINGLE_STEPS);
-        if (end.followed() > single) {
-            turns.add(new Turn("follow " + (end.followed() - single), ""));
+        for (Traced.Event event : end.run().events()) {
+            if (event.id() < end.run().steps() - 1) {
+                turns.add(new Turn("follow to " + event.id(), ""));
+            }
         }
-        turns.addAll(Collections.nCopies(single, new Turn("follow", "")));
         turns.add(new Turn("follow all", ""));
         return new Branch(testId, new PlayOrder.Start(testId, Math.max(0, end.world()), run.seed(), run.acts()), turns);
     }
@@ -96,21 +94,21 @@ public record Branch(String name, PlayOrder.Start start, List<Turn> turns) {
     }
 
     /** The order to play up to a step. */
-    PlayOrder upTo(int step, int eventsBack) {
-        return new PlayOrder(start, moves().subList(0, step), eventsBack, false);
+    PlayOrder upTo(int step, PlayOrder.Rows rows, PlayOrder.Search search) {
+        return new PlayOrder(start, moves().subList(0, step), rows, false, search);
     }
 
     /** The order to play all of it, with digests. */
     public PlayOrder whole() {
-        return new PlayOrder(start, moves(), 0, true);
+        return new PlayOrder(start, moves(), true);
     }
 
     Branch named(String other) {
         return new Branch(other, start, turns);
     }
 
-    /** The same up to a step, and then one other move. */
-    Branch continuedAt(int step, Turn turn) {
-        return new Branch(name, start, Stream.concat(turns.stream().limit(step), Stream.of(turn)).toList());
+    /** The same up to a step, and then other moves. */
+    Branch continuedAt(int step, List<Turn> others) {
+        return new Branch(name, start, Stream.concat(turns.stream().limit(step), others.stream()).toList());
     }
 }

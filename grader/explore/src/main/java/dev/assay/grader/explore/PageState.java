@@ -1,5 +1,6 @@
 package dev.assay.grader.explore;
 
+import dev.assay.exam.protocol.PlayOrder;
 import dev.assay.exam.protocol.PlayReady;
 import dev.assay.exam.protocol.PlayView;
 import java.util.List;
@@ -14,7 +15,10 @@ import java.util.List;
  * @param branch which of them is shown
  * @param turns its moves, those after the present step too
  * @param view the present step
+ * @param isOfTest whether the branch begins in a test and not in the lab's playground
  * @param before the state one step earlier, to mark what has changed
+ * @param rows which rows of the diagram the view has
+ * @param searchedRuns how many runs of a search from the present step have passed
  * @param comparison null unless two runs are compared
  * @param notice what is to be said about the last action; may be empty
  * @param codeProblems why the code that was saved last cannot run; empty if it can
@@ -27,12 +31,18 @@ record PageState(
         int branch,
         List<Branch.Turn> turns,
         PlayView view,
-        List<PlayView.Party> before,
+        boolean isOfTest,
+        Before before,
+        PlayOrder.Rows rows,
+        int searchedRuns,
         Comparison comparison,
         String notice,
         String codeProblems) {
     /** A branch, and how many moves it has. */
     record Listed(String name, int steps) {}
+
+    /** The parts of the previous step's view that the page compares with. */
+    record Before(List<PlayView.Party> parties, List<PlayView.Log> logs) {}
 
     /** Two runs, side by side. */
     record Comparison(String sentence, Side left, Side right) {}

@@ -2,15 +2,15 @@ package dev.assay.grader.explore;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
-import com.google.gson.JsonParseException;
 import com.google.gson.LongSerializationPolicy;
-import com.google.gson.Strictness;
 import dev.assay.exam.protocol.PlayOrder;
 import dev.assay.exam.protocol.ReplayOrder;
+import dev.assay.grader.io.InvalidJson;
+import dev.assay.grader.io.JsonSyntax;
+import dev.assay.grader.io.JsonValue;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -29,11 +29,10 @@ public record PlayFile(String labId, String labVersion, Branch branch, PlayOutco
     private static final Gson JSON = new GsonBuilder()
             .setPrettyPrinting()
             .disableHtmlEscaping()
-            .setStrictness(Strictness.STRICT)
             .setLongSerializationPolicy(LongSerializationPolicy.STRING)
             .create();
 
-    /** The fields of the file; when it is read, any may be null. */
+    /** The fields of the file. */
     private record Stored(
             String schema,
             String lab,
@@ -60,52 +59,60 @@ public record PlayFile(String labId, String labVersion, Branch branch, PlayOutco
      * @throws PlayRefused if it is none; the message names the field
      */
     public static PlayFile read(byte[] bytes) throws PlayRefused {
-        Stored stored;
         try {
-            stored = JSON.fromJson(new String(bytes, StandardCharsets.UTF_8), Stored.class);
-        } catch (JsonParseException e) {
-            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-            throw new PlayRefused("its JSON is malformed" + String.valueOf(cause.getMessage())
-                    .replaceFirst("(?s).*?( at line \\d+ column \\d+|\\z).*", "$1"));
+            return JsonValue.read(new String(bytes, StandardCharsets.UTF_8), JsonSyntax.STRICT, PlayFile::play);
+        } catch (InvalidJson e) {
+            throw new PlayRefused(e.getMessage());
         }
-        require(stored != null && SCHEMA.equals(stored.schema()), "schema");
-        require(isName(stored.lab()), "lab");
-        require(isName(stored.version()), "version");
-        require(stored.name() != null, "name");
-        PlayOrder.Start start = stored.start();
-        require(start != null && isName(start.test()) && start.world() >= 0
-                && isList(start.acts(), ReplayOrder.MOST_ACTS), "start");
-        require(isList(stored.steps(), Branch.MOST_MOVES), "steps");
-        PlayOutcome outcome = stored.outcome();
-        require(outcome != null && outcome.rule() != null && outcome.sentence() != null
-                && isList(outcome.digests(), Branch.MOST_MOVES + 1) && !outcome.digests().isEmpty(), "outcome");
-        return new PlayFile(stored.lab(), stored.version(), new Branch(stored.name(), start, turns(stored)), outcome);
     }
 
-    private static List<Branch.Turn> turns(Stored stored) throws PlayRefused {
-        List<Branch.Turn> turns = new ArrayList<>();
-        for (Branch.Turn turn : stored.steps()) {
-            try {
-                turns.add(Branch.turn(Objects.toString(turn.move(), ""), Objects.toString(turn.note(), "")));
-            } catch (PlayRefused refused) {
-                throw new PlayRefused(
-                        "step %d has an invalid move. %s".formatted(turns.size() + 1, refused.getMessage()));
-            }
+    private static PlayFile play(JsonValue json) {
+        json.get("schema").oneOf(SCHEMA);
+        String lab = name(json.get("lab"));
+        String version = name(json.get("version"));
+        Branch branch = new Branch(
+                json.get("name").string(),
+                start(json.get("start")),
+                list(json.get("steps"), 0, Branch.MOST_MOVES, PlayFile::turn));
+        JsonValue outcome = json.get("outcome");
+        return new PlayFile(lab, version, branch, new PlayOutcome(
+                list(outcome.get("digests"), 1, Branch.MOST_MOVES + 1, JsonValue::string),
+                outcome.get("rule").string(),
+                outcome.get("sentence").string()));
+    }
+
+    private static PlayOrder.Start start(JsonValue json) {
+        return new PlayOrder.Start(
+                name(json.get("test")),
+                json.get("world").intValue(0, Integer.MAX_VALUE),
+                number(json.get("seed")),
+                list(json.get("acts"), 0, ReplayOrder.MOST_ACTS, PlayFile::number));
+    }
+
+    private static Branch.Turn turn(JsonValue json) {
+        return new Branch.Turn(
+                json.get("move").string(Branch.MOVE, "a verb followed by its arguments, such as \"run 1000\"").strip(),
+                json.get("note").optional().map(JsonValue::string).orElse(""));
+    }
+
+    private static String name(JsonValue json) {
+        return json.string(NAME, "a name of letters, digits and _.+-");
+    }
+
+    private static long number(JsonValue json) {
+        try {
+            return Long.parseLong(json.string());
+        } catch (NumberFormatException e) {
+            json.expected("a 64-bit integer in quotes");
+            return 0;
         }
-        return turns;
     }
 
-    private static boolean isName(String text) {
-        return text != null && NAME.matcher(text).matches();
-    }
-
-    private static boolean isList(List<?> list, int most) {
-        return list != null && list.size() <= most && list.stream().allMatch(Objects::nonNull);
-    }
-
-    private static void require(boolean holds, String field) throws PlayRefused {
-        if (!holds) {
-            throw new PlayRefused("\"%s\" is missing or does not match the schema %s".formatted(field, SCHEMA));
+    private static <T> List<T> list(JsonValue json, int min, int max, Function<JsonValue, T> reader) {
+        List<T> values = json.list(reader);
+        if (values.size() < min || values.size() > max) {
+            json.reject("has %d entries; it must have from %d to %d".formatted(values.size(), min, max));
         }
+        return values;
     }
 }

@@ -12,6 +12,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.assay.grader.intake.PrintableText;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -24,10 +25,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
 
 /**
- * Serves the page of a session, on the loopback address and a free port. Other users of the machine are kept out by a
- * secret in the address, and other pages in the browser also by the headers {@code Host} and {@code Origin}.
+ * Serves the page of a session. Other users are kept out by a secret in the address, and other pages in the browser
+ * also by the {@link LoopbackGuard}.
  */
 public final class PlayServer implements AutoCloseable {
     private static final String LOOPBACK = "127.0.0.1";
@@ -36,15 +38,12 @@ public final class PlayServer implements AutoCloseable {
     private static final int MOST_TEXT_CHARS = 20_000;
     private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; "
             + "img-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
-    private static final String SCRIPT = "text/javascript";
+    private static final Pattern SCRIPT_NAME = Pattern.compile("[a-z]+\\.js");
     private static final Map<String, Resource> FILES = Map.of(
             "", new Resource("index.html", "text/html"),
             "colours.css", new Resource("/dev/assay/grader/report/html/colours.css", "text/css"),
             "explore.css", new Resource("explore.css", "text/css"),
-            "explore.js", new Resource("explore.js", SCRIPT),
-            "elements.js", new Resource("elements.js", SCRIPT),
-            "diagram.js", new Resource("diagram.js", SCRIPT),
-            "panels.js", new Resource("panels.js", SCRIPT));
+            "picture.css", new Resource("picture.css", "text/css"));
     private static final Gson JSON = new GsonBuilder()
             .registerTypeAdapter(String.class, new LegibleText().nullSafe())
             .create();
@@ -87,15 +86,23 @@ public final class PlayServer implements AutoCloseable {
     /**
      * Begins to serve.
      *
-     * @throws IOException if no port is to be had
+     * @param port from 1 to 65535, or 0 for a free one
+     * @param onAllInterfaces whether it listens on every network interface and not only on the loopback address
+     * @throws PlayRefused if the port cannot be used
      */
-    public PlayServer(PlaySession session) throws IOException {
+    public PlayServer(PlaySession session, int port, boolean onAllInterfaces) throws PlayRefused, IOException {
         // Otherwise the body of every answer waits 40 ms for the acknowledgement of its head.
         System.setProperty("sun.net.httpserver.nodelay", "true");
         byte[] secret = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(secret);
         this.session = session;
-        this.server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), 0), 0);
+        try {
+            InetAddress address = onAllInterfaces ? null : InetAddress.ofLiteral(LOOPBACK);
+            this.server = HttpServer.create(new InetSocketAddress(address, port), 0);
+        } catch (BindException e) {
+            throw new PlayRefused("cannot listen on port %d (%s); choose another with --port, or leave that option out"
+                    .formatted(port, e.getMessage()));
+        }
         this.host = LOOPBACK + ":" + server.getAddress().getPort();
         this.root = "/" + HexFormat.of().formatHex(secret) + "/";
         server.createContext("/", this::serve);
@@ -112,7 +119,8 @@ public final class PlayServer implements AutoCloseable {
         try (exchange) {
             Response response = isOwn(exchange)
                     ? answer(exchange)
-                    : Response.text(403, "Open the address that assay explore printed in the terminal.");
+                    : Response.text(403, "Open the whole address that assay explore printed in the terminal. You may"
+                            + " change its port, or write localhost, but other host names are refused.");
             Headers headers = exchange.getResponseHeaders();
             headers.set("Content-Type", response.type() + "; charset=utf-8");
             headers.set("Content-Security-Policy", POLICY);
@@ -139,13 +147,16 @@ public final class PlayServer implements AutoCloseable {
         return switch (name) {
             case "act" -> act(exchange.getRequestBody().readNBytes(MOST_REQUEST_BYTES));
             case "revision" -> Response.text(200, Long.toString(session.revision()));
-            default -> FILES.containsKey(name) ? file(FILES.get(name)) : Response.text(404, "There is no such file.");
+            default -> file(name);
         };
     }
 
-    private static Response file(Resource resource) throws IOException {
-        try (InputStream in = PlayServer.class.getResourceAsStream(resource.name())) {
-            return new Response(200, resource.type(), in.readAllBytes());
+    private static Response file(String name) throws IOException {
+        Resource resource = SCRIPT_NAME.matcher(name).matches() ? new Resource(name, "text/javascript") : FILES.get(name);
+        try (InputStream in = resource == null ? null : PlayServer.class.getResourceAsStream(resource.name())) {
+            return in == null
+                    ? Response.text(404, "There is no such file.")
+                    : new Response(200, resource.type(), in.readAllBytes());
         }
     }
 

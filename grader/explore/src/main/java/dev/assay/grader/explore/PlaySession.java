@@ -19,6 +19,8 @@ import java.util.OptionalInt;
 public final class PlaySession implements AutoCloseable {
     private static final int MOST_NAME_CHARS = 60;
     private static final int VIEWS_KEPT = 8;
+    /** The page repeats the action, so that it can show progress and stop. */
+    private static final int RUNS_PER_SEARCH_ACTION = 10;
 
     /** Keeps plays. */
     public interface Saver {
@@ -34,7 +36,10 @@ public final class PlaySession implements AutoCloseable {
     private PlayRunner runner;
     private int current;
     private int step;
-    private int eventsBack;
+    private int rowsBack;
+    private boolean showsAllRows;
+    private String filter = "";
+    private int searchedRuns;
     private long revision;
     private Comparison comparison;
     private String notice = "";
@@ -85,11 +90,15 @@ public final class PlaySession implements AutoCloseable {
             case "rename" -> rename(text.strip());
             case "compare" -> compared = compare(branch(), branch(number));
             case "save" -> said = save();
-            case "events" -> {}
+            case "search" -> said = search();
+            case "rows" -> {}
+            case "unfold" -> showsAllRows = number != 0;
+            case "filter" -> filter = text.strip();
             default -> throw new PlayRefused("There is no such action.");
         }
         changed(compared, said);
-        eventsBack = action.equals("events") ? Math.max(0, number) : 0;
+        rowsBack = action.equals("rows") ? Math.max(0, number) : 0;
+        searchedRuns = action.equals("search") ? searchedRuns : 0;
         return state();
     }
 
@@ -104,6 +113,7 @@ public final class PlaySession implements AutoCloseable {
     }
 
     private PageState state() throws IOException {
+        PlayView before = view(branch(), step - 1);
         return new PageState(
                 revision,
                 title,
@@ -111,15 +121,22 @@ public final class PlaySession implements AutoCloseable {
                 branches.stream().map(one -> new PageState.Listed(one.name(), one.turns().size())).toList(),
                 current,
                 branch().turns(),
-                view(branch().upTo(step, eventsBack)),
-                view(branch(), step - 1).parties(),
+                view(branch().upTo(step, rows(rowsBack), PlayOrder.Search.NONE)),
+                !branch().start().test().isEmpty(),
+                new PageState.Before(before.parties(), before.logs()),
+                rows(rowsBack),
+                searchedRuns,
                 comparison,
                 notice,
                 codeProblems);
     }
 
     private PlayView view(Branch branch, int at) throws IOException {
-        return view(branch.upTo(Math.clamp(at, 0, branch.turns().size()), 0));
+        return view(branch.upTo(Math.clamp(at, 0, branch.turns().size()), rows(0), PlayOrder.Search.NONE));
+    }
+
+    private PlayOrder.Rows rows(int back) {
+        return new PlayOrder.Rows(back, showsAllRows, filter);
     }
 
     private PlayView view(PlayOrder order) throws IOException {
@@ -150,7 +167,7 @@ public final class PlaySession implements AutoCloseable {
             throw new PlayRefused("A session can have at most 10,000 moves.");
         }
         Branch old = branch();
-        Branch longer = old.continuedAt(step, turn);
+        Branch longer = old.continuedAt(step, List.of(turn));
         PlayView view = view(longer, step + 1);
         if (view.lastStep() <= step) {
             throw new PlayRefused("A rule violation ends the session. Go back a step to try something else.");
@@ -166,6 +183,30 @@ public final class PlaySession implements AutoCloseable {
         }
         step++;
         return "";
+    }
+
+    /** Tries the next runs of a search. A failure becomes a new branch, which is shown at its last step. */
+    private String search() throws PlayRefused, IOException {
+        if (!view(branch(), step).run().rule().isEmpty()) {
+            throw new PlayRefused("This step already violates a rule. Go back a step to search from there.");
+        }
+        PlayOrder.Search runs = new PlayOrder.Search(searchedRuns, RUNS_PER_SEARCH_ACTION);
+        List<Branch.Turn> found = new ArrayList<>();
+        for (String move : runner.run(branch().upTo(step, rows(0), runs)).found()) {
+            found.add(Branch.turn(move, ""));
+        }
+        if (found.isEmpty()) {
+            searchedRuns += RUNS_PER_SEARCH_ACTION;
+            return "";
+        }
+        if (step + found.size() > Branch.MOST_MOVES) {
+            throw new PlayRefused("The failure that was found needs more than the 10,000 moves of a session.");
+        }
+        int from = step;
+        open(branch().continuedAt(from, found).named("failure"), Branch.MOST_MOVES);
+        searchedRuns = 0;
+        return "Found a failure %d %s after step %d. It is the new branch \"%s\"."
+                .formatted(step - from, step - from == 1 ? "move" : "moves", from, branch().name());
     }
 
     private String unused(String name) {
@@ -232,7 +273,8 @@ public final class PlaySession implements AutoCloseable {
                 changed(new Comparison(
                         "With the new code, this session diverges at step %d.".formatted(at),
                         new Side("Old code", List.of(), view(branch(), at), was),
-                        new Side("New code", List.of(), next.run(branch().upTo(at, 0)), is)), "");
+                        new Side("New code", List.of(), next.run(branch().upTo(at, rows(0), PlayOrder.Search.NONE)),
+                                is)), "");
                 step = at;
             }
         } catch (IOException e) {
@@ -242,7 +284,8 @@ public final class PlaySession implements AutoCloseable {
         runner.close();
         runner = next;
         views.clear();
-        eventsBack = 0;
+        rowsBack = 0;
+        searchedRuns = 0;
         codeProblems = "";
         return comparison == null ? notice : comparison.sentence();
     }

@@ -1,163 +1,272 @@
-// The space-time diagram: a lane for everybody who takes part, a row for each event, time running down.
-import {button, firstEventOfStep, html, inWords, millis, svg, unpadded} from './elements.js';
+// The space-time diagram: a lane for each participant, a row for each event, and time running down. The words of a row
+// stand to the right of all lanes, so no arrow can cross them.
+import {arrowhead, button, cross, emOf, fill, html, millis, overflows, svg} from './elements.js';
+import {isCluster, namesInFailure, pill, roleClass, stepNumber} from './parties.js';
+import {salience} from './values.js';
+import {foldInWords, LIMITS, moveInWords, rowInWords} from './words.js';
 
-// Lengths are in sixteenths of the page's type size, so the drawing grows with it.
-const ROW = 42;
-const TAIL_ROW = 20;
-const TAIL_ROWS = 5;
-const GUTTER = 92;
-const LABEL = 150;
-const NARROWEST_LANE = 64;
-const HEAD = 40;
-const CHARACTER = 7.3;
-const LANE_COLOURS = 6;
-const EVENTS_A_PAGE = 50;
+// Lengths are in em, so the drawing grows with the type.
+const GUTTER = 4.6;
+const LECTURE_GUTTER = 2;
+const WIDEST_GAP = 3.6;
+const NARROWEST_GAP = 1.1;
+const TIER = 1.65;
+const DOT = 0.33;
+const FIRST_LINE = 0.9;
 
-/** The class that gives somebody's colour, here and beside the drawing. */
-export function colourOf(view, name) {
-  const lane = view.run.lanes.filter(one => one.kind === 'NODE').findIndex(one => one.name === name);
-  return lane < 0 ? 'outside' : `colour-${lane % LANE_COLOURS}`;
+const MAX_LANE_SHARE = 0.3;
+const MAX_TIERS = 4;
+const ROWS_A_PAGE = 100;
+const EARLIER_ROWS_IN_LECTURE = 14;
+const MAX_PENDING_CALLS = 3;
+const IMPORTANCE = ['IDLE', 'MINOR', 'NORMAL', 'CHANGE', 'KEY'];
+
+// ------------------------------------------------------------------------------------------------------------- rows
+
+const pageRow = (step, kind, fields) => ({
+  step, kind, event: -1, importance: 'KEY', lane: -1, peer: -1, cause: -1, subject: '', detail: '', result: '',
+  outcome: 'OK', actions: [], changes: [], output: [], laneStates: null, ...fields,
+});
+
+/** The run's rows, and rows for what is not an event: moves that run no code, waiting calls, and a failed check. */
+function allRows(state) {
+  const {view, turns, rows: wanted} = state;
+  const now = stepNumber(view);
+  if (wanted.filter || wanted.back > 0) return view.rows;
+  const rows = [...view.rows];
+  const stepsWithRows = new Set(rows.map(row => row.step));
+  for (let step = Math.max(1, view.earlierRows > 0 ? rows[0].step : 1); step <= now; step++) {
+    const {move} = turns[step - 1];
+    if (!stepsWithRows.has(step) && (step === now || !/^(follow|next)/.test(move))) {
+      const subject = view.steps[step].refusal ? `Skipped: ${move}` : moveInWords(state, move);
+      rows.push(pageRow(step, 'MOVE', {subject, importance: /^(check|run|until)/.test(move) ? 'MINOR' : 'NORMAL'}));
+    }
+  }
+  rows.sort((one, other) => one.step - other.step);
+  if (view.run.rule) {
+    const subject = `✗ The rule “${view.run.rule}” is checked here, and fails.`;
+    return view.run.failedAt < 0 ? [...rows, pageRow(now, 'VERDICT', {subject})] : rows;
+  }
+  const lane = name => view.run.lanes.findIndex(one => one.name === name);
+  const calls = view.waiting.filter(one => one.kind === 'call').toSorted((one, other) => other.isHeld - one.isHeld);
+  return [...rows, ...calls.slice(0, MAX_PENDING_CALLS).map(call => pageRow(now, 'CALL', {
+    lane: lane(call.from), peer: lane(call.to), subject: call.subject, outcome: call.isHeld ? 'HELD' : 'PENDING',
+  }))];
 }
 
-function shortened(whole, width) {
-  const text = unpadded(whole);
-  const most = Math.max(4, Math.floor(width / CHARACTER));
-  return text.length <= most ? text : `${text.slice(0, most - 1)}…`;
+/** If a test found the failure later, the last row that wrote to something that its message names. */
+function suspect(view, rows) {
+  const names = view.run.rule && view.run.failedAt < 0 ? namesInFailure(view) : [];
+  return rows.findLast(row => row.changes.some(change => names.some(name => change.name.split(/[/.]/).includes(name))));
 }
 
-function layOut(view, room) {
-  const {events, messages} = view.run;
-  const used = new Set([...events.map(event => event.lane), ...messages.flatMap(one => [one.from, one.to])]);
-  const lanes = view.run.lanes.filter(lane => view.links.length > 0 || used.has(lane.id));
-  const gutter = Math.max(GUTTER, millis(view.nowNanos).length * CHARACTER + 24);
-  const gaps = Math.max(1, lanes.length - 1);
-  const label = Math.max(LABEL, room * (view.links.length > 0 ? 0.28 : 0.42));
-  const gap = Math.max(NARROWEST_LANE, (room - gutter - label) / gaps);
-  const places = new Map(lanes.map((lane, index) => [lane.id, gutter + index * gap]));
-  const first = events[0]?.id ?? 0;
-  const underWay = messages.filter(message => message.fate === 'UNDER_WAY');
-  return {
-    lanes, gap, gutter, first,
-    width: Math.max(room, gutter + gaps * gap + LABEL),
-    height: events.length * ROW + (Math.min(underWay.length, TAIL_ROWS) + 1) * TAIL_ROW,
-    tail: message => events.length * ROW + (underWay.indexOf(message) % TAIL_ROWS + 1) * TAIL_ROW,
-    namesTails: underWay.length <= TAIL_ROWS,
-    x: lane => places.get(lane),
-    y: event => Math.max(0, (event - first + 0.5) * ROW),
-    colour: lane => colourOf(view, view.run.lanes[lane].name),
-    messages: new Map(messages.map(message => [message.id, message])),
-  };
+function item(view, row, {limits, isSuspect}) {
+  const isFailing = row.kind === 'VERDICT' || (row.kind !== 'FOLD' && row.event >= 0 && row.event === view.run.failedAt);
+  const classes = ['event', row.kind.toLowerCase(), row.step === stepNumber(view) && 'present',
+    isFailing && 'failing', isSuspect && 'suspect'];
+  const click = row.kind === 'FOLD' && row.step === stepNumber(view)
+    ? {'data-action': 'unfold', 'data-number': 1, title: 'Show all events'}
+    : {'data-action': 'go', 'data-number': row.step, title: `Go to step ${row.step}`};
+  return html('li', {class: classes.filter(Boolean).join(' '), ...click},
+    html('span', {class: 'when'}, html('b', {class: 'step'}), row.event >= 0 && row.kind !== 'FOLD'
+      && html('span', {class: 'time'}, millis(row.timeNanos))),
+    html('div', {class: 'words'},
+      isFailing && row.kind !== 'VERDICT' && html('strong', {class: 'failed'}, `✗ ${view.run.rule} `),
+      isSuspect && [html('span', {class: 'badge bad'}, 'last write to what the failure names'), ' '],
+      rowInWords(view, row, limits)));
 }
 
-const cross =
-  (x, y, r) => svg('path', {class: 'cross', d: `M${x - r} ${y - r}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`});
+/** A lecture cannot scroll. Returns the rows in the order in which they give up their room. */
+function expendable(rows, now, isCheck) {
+  const rank = row => IMPORTANCE.indexOf(row.importance);
+  const earlier = rows.filter(row => row.step < now);
+  const present = rows.filter(row => row.step === now && row.kind !== 'FOLD');
+  const namesStatus = row => Math.max(salience(row.result), ...row.changes.map(change => salience(change.text))) === 3;
+  const isRecovering = row => present.some(other => other.kind === 'BOOT' && other.lane === row.lane);
+  // A check ends with questions of its own; the system recovers at its beginning.
+  const earliness = row => (1 - present.indexOf(row) / present.length) * (isCheck ? 1.5 : 0.3);
+  const score = row => rank(row) + (namesStatus(row) ? 1.1 : 0) + (isRecovering(row) ? 0.8 : 0) + earliness(row)
+    - (isCheck && row.kind === 'END' ? 1 : 0);
+  const ordered = present.toSorted((one, other) => score(one) - score(other)).slice(0, -1);
+  const isMinor = row => rank(row) < IMPORTANCE.indexOf('NORMAL');
+  return [...new Set([...earlier.filter(isMinor), ...present.length > 4 ? ordered.filter(isMinor) : [],
+    ...earlier, ...ordered])];
+}
 
-function arrow(x1, y1, x2, y2, classes) {
-  const degrees = Math.atan2(y2 - y1, x2 - x1) * 180 / Math.PI;
+// ------------------------------------------------------------------------------------------------------------ lanes
+
+/** Places the lanes' names. If they need too much width side by side, they alternate between several heights. */
+function placeLanes(box, view, rows, gutter) {
+  const em = emOf(box);
+  const used = new Set(rows.flatMap(row => [row.lane, row.peer]));
+  const lanes = view.run.lanes.filter(lane => isCluster(view) || used.has(lane.id))
+    .toSorted((one, other) => isCluster(view) ? 0 : (one.kind !== 'NODE') - (other.kind !== 'NODE'));
+  const heads = box.querySelector('.lane-names');
+  const pills = lanes.map(lane => pill(view, lane.name));
+  fill(heads, pills);
+  const widths = pills.map(one => one.offsetWidth + em * 0.3);
+  const room = box.clientWidth * MAX_LANE_SHARE;
+  const gap = Math.max(NARROWEST_GAP * em, Math.min(WIDEST_GAP * em, room / (lanes.length + 0.5)));
+  let [xs, tiers] = [[], 0];
+  do {
+    tiers++;
+    xs = [];
+    widths.forEach((width, i) => xs.push(Math.max(
+      i === 0 ? gutter * em + em * 0.8 : xs[i - 1] + gap,
+      width / 2,
+      i < tiers ? 0 : xs[i - tiers] + (widths[i - tiers] + width) / 2)));
+  } while (tiers < MAX_TIERS && xs.at(-1) - xs[0] > room);
+  pills.forEach((one, i) => Object.assign(one.style, {left: `${xs[i]}px`, top: `${(i % tiers) * TIER * em + em * 0.3}px`}));
+  heads.style.height = `${(tiers * TIER + 0.45) * em}px`;
+  box.style.setProperty('--words-left', `${(xs.at(-1) ?? gutter * em) + em * 1.3}px`);
+  return new Map(lanes.map((lane, i) => [lane.id, xs[i]]));
+}
+
+/** A lane is thick and gold while its node leads, and dotted while it is down. */
+function lifeline(view, lane, x, placed, height) {
+  const known = placed.filter(({row}) => row.laneStates && row.kind !== 'FOLD');
+  const isOutside = view.run.lanes[lane].kind !== 'NODE';
+  const style = row => isOutside ? 'outside' : roleClass(row.laneStates[lane] ?? '');
+  const first = known[0]?.row;
+  return [{y: 0, style: first && first.lane !== lane ? style(first) : isOutside ? 'outside' : 'follower'},
+    ...known.map(({row, y}) => ({y, style: style(row)}))]
+    .map((part, i, parts) => svg('line',
+      {class: `lane ${part.style}`, x1: x, x2: x, y1: part.y, y2: parts[i + 1]?.y ?? height}));
+}
+
+// ----------------------------------------------------------------------------------------------------------- arrows
+
+/** An arrow between two events. It bends around the others, or it would look as if it went through them. */
+function arrow(from, to, dots, em, classes) {
+  const middle = {x: (from.x + to.x) / 2, y: (from.y + to.y) / 2};
+  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
+  const others = dots.filter(dot => dot.y > from.y && dot.y < to.y);
+  const control = bend =>
+    ({x: middle.x + bend * em * (to.y - from.y) / length, y: middle.y - bend * em * (to.x - from.x) / length});
+  const isClear = via => others.every(dot => Array.from({length: 41}, (_, i) => i / 40).every(t => Math.hypot(
+    ...['x', 'y'].map(axis => (1 - t) ** 2 * from[axis] + 2 * t * (1 - t) * via[axis] + t ** 2 * to[axis] - dot[axis]),
+  ) > em * 0.75));
+  const bends = from.x === to.x ? [-1.6] : [0, 1.8, -1.8, 3.2, -3.2];
+  const via = bends.map(control).find(isClear) ?? control(bends[0]);
+  const back = (DOT + 0.1) * em / Math.hypot(to.x - via.x, to.y - via.y);
+  const tip = {x: to.x + (via.x - to.x) * back, y: to.y + (via.y - to.y) * back};
   return svg('g', {class: `arrow ${classes}`},
-    svg('line', {x1, y1, x2, y2}),
-    svg('path', {class: 'tip', d: 'M-6 0l-9 -4v8z', transform: `translate(${x2} ${y2}) rotate(${degrees})`}));
+    svg('path', {d: `M${from.x} ${from.y}Q${via.x} ${via.y} ${tip.x} ${tip.y}`}),
+    arrowhead(tip.x, tip.y, via.x, via.y, em * 0.55));
 }
 
-/** The message that an event handles. */
-function arrival(event, at, isNew) {
-  const message = at.messages.get(event.message);
-  if (!message) return null;
-  const sent = message.sentBy < 0 ? at.y(event.id) - ROW / 2 : at.y(message.sentBy);
-  return arrow(at.x(message.from), sent, at.x(event.lane), at.y(event.id),
-    `${at.colour(message.from)} ${isNew ? 'new' : ''}`);
+/** A message or a call that has not arrived: it ends in a ring if it still may, and in a cross if it never will. */
+function stub(from, toX, drop, outcome, em) {
+  const isOpen = ['IN_FLIGHT', 'PENDING', 'HELD', 'DELAYED'].includes(outcome);
+  const end = {x: toX === from.x ? toX - em : toX - Math.sign(toX - from.x) * Math.min(em, Math.abs(toX - from.x) * 0.4),
+    y: from.y + drop};
+  return svg('g', {class: `arrow ${isOpen ? 'open' : 'lost'}`},
+    svg('path', {d: `M${from.x} ${from.y}L${end.x} ${end.y}`}),
+    isOpen ? svg('circle', {cx: end.x, cy: end.y, r: em * 0.22}) : cross(end.x, end.y, em * 0.22));
 }
 
-/** A message that no event handles: it ends on its way, or with somebody whom the test plays. */
-function departure(message, at) {
-  const [x1, y1, to] = [at.x(message.from), at.y(message.sentBy), at.x(message.to)];
-  if (message.fate === 'ARRIVED') return arrow(x1, y1, to, y1 + ROW * 0.6, at.colour(message.from));
-  const isUnderWay = message.fate === 'UNDER_WAY';
-  const x2 = to - Math.sign(to - x1) * at.gap * 0.15;
-  const y2 = isUnderWay ? at.tail(message) : y1 + ROW * 0.6;
-  return svg('g', {class: `arrow open ${isUnderWay ? at.colour(message.from) : 'new lost'}`},
-    svg('title', {}, `${message.type} ${inWords(message.body)}`),
-    svg('line', {x1, y1, x2, y2}),
-    isUnderWay && at.namesTails && svg('text', {x: x2 + 10, y: y2 + 4}, message.type),
-    isUnderWay ? svg('circle', {cx: x2, cy: y2, r: 5}) : cross(x2, y2, 5));
+function arrows(view, {row, y, top, height}, placed, xs, dots, em) {
+  const here = {x: xs.get(row.lane), y};
+  const there = {x: xs.get(row.peer), y};
+  const classes = row.step === stepNumber(view) ? 'new' : '';
+  if (row.kind === 'REPLY') return arrow(there, here, [], em, `reply ${classes}`);
+  if (row.kind === 'CALL') {
+    if (!['OK', 'WAITING', 'LATE', 'REPLY_LOST'].includes(row.outcome)) return stub(here, there.x, 0, row.outcome, em);
+    return [arrow(here, there, [], em, classes), row.outcome === 'REPLY_LOST' && stub(there, here.x, em * 0.6, 'LOST', em)];
+  }
+  const sent = row.actions.filter(({to, outcome}) => to >= 0 && (outcome !== 'OK' || view.run.lanes[to].kind !== 'NODE'));
+  const drop = Math.min(height - FIRST_LINE * em - em * 0.15, em * 1.1);
+  const sender = placed.find(other => other.row.event === row.cause && other.row.kind !== 'FOLD');
+  return [
+    row.kind === 'RECEIVE' && arrow({x: there.x, y: sender?.y ?? top}, here, dots, em, classes),
+    sent.map(({to, outcome}) => outcome === 'OK'
+      ? arrow(here, {x: xs.get(to), y: y + drop}, [], em, classes)
+      : stub(here, xs.get(to), drop, outcome, em)),
+  ];
 }
 
-/** What stands beside an event: what it is, and what it has changed or else what came with it. */
-function labels(event, message) {
-  const ending = event.journal.find(line => /^(ends|fails|answers)/.test(line));
-  const detail = inWords(event.changes) || ending || (message ? inWords(message.body) : '');
-  switch (event.kind) {
-    case 'BOOT': return ['boots', detail];
-    case 'CRASH': return ['crashes', ''];
-    case 'RECEIVE':
-      if (!message || message.type === 'answer') return ['', detail];
-      return [`${message.type} ${inWords(message.body.filter(value => value.name === 'of'))}`, detail];
-    case 'TIMER': return [`◷ ${event.what}`, detail];
-    default: return [event.what, detail];
+function drawGraph(box, view, items, xs) {
+  const em = emOf(box);
+  const list = box.querySelector('.events');
+  const placed = [...items].map(([row, li]) =>
+    ({row, top: li.offsetTop, height: li.offsetHeight, y: li.offsetTop + FIRST_LINE * em}));
+  const dots = placed.filter(({row}) => row.lane >= 0).map(({row, y}) => ({
+    row, y, x: xs.get(row.kind === 'CALL' && row.changes.length > 0 ? row.peer : row.lane),
+  }));
+  const height = list.offsetHeight;
+  const width = parseFloat(box.style.getPropertyValue('--words-left'));
+  list.before(svg('svg', {class: 'graph', 'aria-hidden': 'true', width, height},
+    [...xs].map(([lane, x]) => lifeline(view, lane, x, placed, height)),
+    placed.filter(({row}) => row.kind === 'FAULT')
+      .map(({y}) => svg('line',
+        {class: 'fault', x1: Math.min(width, ...xs.values()) - em / 2, x2: width - em / 2, y1: y, y2: y})),
+    placed.map(one => one.row.lane >= 0 && arrows(view, one, placed, xs, dots, em)),
+    dots.map(({row, x, y}) => row.kind === 'CRASH'
+      ? cross(x, y, em * 0.4)
+      : svg('circle', {class: row.changes.length > 0 ? 'dot changed' : 'dot', cx: x, cy: y, r: DOT * em}))));
+}
+
+// ---------------------------------------------------------------------------------------------------------- drawing
+
+/** Leaves rows out until the rest fits, and adds those of the present step to its fold. */
+function fit(box, {view, turns}, items, limits) {
+  const now = stepNumber(view);
+  const fold = [...items.keys()].find(row => row.kind === 'FOLD' && row.step === now);
+  const summary = items.get(fold) ?? item(view, pageRow(now, 'FOLD', {folded: 0}), {limits});
+  let count = fold?.folded ?? 0;
+  for (const row of expendable([...items.keys()], now, turns[now - 1]?.move.startsWith('check '))) {
+    placeLanes(box, view, [...items.keys()], LECTURE_GUTTER);
+    if (!overflows(box)) return;
+    items.get(row).remove();
+    items.delete(row);
+    if (row.step === now) {
+      if (!summary.isConnected) box.querySelector('.events').append(summary);
+      fill(summary.querySelector('.words > span'), foldInWords(++count, '', false));
+    }
   }
 }
 
-function row(event, at, view) {
-  const y = at.y(event.id);
-  const step = view.steps.findIndex(one => one.events > event.id);
-  const beginsStep = event.id === at.first || view.steps[step - 1]?.events === event.id;
-  const x = event.lane < 0 ? at.gutter : at.x(event.lane);
-  const [what, detail] = labels(event, at.messages.get(event.message));
-  const colour = event.lane < 0 || event.kind === 'CRASH' ? 'lost' : at.colour(event.lane);
-  const room = at.width - x - 20;
-  return svg('g', {class: `event ${colour}`, 'data-action': 'go', 'data-number': step},
-    svg('title', {}, `Step ${step}: ${what} ${detail}`),
-    svg('rect', {x: 0, y: y - ROW / 2, width: at.width, height: ROW}),
-    beginsStep && svg('text', {class: 'step', x: 10, y: y - 3}, `step ${step}`),
-    svg('text', {class: 'time', x: 10, y: y + 12}, millis(event.timeNanos)),
-    event.kind === 'FAULT' && svg('line', {class: 'fault', x1: x, x2: at.width - 10, y1: y + 6, y2: y + 6}),
-    event.kind === 'CRASH' ? cross(x, y, 7) : event.lane >= 0 && svg('circle', {cx: x, cy: y, r: 6}),
-    svg('text', {class: 'what', x: x + 17, y: y - 3}, shortened(what, room * 0.92)),
-    svg('text', {class: event.changes.length ? 'detail changed' : 'detail', x: x + 17, y: y + 12},
-      shortened(detail, room)));
+function scrollToStep(box, isLatest) {
+  const heads = box.querySelector('.lane-names').offsetHeight;
+  const target = box.querySelector('.suspect') ?? box.querySelector('.failing') ?? box.querySelector('.present');
+  const context = target?.matches('.suspect, .failing') ? (box.clientHeight - heads) / 2 : 0;
+  box.scrollTop = target && isLatest
+    ? target.offsetTop + target.offsetParent.offsetTop - heads - context : box.scrollHeight;
 }
 
-/** A lane's line, broken from each crash to the next sign of life. */
-function lifeline(lane, at, events) {
-  const x = at.x(lane.id);
-  const own = events.filter(event => event.lane === lane.id);
-  const ends = [0, ...own.map(event => at.y(event.id)), at.height];
-  return ends.slice(1).map((y2, index) => svg('line', {
-    class: `lane ${at.colour(lane.id)} ${own[index - 1]?.kind === 'CRASH' ? 'down' : ''}`,
-    x1: x, x2: x, y1: ends[index], y2,
-  }));
-}
-
-function heading(lane, at) {
-  const name = shortened(lane.name, at.gap - 12);
-  const width = name.length * 8.5 + 18;
-  return svg('g', {class: `name ${at.colour(lane.id)}`},
-    svg('title', {}, lane.name),
-    svg('rect', {x: at.x(lane.id) - width / 2, y: 8, width, height: 25, rx: 12}),
-    svg('text', {x: at.x(lane.id), y: 25}, name));
-}
-
-/** The drawing of a view, for a box of this width in pixels. */
-export function diagram(view, pixels, scale) {
-  const {events, messages, steps: count, rule} = view.run;
-  if (count === 0) return html('p', {class: 'empty quiet'}, 'Nothing has happened yet.');
-  const at = layOut(view, Math.floor(pixels / scale));
-  const size = height => ({viewBox: `0 0 ${at.width} ${height}`, width: at.width * scale, height: height * scale});
-  const firstNew = Math.max(at.first, firstEventOfStep(view));
-  const end = at.first + events.length;
-  const handled = new Set(events.map(event => event.message));
-  return [
-    svg('svg', {class: 'names', 'aria-hidden': 'true', ...size(HEAD)}, at.lanes.map(lane => heading(lane, at))),
-    at.first > 0 && button('Earlier events', 'events', count - end + EVENTS_A_PAGE),
-    svg('svg', {role: 'img', 'aria-label': 'Diagram of events and messages; a description of this step follows', ...size(at.height)},
-      end > firstNew && svg('rect', {
-        class: rule ? 'present broken' : 'present',
-        x: 0, y: at.y(firstNew) - ROW / 2, width: at.width, height: (end - firstNew) * ROW,
-      }),
-      at.lanes.map(lane => lifeline(lane, at, events)),
-      events.map(event => arrival(event, at, event.id >= firstNew)),
-      messages.filter(message => !handled.has(message.id)).map(message => departure(message, at)),
-      events.map(event => row(event, at, view))),
-    end < count && button('Later events', 'events', count - end - EVENTS_A_PAGE),
-  ];
+/** Draws the diagram of a state into a box, at the box's present size. */
+export function drawDiagram(box, state, isLecture) {
+  const {view, rows: wanted} = state;
+  const now = stepNumber(view);
+  let rows = allRows(state);
+  if (rows.length === 0) {
+    fill(box, html('p', {class: 'empty quiet'},
+      wanted.filter ? 'No event matches the filter.' : 'Nothing has happened yet.'));
+    return;
+  }
+  const isFitted = isLecture && !wanted.showsAll && !wanted.filter;
+  // Between the events of a trace there is nearly always something left out, and saying so each time would hide them.
+  const isQuietFold = row => row.kind === 'FOLD' && row.step < now && row.output.length === 0
+    && (isFitted || state.turns[row.step - 1]?.move.startsWith('follow to'));
+  rows = rows.filter(row => !isQuietFold(row));
+  if (isFitted) rows = [...rows.filter(row => row.step < now).slice(-EARLIER_ROWS_IN_LECTURE),
+    ...rows.filter(row => row.step === now)];
+  const limits = wanted.showsAll || wanted.filter ? LIMITS.whole : isLecture ? LIMITS.lecture : LIMITS.normal;
+  const blamed = suspect(view, rows);
+  const items = new Map(rows.map(row => [row, item(view, row, {limits, isSuspect: row === blamed})]));
+  fill(box,
+    html('div', {class: 'lane-names', 'aria-hidden': 'true'}),
+    view.earlierRows > 0 && !isFitted && button('Earlier events', 'rows', wanted.back + ROWS_A_PAGE),
+    html('div', {class: 'sheet'}, html('ol', {class: 'events'}, [...items.values()])),
+    wanted.back > 0 && button('Later events', 'rows', wanted.back - ROWS_A_PAGE));
+  const gutter = isLecture ? LECTURE_GUTTER : Math.max(GUTTER, millis(view.nowNanos).length * 0.48);
+  if (isFitted) fit(box, state, items, limits);
+  const xs = placeLanes(box, view, [...items.keys()], gutter);
+  [...items].forEach(([row, li], i, all) => {
+    if (all[i - 1]?.[0].step === row.step) return;
+    li.classList.add('first');
+    fill(li.querySelector('.step'), isLecture ? String(row.step) : `step ${row.step}`);
+  });
+  drawGraph(box, view, items, xs);
+  scrollToStep(box, wanted.back === 0);
 }

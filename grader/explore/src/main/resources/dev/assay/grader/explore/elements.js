@@ -1,7 +1,7 @@
 // Makes elements. Texts become text nodes and never markup: most of them come from a student's code.
 
 /** Keys pad their numbers to 19 digits, which nobody wants to read. */
-export const unpadded = text => text.replace(/\b(?=\d{19}\b)0{4,}(?=\d)/g, '0…');
+export const unpadded = text => text.replace(/\b(?=\d{19}\b)0+(?=\d)/g, '');
 
 /** Replaces what is in an element. Children may be nested arrays; what is false, null or empty is left out. */
 export function fill(element, ...children) {
@@ -31,8 +31,19 @@ const THOUSANDS = new Intl.NumberFormat('en-US');
 
 export const millis = nanos => `${THOUSANDS.format(Math.floor(nanos / 1e6))} ms`;
 
-/** Named values on one line. A call's arguments are one value without a name of its own. */
-export const inWords = values => values.map(({name, text}) => name === 'of' ? text : `${name}=${text}`).join(' ');
+export const counted = (count, noun) => `${THOUSANDS.format(count)} ${noun}${count === 1 ? '' : 's'}`;
 
-/** The id of the first event of the present step. */
-export const firstEventOfStep = view => view.steps.at(-2)?.events ?? 0;
+export const overflows = element => element.scrollHeight > element.clientHeight + 1;
+
+/** The size of an element's type, in pixels. */
+export const emOf = element => parseFloat(getComputedStyle(element).fontSize);
+
+export const cross = (x, y, r) =>
+  svg('path', {class: 'cross', d: `M${x - r} ${y - r}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`});
+
+/** An arrowhead whose tip is at (x, y) and that points away from (fromX, fromY). */
+export const arrowhead = (x, y, fromX, fromY, size) => svg('path', {
+  class: 'tip',
+  d: `M0 0l${-size} ${-size * 0.45}v${size * 0.9}z`,
+  transform: `translate(${x} ${y}) rotate(${Math.atan2(y - fromY, x - fromX) * 180 / Math.PI})`,
+});

@@ -1,9 +1,15 @@
 // The page of assay explore. It keeps no play of its own: it sends an action, and shows the state that comes back.
-import {diagram} from './diagram.js';
+import {drawCluster} from './cluster.js';
+import {drawDiagram} from './diagram.js';
 import {fill, html, millis} from './elements.js';
 import * as panels from './panels.js';
+import {isCluster} from './parties.js';
+import {drawServices} from './services.js';
 
 const POLL_MILLIS = 400;
+/** How long a step stays while the session plays at normal speed. */
+const [STEP_MILLIS, CAPTION_MILLIS] = [900, 4000];
+const RUNS_PER_SEARCH = 300;
 const ENDED = 'assay explore is not responding. Start it again and open the address that it prints.';
 const $ = id => document.getElementById(id);
 const main = document.querySelector('main');
@@ -12,6 +18,8 @@ let state;
 let queue = Promise.resolve();
 let unanswered = 0;
 let isBothWays = true;
+/** What repeats by itself, 'play' or 'search', until it ends or the user does something else. */
+let activity = null;
 
 const stepNumber = () => state.view.steps.length - 1;
 const isLecture = () => document.documentElement.classList.contains('lecture');
@@ -28,14 +36,17 @@ function act(make) {
   queue = queue.then(make).then(action => action && send(action))
     .catch(error => say(`Internal error in the page: ${error}`))
     .finally(() => { main.ariaBusy = String(--unanswered > 0); });
+  return queue;
 }
 
 async function send(action) {
   const response = await fetch('act', {method: 'POST', body: JSON.stringify(action)}).catch(() => null);
   if (response?.ok) {
+    const stepBefore = state && stepNumber();
     state = await response.json();
-    show();
+    show(stepNumber() === stepBefore + 1);
   } else {
+    setActivity(null);
     say(response ? await response.text() : ENDED);
   }
 }
@@ -51,9 +62,54 @@ async function poll() {
   setTimeout(poll, POLL_MILLIS);
 }
 
+// ----------------------------------------------------------------------------------------------- playing, searching
+
+function setActivity(name) {
+  activity = name && {name};
+  fill($('play'), name === 'play' ? '❚❚ Pause' : '▶ Play');
+  fill($('search'), name === 'search' ? 'Stop searching' : 'Find a failure from here');
+  return activity;
+}
+
+/** Plays the remaining steps. Started at the last step, it lets the system run on, one event at a time. */
+async function play() {
+  const own = setActivity('play');
+  const runsOn = stepNumber() === state.turns.length;
+  while (activity === own && !state.view.run.rule && (runsOn || stepNumber() < state.turns.length)) {
+    await (stepNumber() < state.turns.length ? COMMANDS.forward() : COMMANDS.next());
+    const stay = state.turns[stepNumber() - 1]?.note ? CAPTION_MILLIS : STEP_MILLIS;
+    await new Promise(resolve => setTimeout(resolve, stay / Number($('speed').value)));
+  }
+  if (activity === own) setActivity(null);
+}
+
+async function search() {
+  const own = setActivity('search');
+  const goal = state.searchedRuns + RUNS_PER_SEARCH;
+  say('Searching for a failure with random requests, faults and orders of events…');
+  do {
+    await act(() => ({action: 'search'}));
+  } while (activity === own && state.searchedRuns > 0 && state.searchedRuns < goal);
+  if (activity !== own) return;
+  setActivity(null);
+  say(noticeText());
+}
+
+function noticeText() {
+  if (state.searchedRuns === 0) return state.notice;
+  const passed = `No failure in ${state.searchedRuns} random runs from this step.`;
+  return activity?.name === 'search' ? `Searching… ${passed}` : `${passed} Search again to try further runs.`;
+}
+
+function toggle(name, start) {
+  if (activity?.name !== name) return start();
+  setActivity(null);
+  say(noticeText());
+}
+
 // ---------------------------------------------------------------------------------------------------------- showing
 
-function show() {
+function show(isStepForward) {
   const {view, turns} = state;
   const restore = rememberPlace();
   document.title = `${state.title} · assay explore`;
@@ -63,32 +119,36 @@ function show() {
   if (unanswered === 1) $('slider').value = stepNumber();
   $('back').ariaDisabled = stepNumber() === 0;
   $('forward').ariaDisabled = stepNumber() === turns.length || Boolean(view.run.rule);
-  $('next').ariaDisabled = $('run').ariaDisabled = Boolean(view.run.rule);
+  for (const id of ['next', 'run', 'play', 'search']) $(id).ariaDisabled = Boolean(view.run.rule);
+  $('rules').className = view.run.rule ? 'failed' : 'passed';
+  fill($('rules'), view.run.rule ? `✗ ${view.run.rule} violated` : '✓ No rule violated');
+  $('unfold').checked = state.rows.showsAll;
+  if (document.activeElement !== $('filter')) $('filter').value = state.rows.filter;
   $('show-scenarios').hidden = !state.lab.hasPlayground;
   $('name').value = state.branches[state.branch].name;
   fill($('show-branches'), `Branches (${state.branches.length}): `, html('strong', {}, $('name').value));
-  fill($('verdict'),
-    state.codeProblems && html('div', {class: 'banner broken'},
-      'The code that you saved cannot run. The session still uses the last version that could.',
-      html('pre', {}, state.codeProblems)),
-    view.run.rule && html('p', {class: 'banner broken'}, html('strong', {}, `✗ ${view.run.rule} `), view.run.message));
-  say(state.notice);
-  fill($('choices'), panels.choices(view, isBothWays));
+  fill($('verdict'), panels.verdict(state));
+  say(noticeText());
+  fill($('choices'), panels.choices(state, isBothWays));
   fill($('parties'), panels.parties(state));
-  fill($('step'), panels.step(state));
+  fill($('step'), panels.caption(state));
   fill($('branch-list'), panels.branchList(state));
   fill($('scenario-list'), panels.scenarioList(state));
-  draw();
+  draw(isStepForward && !matchMedia('(prefers-reduced-motion)').matches);
   restore();
 }
 
-let room = {pixels: 0, scale: 1};
-
-function draw() {
+/** The picture takes the room that it needs, up to a limit, and the diagram gets the rest. */
+function draw(isAnimated = false) {
   if (!state) return;
-  const box = $('drawing');
-  fill(box, state.comparison ? panels.comparison(state.comparison) : diagram(state.view, room.pixels, room.scale));
-  box.scrollTop = state.comparison ? 0 : box.scrollHeight;
+  $('picture').hidden = $('view-options').hidden = Boolean(state.comparison);
+  if (state.comparison) {
+    fill($('drawing'), panels.comparison(state.comparison)).scrollTop = 0;
+    return;
+  }
+  if (isCluster(state.view)) drawCluster($('picture'), state, isAnimated);
+  else drawServices($('picture'), state, isLecture());
+  drawDiagram($('drawing'), state, isLecture());
 }
 
 /** Panels are made anew. What was open stays open, and the focus stays on the same move or else in its panel. */
@@ -108,6 +168,7 @@ function setLecture(isOn) {
   document.documentElement.classList.toggle('lecture', isOn);
   $('present').ariaPressed = isOn;
   history.replaceState(null, '', isOn ? '#lecture' : location.pathname);
+  draw();
 }
 
 // ------------------------------------------------------------------------------------------------------------ input
@@ -115,15 +176,19 @@ function setLecture(isOn) {
 const COMMANDS = {
   back: () => go(() => Math.max(0, stepNumber() - 1)),
   forward: () => go(() => Math.min(state.turns.length, stepNumber() + 1)),
-  next: () => act(() => {
-    const ahead = state.turns[stepNumber()]?.move;
-    const follow = ahead === 'follow all' ? ahead : 'follow';
-    return {action: 'move', text: state.view.offers.includes('follow') ? follow : 'next'};
-  }),
+  next: () => act(() => ({action: 'move', text: state.view.offers.includes('follow') ? 'follow' : 'next'})),
   run: () => move('run 1000'),
   save: () => act(() => ({action: 'save'})),
   present: () => setLecture(!isLecture()),
+  play: () => toggle('play', play),
+  search: () => toggle('search', search),
 };
+
+/** A command from the user. Whatever moves the session also ends playing and searching. */
+function perform(command) {
+  if (![COMMANDS.play, COMMANDS.search, COMMANDS.present].includes(command)) setActivity(null);
+  command();
+}
 
 const KEYS = {
   arrowleft: COMMANDS.back,
@@ -132,6 +197,8 @@ const KEYS = {
   end: () => go(() => state.turns.length),
   n: COMMANDS.next,
   r: COMMANDS.run,
+  p: COMMANDS.play,
+  f: COMMANDS.search,
   s: COMMANDS.save,
   l: COMMANDS.present,
   m: () => { setLecture(false); $('move').focus(); },
@@ -142,7 +209,7 @@ const KEYS = {
 /** What a presenter's remote control sends. */
 const LECTURE_KEYS = {pageup: COMMANDS.back, pagedown: COMMANDS.forward};
 
-for (const [id, command] of Object.entries(COMMANDS)) $(id).addEventListener('click', command);
+for (const [id, command] of Object.entries(COMMANDS)) $(id).addEventListener('click', () => perform(command));
 
 document.addEventListener('click', ({target}) => {
   if (target.id === 'both') isBothWays = target.checked;
@@ -151,11 +218,11 @@ document.addEventListener('click', ({target}) => {
   const {action, text = '', number = 0} = source.dataset;
   const both = isBothWays && source.closest('.links') ? ' both' : '';
   source.closest('[popover]')?.hidePopover();
-  act(() => ({action, text: text + both, number: Number(number)}));
+  perform(() => act(() => ({action, text: text + both, number: Number(number)})));
 });
 
 document.addEventListener('keydown', event => {
-  const isTyping = event.target.matches('input:not([type])');
+  const isTyping = event.target.matches('input:not([type]), select');
   if (isTyping && event.key === 'Escape') event.target.closest('[tabindex]')?.focus();
   if (isTyping || event.ctrlKey || event.metaKey || event.altKey || !$('shortcuts').checked) return;
   const key = event.key.toLowerCase();
@@ -164,14 +231,21 @@ document.addEventListener('keydown', event => {
     : KEYS[key] ?? (isLecture() && LECTURE_KEYS[key]);
   if (!command) return;
   event.preventDefault();
-  if (!event.repeat || unanswered === 0) command();
+  if (!event.repeat || unanswered === 0) perform(command);
 });
 
-$('slider').addEventListener('input', () => go(() => Number($('slider').value)));
+$('slider').addEventListener('input', () => perform(() => go(() => Number($('slider').value))));
+
+$('speed').addEventListener('change', () => $('play').focus());
+
+$('unfold').addEventListener('change', ({target: {checked}}) => act(() => ({action: 'unfold', number: Number(checked)})));
+
+$('filter').addEventListener('input', () =>
+  act(() => $('filter').value.trim() !== state.rows.filter && {action: 'filter', text: $('filter').value}));
 
 $('typed').addEventListener('submit', event => {
   event.preventDefault();
-  move($('move').value);
+  perform(() => move($('move').value));
   $('move').select();
 });
 
@@ -181,12 +255,7 @@ $('rename').addEventListener('submit', event => {
   act(() => ({action: 'rename', text}));
 });
 
-new ResizeObserver(([{contentRect}]) => {
-  const scale = parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
-  if (contentRect.width === room.pixels && scale === room.scale) return;
-  room = {pixels: contentRect.width, scale};
-  draw();
-}).observe($('drawing'));
+addEventListener('resize', () => draw());
 
 setLecture(location.hash === '#lecture');
 act(() => ({action: 'look'}));

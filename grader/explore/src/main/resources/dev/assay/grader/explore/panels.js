@@ -1,30 +1,31 @@
-// What stands around the diagram: the moves to choose from, the state, a step in words, and comparisons.
-import {colourOf} from './diagram.js';
-import {button, firstEventOfStep, html, inWords} from './elements.js';
+// What stands around the picture: the moves to choose from, the whole state, the caption, and comparisons.
+import {button, counted, html} from './elements.js';
+import {badges, formerValues, labelOf, namesInFailure, pill, stepNumber, valuesOf} from './parties.js';
+import {marked} from './values.js';
+import {LIMITS, moveInWords, rowInWords} from './words.js';
 
-const MOST_EVENTS_IN_WORDS = 8;
-const LONGEST_FORMER_VALUE = 30;
-const KINDS = {message: 'Messages in flight', call: 'Pending calls', timer: 'Timers'};
+const MAX_LISTED = 8;
+const KINDS = {message: 'Messages in flight', call: 'Calls about to be sent', timer: 'Timers'};
 
 const moveButton = (choice, about, attributes = {}) => button(choice.label, 'move', choice.move,
   {title: choice.move, 'aria-label': `${choice.label}: ${about}`, ...attributes});
 
 // ---------------------------------------------------------------------------------------------------------- choices
 
-function offers(view, verb, title) {
-  const moves = view.offers.filter(move => move.startsWith(`${verb} `));
+function offers(state, verb, title) {
+  const moves = state.view.offers.filter(move => move.startsWith(`${verb} `));
+  const label = move => labelOf(state, move.slice(verb.length + 1)) || move.slice(verb.length + 1);
   return moves.length > 0 && [
     html('h3', {}, title),
-    html('div', {class: 'row'}, moves.map(move => button(move.slice(verb.length + 1), 'move', move, {title: move}))),
+    html('div', {class: 'row'}, moves.map(move => button(label(move), 'move', move, {title: move}))),
   ];
 }
 
-function waiting(view, one, key) {
-  const classes = `card ${one.kind} ${colourOf(view, one.title.split(' ')[0])} ${one.isHeld ? 'held' : ''}`;
-  return html('li', {class: classes},
+function waiting(one, key) {
+  return html('li', {class: `card ${one.kind} ${one.isHeld ? 'held' : ''}`},
     html('div', {},
       html('p', {}, key <= 9 && html('kbd', {}, key), ' ', html('strong', {}, one.title),
-        one.isHeld && [' ', html('span', {class: 'badge'}, 'held')]),
+        one.isHeld && [' ', html('span', {class: 'badge'}, 'delayed')]),
       html('p', {class: 'detail'}, one.detail.replace(/^\((.*)\)$/, '$1'))),
     html('div', {class: 'row'}, one.choices.map((choice, index) =>
       moveButton(choice, one.title, index === 0 ? {class: 'first', 'data-key': key} : {}))));
@@ -35,7 +36,7 @@ function link(links, from, to) {
   const move = `${verb} S${from} S${to}`;
   return button(links[from][to] ? '→' : '✕', 'move', move,
     {class: verb, id: `link-${from}-${to}`, title: move,
-      'aria-label': `${links[from][to] ? 'Cut' : 'Heal'} the link from S${from} to S${to}`});
+      'aria-label': `${links[from][to] ? 'Cut' : 'Repair'} the link from S${from} to S${to}`});
 }
 
 function network(links, isBothWays) {
@@ -48,126 +49,137 @@ function network(links, isBothWays) {
         row.map((_, to) => html('td', {}, from !== to && link(links, from, to)))))),
     html('div', {class: 'row'},
       html('label', {}, html('input', {type: 'checkbox', id: 'both', checked: isBothWays}), ' both directions'),
-      links.flat().includes(false) && button('Heal all', 'move', 'heal')),
+      links.flat().includes(false) && button('Repair all', 'move', 'heal')),
   ];
 }
 
-export function choices(view, isBothWays) {
+export function choices(state, isBothWays) {
+  const {view} = state;
   if (view.run.rule) {
     return html('p', {class: 'quiet'},
       'A rule violation ends the session. Go back to see what caused it, or to make a different move.');
   }
   let key = 0;
   return [
-    view.offers.includes('follow') && html('p', {class: 'quiet'},
-      '“Next event” follows the test. Any other move takes over from it, and then only the lab’s monitors check the run.'),
-    offers(view, 'ask', 'Clients'),
+    view.offers.includes('follow') && [
+      html('p', {class: 'quiet'},
+        '“Forward” and “Next event” follow the test. Any other move takes over from it, '
+        + 'and then only the lab’s monitors check the run.'),
+      button('Follow the test to its end', 'move', 'follow all'),
+    ],
+    offers(state, 'ask', 'Send a request'),
     Object.entries(KINDS).map(([kind, title]) => {
       const some = view.waiting.filter(one => one.kind === kind);
-      return some.length > 0 && [html('h3', {}, title), html('ul', {}, some.map(one => waiting(view, one, ++key)))];
+      return some.length > 0 && [html('h3', {}, title), html('ul', {}, some.map(one => waiting(one, ++key)))];
     }),
     network(view.links, isBothWays),
-    offers(view, 'check', 'Stop all faults and check'),
+    offers(state, 'check', 'Stop all faults and check'),
   ];
 }
 
 // ------------------------------------------------------------------------------------------------------------ state
 
-/** A value, with what differs from its former text marked: word by word if both have the same shape. */
-function marked(text, former) {
-  if (text === former) return text;
-  if (former === undefined) return html('mark', {}, text);
-  const [words, old] = [text, former].map(one => one.split(/([\s,=()[\]{}]+)/));
-  if (words.length === old.length) {
-    return words.map((word, index) =>
-      word === old[index] ? word : [html('del', {}, old[index]), '\u00a0', html('mark', {}, word)]);
+/** The values of a group that match the filter, and the rows that this step has deleted. */
+function values(state, party, group, matches) {
+  const former = formerValues(state, party, group);
+  const own = valuesOf(state.view, party, group);
+  const gone = group === 'rows' ? [...former.keys()].filter(name => own.every(one => one.name !== name)) : [];
+  return [
+    ...own.filter(({name, text}) => matches(`${party.name} ${name}=${text}`)).map(({name, text}) =>
+      html('li', {'data-name': name}, html('span', {class: 'quiet'}, name), ' ',
+        html('span', {}, marked(text, former.get(name))))),
+    ...gone.filter(name => matches(`${party.name} ${name}`)).map(name => html('li', {}, html('del', {}, name))),
+  ];
+}
+
+/** A service's memory is mostly its configuration, so it stays closed unless it changes. */
+function group(state, party, name, matches) {
+  const items = values(state, party, name, matches);
+  const list = html('ul', {class: `values ${name}`, 'data-group': name}, items);
+  if (items.length === 0) return null;
+  if (name === 'memory' && state.view.links.length === 0 && !state.rows.filter && !list.querySelector('del')) {
+    return html('details', {id: `memory-${party.name}`},
+      html('summary', {}, `Memory (${counted(items.length, 'field')})`), list);
   }
-  return [former.length <= LONGEST_FORMER_VALUE && [html('del', {}, former), ' '], html('mark', {}, text)];
+  return html('div', {class: 'group'}, ['disk', 'memory'].includes(name) && html('h4', {}, name), list);
 }
 
-function values(party, before, group) {
-  const old = new Map(before?.values.filter(one => one.group === group).map(one => [one.name, one.text]));
-  const own = party.values.filter(one => one.group === group);
-  const gone = group === 'rows' ? [...old.keys()].filter(name => own.every(one => one.name !== name)) : [];
-  return html('ul', {class: `values ${group}`},
-    own.map(({name, text}) =>
-      html('li', {}, html('span', {class: 'quiet'}, name), ' ', marked(text, old.get(name)))),
-    gone.map(name => html('li', {}, html('del', {}, name))));
-}
-
-function party(view, one, before) {
-  const moves = view.run.rule ? [] : one.choices;
+function partyCard(state, party, matches) {
+  const {view} = state;
+  const moves = view.run.rule ? [] : party.choices;
   const crashPoints = moves.filter(choice => choice.move.includes(' after '));
-  const groups = [...new Set(one.status === 'data' ? ['rows'] : one.values.map(value => value.group))];
-  return html('li', {class: `card party ${colourOf(view, one.name)} ${one.status === 'down' ? 'held' : ''}`},
+  const isData = party.status === 'data';
+  const names = new Set([...party.values.map(value => value.group), ...isData ? ['rows'] : []]);
+  const groups = [...names].map(name => group(state, party, name, matches)).filter(Boolean);
+  if (isData && state.rows.filter && groups.length === 0) return null;
+  return html('li', {class: `card party ${party.status === 'down' ? 'held' : ''}`, 'data-name': party.name},
     html('div', {class: 'row'},
-      html('h3', {}, one.name, ' ', !['up', 'data'].includes(one.status) && html('span', {class: 'badge'}, one.status)),
-      moves.filter(choice => !crashPoints.includes(choice)).map(choice => moveButton(choice, one.name))),
-    groups.map(group => html('div', {class: `group ${group}`},
-      ['disk', 'memory'].includes(group) && html('h4', {}, group), values(one, before, group))),
-    crashPoints.length > 0 && html('details', {id: `crash-${one.name}`},
+      html('h3', {}, isData ? party.name : [pill(view, party.name), badges(view, party)]),
+      moves.filter(choice => !crashPoints.includes(choice)).map(choice => moveButton(choice, party.name))),
+    groups,
+    crashPoints.length > 0 && html('details', {id: `crash-${party.name}`},
       html('summary', {}, 'Crash inside its next handler'),
       html('p', {class: 'quiet'}, 'Crash after this many effects (such as sends and writes):'),
       html('div', {class: 'row'},
-        crashPoints.map(choice => moveButton(choice, `effects before ${one.name} crashes`)))));
+        crashPoints.map(choice => moveButton(choice, `effects before ${party.name} crashes`)))));
 }
 
-export function parties({view, before}) {
-  const earlier = one => before.find(other =>
-    other.name === one.name && (other.status === 'data') === (one.status === 'data'));
-  return [
-    html('ul', {}, view.parties.map(one => party(view, one, earlier(one)))),
-    view.printed && html('details', {id: 'printed'},
-      html('summary', {}, 'Output of your code'), html('pre', {}, view.printed)),
-  ];
+/** After a failure, the rows that its message names come first. */
+function namedRows(state) {
+  const names = state.view.run.rule ? namesInFailure(state.view) : [];
+  const rows = state.view.parties.filter(party => party.status === 'data').flatMap(party => party.values
+    .filter(value => value.name.split('/').some(part => names.includes(part))
+      || names.some(name => value.text.includes(`=${name},`)))
+    .map(value => html('li', {}, html('strong', {}, `${party.name}/${value.name}`), ' ', value.text)));
+  return rows.length > 0 && html('li', {class: 'card named'},
+    html('h3', {}, 'Named in the failure'), html('ul', {class: 'values rows'}, rows.slice(0, MAX_LISTED)));
 }
 
-// --------------------------------------------------------------------------------------------------------- in words
-
-function sentence(view, event) {
-  const name = lane => view.run.lanes[lane].name;
-  const message = view.run.messages.find(one => one.id === event.message);
-  if (message) {
-    return [`${name(event.lane)} receives `, html('code', {}, `${message.type} ${inWords(message.body)}`.trim()),
-      ` from ${name(message.from)}`];
-  }
-  const timer = view.links.length > 0 ? ' handles the timer ' : ': ';
-  const verb = {BOOT: ' boots', CRASH: ' crashes', TIMER: timer, REQUEST: ' starts '}[event.kind];
-  return event.lane < 0 ? event.what : [name(event.lane), verb, html('code', {}, event.what)];
+export function parties(state) {
+  const words = state.rows.filter.toLowerCase().split(' ');
+  const matches = text => words.every(word => text.toLowerCase().includes(word));
+  return html('ul', {}, namedRows(state), state.view.parties.map(party => partyCard(state, party, matches)));
 }
 
-function eventsOfStep(view) {
-  const first = firstEventOfStep(view);
-  const events = view.run.events.filter(event => event.id >= first).slice(-MOST_EVENTS_IN_WORDS);
-  const count = view.run.steps - first;
-  return [
-    count === 0 && html('p', {class: 'quiet count'}, 'No code runs in this step.'),
-    count > events.length && html('p', {class: 'quiet count'}, `${count} events, among them:`),
-    html('ul', {class: 'events'}, events.map(event => html('li', {},
-      sentence(view, event), event.isStruck && ', and crashes inside the handler',
-      [...event.journal.filter(line => line !== 'asked by the tests'),
-        ...event.remarks.map(remark => `your trace: ${remark}`),
-        ...event.changes.length > 0 ? [`now ${inWords(event.changes)}`] : [],
-      ].map(line => html('p', {class: 'detail'}, line))))),
-  ];
-}
+// ---------------------------------------------------------------------------------------------------------- caption
 
-export function step({view, turns, lab, branches, branch}) {
-  const number = view.steps.length - 1;
-  const turn = turns[number - 1];
+export function caption(state) {
+  const {view, turns, lab, branches, branch} = state;
+  const turn = turns[stepNumber(view) - 1];
   const {refusal} = view.steps.at(-1);
-  const note = turn ? turn.note : lab.scenarios.find(one => one.id === branches[branch].name)?.title;
+  const title = lab.scenarios.find(one => one.id === branches[branch].name)?.title;
+  const start = title ?? (state.isOfTest ? 'The test begins.' : 'The system has just started.');
   return [
-    html('div', {class: 'row'},
-      html('h2', {}, turn ? [`Step ${number} `, html('code', {}, turn.move)] : 'Start'),
-      turns[number] && !view.run.rule && html('p', {class: 'quiet'}, 'then ', html('code', {}, turns[number].move))),
-    note && html('p', {class: 'note'}, note),
+    html('p', {class: 'note'}, turn ? turn.note || moveInWords(state, turn.move) : start,
+      turn && [' ', html('code', {class: 'quiet typed'}, turn.move)]),
     refusal && html('p', {class: 'banner'}, `This move is not possible with the current code. ${refusal}`),
-    eventsOfStep(view),
+  ];
+}
+
+export function verdict({view, turns, codeProblems}) {
+  const move = view.steps.at(-1).refusal ? '' : turns[stepNumber(view) - 1]?.move ?? '';
+  const passed = move.startsWith('check ') ? ['✓ Check passed: ', move.slice('check '.length)]
+    : move === 'follow all' && ['✓ Passed: ', 'this run of the test violates no rule'];
+  return [
+    codeProblems && html('div', {class: 'banner broken'},
+      'The code that you saved cannot run. The session still uses the last version that could.',
+      html('pre', {}, codeProblems)),
+    view.run.rule
+      ? html('p', {class: 'banner broken'}, html('strong', {}, `✗ ${view.run.rule} `), view.run.message)
+      : passed && html('p', {class: 'banner passed'}, html('strong', {}, passed[0]), `${passed[1]}.`),
   ];
 }
 
 // --------------------------------------------------------------------------------------------------------- branches
+
+function eventsOfStep(view) {
+  const rows = view.rows.filter(row => row.step === stepNumber(view));
+  return [
+    rows.length === 0 && html('p', {class: 'quiet'}, 'No code runs in this step.'),
+    rows.slice(0, MAX_LISTED).map(row => html('div', {class: 'words'}, rowInWords(view, row, LIMITS.normal))),
+    rows.length > MAX_LISTED && `and ${rows.length - MAX_LISTED} more`,
+  ];
+}
 
 export function comparison({sentence: title, left, right}) {
   const flat = ({view}) => new Map(view.parties.flatMap(one => [
@@ -180,12 +192,12 @@ export function comparison({sentence: title, left, right}) {
   const row = (name, cell) => html('tr', {},
     html('th', {scope: 'row'}, name), [left, right].map((side, index) => html('td', {}, cell(side, index))));
   const moves = side => [
-    side.moves.slice(0, MOST_EVENTS_IN_WORDS).map(move => html('p', {}, html('code', {}, move))),
-    side.moves.length > MOST_EVENTS_IN_WORDS && `and ${side.moves.length - MOST_EVENTS_IN_WORDS} more`,
+    side.moves.slice(0, MAX_LISTED).map(move => html('p', {}, html('code', {}, move))),
+    side.moves.length > MAX_LISTED && `and ${side.moves.length - MAX_LISTED} more`,
   ];
   const isOfBranches = left.moves.length + right.moves.length > 0;
   return html('div', {id: 'comparison'},
-    html('div', {class: 'row'}, html('h2', {}, title), button('Back to the diagram', 'events', 0)),
+    html('div', {class: 'row'}, html('h2', {}, title), button('Back to the diagram', 'rows', 0)),
     html('table', {},
       html('tr', {}, html('td', {}), [left, right].map(side => html('th', {scope: 'col'}, side.name))),
       row('Result', side => side.verdict),

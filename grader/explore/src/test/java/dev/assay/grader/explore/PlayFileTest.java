@@ -34,7 +34,8 @@ class PlayFileTest {
             assertTrue(refusal(TEXT.replace('"' + field + "\":", "\"other\":")).contains(field), field);
         }
         assertTrue(refusal(TEXT.replace("/v1", "/v2")).contains("schema"));
-        assertTrue(refusal(TEXT.replace("run 5", "run \\\"")).startsWith("step 1 has an invalid move"));
-        assertTrue(refusal(TEXT.substring(0, 40)).startsWith("its JSON is malformed at line 3"));
+        assertTrue(refusal(TEXT.replace("run 5", "run \\\"")).startsWith("steps[0].move is"));
+        assertTrue(refusal(TEXT.substring(0, 40)).contains("at line 3"));
+        assertTrue(refusal(TEXT.replace("" + Long.MAX_VALUE, "1e99")).startsWith("start.acts[0] is"));
     }
 }

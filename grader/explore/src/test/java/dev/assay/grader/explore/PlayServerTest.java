@@ -1,6 +1,7 @@
 package dev.assay.grader.explore;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -19,7 +20,7 @@ class PlayServerTest {
 
     @BeforeEach
     void start() throws Exception {
-        server = new PlayServer(new ScriptedRunner("fatal").after());
+        server = new PlayServer(new ScriptedRunner("fatal").after(), 0, false);
         root = server.address().getPath();
         host = "Host: " + server.address().getAuthority();
     }
@@ -52,6 +53,7 @@ class PlayServerTest {
         assertEquals(403, status("POST " + root + "act", host + "\r\nOrigin: http://other.example", ""));
         assertEquals(403, status("POST " + root + "act", host + "\r\nOrigin: null", ""));
         assertEquals(404, status("GET " + root + "PlayServer.class", host, ""));
+        assertEquals(404, status("GET " + root + "missing.js", host, ""));
         assertEquals(405, status("GET " + root + "act", host, ""));
     }
 
@@ -64,6 +66,14 @@ class PlayServerTest {
             assertEquals(403, status("GET /", header, ""), forwarded);
         }
         assertEquals(403, status("GET " + root, "Host: localhost.other.example", ""));
+    }
+
+    @Test
+    void aPortThatIsTakenIsRefused() throws Exception {
+        int taken = server.address().getPort();
+        PlaySession session = new ScriptedRunner("fatal").after();
+        String message = assertThrows(PlayRefused.class, () -> new PlayServer(session, taken, false)).getMessage();
+        assertTrue(message.contains("port " + taken) && message.contains("--port"), message);
     }
 
     @Test

@@ -41,6 +41,20 @@ class PlaySessionTest {
     }
 
     @Test
+    void aSearchContinuesWhereItStoppedAndItsFailureBecomesABranch() throws Exception {
+        PlaySession session = code.after("a", "b");
+        session.act("search", "", 0);
+        assertEquals(0, session.act("go", "", 1).searchedRuns(), "a search belongs to one step");
+        assertEquals(10, session.act("search", "", 0).searchedRuns());
+        assertEquals(20, session.act("search", "", 0).searchedRuns());
+        PageState found = session.act("search", "", 0);
+        assertEquals(List.of("a", "x", "fatal"), found.turns().stream().map(Branch.Turn::move).toList());
+        assertEquals(List.of(new PageState.Listed("play", 2), new PageState.Listed("failure", 3)), found.branches());
+        assertEquals("M1", found.view().run().rule());
+        assertThrows(PlayRefused.class, () -> session.act("search", "", 0));
+    }
+
+    @Test
     void aScenarioBeginsAtItsBeginningWithItsNotes() throws Exception {
         PageState state = code.after("a").act("scenario", "two", 0);
         assertEquals(List.of(new Branch.Turn("a", "First this."), new Branch.Turn("b", "")), state.turns());

@@ -10,7 +10,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Stands for code with which one move breaks a rule, and the move {@code impossible} cannot be made. */
+/**
+ * Stands for code with which one move breaks a rule, and the move {@code impossible} cannot be made. A search finds the
+ * breaking move in its run 20.
+ */
 record ScriptedRunner(String breaking) implements PlayRunner {
     /** A session on it, after these moves. */
     PlaySession after(String... moves) throws PlayRefused, IOException {
@@ -26,7 +29,8 @@ record ScriptedRunner(String breaking) implements PlayRunner {
 
     @Override
     public PlayReady ready() {
-        return new PlayReady(true, List.of(new PreparedPlay("two", "Two moves", "# First\n# this.\na\n\nb\n")));
+        return new PlayReady(true, List.of(new PreparedPlay("two", "Two moves", "# First\n# this.\na\n\nb\n")),
+                List.of());
     }
 
     @Override
@@ -39,7 +43,9 @@ record ScriptedRunner(String breaking) implements PlayRunner {
         Traced run = new Traced(
                 "", broken < 0 ? "" : "M1", "", 0, -1, List.of(), List.of(), List.of(), 0,
                 new ReplayOrder(0, List.of()), 0, "");
-        return new PlayView(steps, run, "", 0, List.of(), List.of(), List.of(), List.of(), 0, 0, "");
+        List<String> found = order.search().firstRun() == 20 ? List.of("x", breaking) : List.of();
+        return new PlayView(
+                steps, run, "", 0, List.of(), List.of(), List.of(), List.of(), 0, 0, List.of(), List.of(), 0, found);
     }
 
     @Override

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
+import dev.assay.grader.trace.TraceJson;
 import dev.assay.grader.verify.Overlay;
 import java.io.File;
 import java.io.IOException;
@@ -122,12 +123,28 @@ class ExploreIT {
     }
 
     @Test
+    void aSearchFindsALeaderWithoutAMajorityAndEveryPanelShowsItAsLeader() throws Exception {
+        flawed("raft-election", "QuorumNHalf");
+        explore("raft-election");
+        press("f");
+        await(() -> text("#notice").contains("Found a failure"));
+        shows("#verdict", "with 1 of 3 votes");
+        String name = text("#verdict").replaceFirst(".*?(S\\d) leads.*", "$1");
+        shows(".ring .node.leader", name);
+        shows(".party[data-name=%s] .status mark".formatted(name), "LEADER");
+        shows(".event.failing", "role LEADER");
+    }
+
+    @Test
     void aFailureOpensAtItsLastStepAndCanBeTakenOver() throws Exception {
         flawed("raft-election", "NoPersistOnGrant");
         assertEquals(1, new Program(folder).run("check").exitCode());
         Path trace = folder.resolve("assay-out/traces/P6.json");
         explore(trace.toString());
         shows("#verdict", "S0 voted for S1 and, after its restart, for S2 in term 1");
+        int eventsInReport = TraceJson.read(Files.readAllBytes(trace)).run().events().size();
+        shows("#position", "Step %1$d of %1$d".formatted(eventsInReport));
+        shows(".event.failing", "RequestVote from S2");
         press("s");
         assertTrue(failureOfSavedTest("P6Test").contains("S0 voted for S1"));
         press("ArrowLeft");
@@ -144,11 +161,12 @@ class ExploreIT {
     void aLectureGoesByKeysAndTheCodeIsMeteredAndItsTextsStayTexts() throws Exception {
         StudentProject.in(folder).with("public void timer(String name)", """
                 ctx.trace("<img src=x>");
+                System.out.println("timer at S" + ctx.self());
                 while (ctx.self() == 1) {}
                 """);
         explore("--scenario", "two-votes");
         press("PageDown");
-        shows("#step", "your trace: <img src=x>");
+        shows(".event.present .output", "timer at S0\n<img src=x>");
         press("ArrowRight");
         press("ArrowRight");
         shows(".lecture .note", "Is the vote on its disk?");
@@ -165,6 +183,8 @@ class ExploreIT {
     void whatCannotBePlayedIsSaid() throws Exception {
         refused("no cluster and no services", Checkout.root().resolve("skeletons/consistent-hashing").toString());
         refused("cannot be read", "missing.json");
+        Path hotelPlay = Checkout.root().resolve("grader/system-tests/src/test/resources/explore/dies-paying-23966d66.json");
+        refused("recorded in the lab hotel-booking", hotelPlay.toString(), StudentProject.REFERENCE.toString());
     }
 
     // ---------------------------------------------------------------------------------------------------- the program

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every lab's playground on its reference, in the sandbox: a player cannot make correct code break a rule. */
 class PlaygroundsIT {
@@ -68,7 +69,7 @@ class PlaygroundsIT {
 
     private static PlayView holding(PlayRunner runner, List<String> moves) {
         PlayView view = assertDoesNotThrow(
-                () -> runner.run(new PlayOrder(PlayOrder.Start.PLAYGROUND, moves, 0, false)), moves::toString);
+                () -> runner.run(new PlayOrder(PlayOrder.Start.PLAYGROUND, moves, false)), moves::toString);
         assertEquals("", view.run().message(), moves::toString);
         return view;
     }
@@ -110,6 +111,26 @@ class PlaygroundsIT {
             for (int seed = 0; seed < RANDOM_PLAYS; seed++) {
                 holding(runner, randomPlay(runner, seed));
             }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"file-storage", "raft-election"})
+    void aSearchFindsNoFailureInCorrectCode(String lab) throws Exception {
+        try (PlayRunner runner = reference(lab)) {
+            PlayOrder search = new PlayOrder(
+                    PlayOrder.Start.PLAYGROUND, List.of(), PlayOrder.Rows.LATEST, false, new PlayOrder.Search(0, 30));
+            assertEquals(List.of(), runner.run(search).found());
+        }
+    }
+
+    @Test
+    void aSessionSavedByAnEarlierReleaseRunsAsRecorded() throws Exception {
+        byte[] saved = Files.readAllBytes(
+                Checkout.root().resolve("grader/system-tests/src/test/resources/explore/dies-paying-23966d66.json"));
+        PlayFile play = PlayFile.read(saved);
+        try (PlayRunner runner = reference(play.labId())) {
+            assertEquals(play.outcome(), PlayOutcome.of(runner.run(play.branch().whole())));
         }
     }
 

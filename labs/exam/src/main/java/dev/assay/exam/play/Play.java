@@ -13,9 +13,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * One run that is a function of the solution, where it begins, and a list of moves. It begins in a lab's playground,
@@ -129,6 +131,17 @@ public final class Play {
                 .toList();
     }
 
+    /** Makes one more move after {@link #make} has returned, as if it had been the last of those. Not for "follow". */
+    void append(String line) {
+        moves = Stream.concat(moves.stream(), Stream.of(line)).toList();
+        endStep(attempt(nextMove()));
+    }
+
+    /** The moves that the page's buttons offer now. */
+    List<String> possibleMoves() {
+        return Stream.concat(controls.possibleMoves().stream(), clients.possible().stream()).toList();
+    }
+
     /** Whether these moves are those that it has made and some more, and nothing has ended it or its test. */
     public boolean canGoOnTo(List<String> lines) {
         return !steps.isEmpty() && !isOver && !canFollow && steps.getLast().refusal().isEmpty()
@@ -187,10 +200,18 @@ public final class Play {
         steps.add(new Step(recording == null ? 0 : recording.eventCount(), refusal));
     }
 
+    /** The event that the move {@code follow to EVENT} follows the test to; empty for any other move. */
+    public static OptionalInt targetOf(Move move) {
+        return move.verb().equals("follow") && move.object().matches("to [0-9]{1,9}")
+                ? OptionalInt.of(Integer.parseInt(move.words().get(1)))
+                : OptionalInt.empty();
+    }
+
     /** Makes the moves {@code follow}, from inside the test. */
     private final class Follower implements Controls.Listener {
         private int eventsSeen;
         private int left;
+        private int targetEvent = -1;
 
         @Override
         public void begins(Controls next, Recording itsRecording) {
@@ -212,11 +233,15 @@ public final class Play {
             }
             eventsSeen = recording.eventCount();
             followed++;
-            if (world != wantedWorld || --left > 0) {
+            if (world != wantedWorld || --left > 0 || eventsSeen <= targetEvent) {
                 return;
             }
-            endStep("");
-            left = steps.size() > moves.size() ? 0 : distance(nextMove());
+            do { // several events can happen at once, so the next target may have been reached too
+                endStep("");
+                boolean hasMove = steps.size() <= moves.size();
+                targetEvent = hasMove ? targetOf(nextMove()).orElse(-1) : -1;
+                left = targetEvent >= 0 ? 1 : hasMove ? distance(nextMove()) : 0;
+            } while (targetEvent >= 0 && targetEvent < eventsSeen);
             if (left == 0) {
                 canFollow = true;
                 throw new TestLeft();

@@ -3,6 +3,7 @@ package dev.assay.exam.play;
 import dev.assay.exam.protocol.PreparedPlay;
 import dev.assay.simulator.Schedule;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -17,6 +18,14 @@ public interface Playground<S> {
 
     /** Prepared plays. Their moves should ask of a solution no more than the contract does. */
     List<PreparedPlay> scenarios();
+
+    /**
+     * Plain words for the page, by name. For a node or process such as {@code a}, they say what it is. For a request
+     * such as {@code ann holds}, they are the text of its button. Saved sessions contain only the names.
+     */
+    default Map<String, String> labels() {
+        return Map.of();
+    }
 
     /** The playground of a lab, if it has one. */
     @SuppressWarnings("unchecked") // one for another interface fails when it is opened

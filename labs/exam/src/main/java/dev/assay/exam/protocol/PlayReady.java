@@ -7,5 +7,6 @@ import java.util.List;
  *
  * @param hasPlayground whether a play can begin from nothing
  * @param scenarios those of the playground
+ * @param labels plain words for the playground's participants and requests
  */
-public record PlayReady(boolean hasPlayground, List<PreparedPlay> scenarios) {}
+public record PlayReady(boolean hasPlayground, List<PreparedPlay> scenarios, List<Traced.Value> labels) {}

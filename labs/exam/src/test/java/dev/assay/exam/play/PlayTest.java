@@ -20,7 +20,9 @@ import dev.assay.simulator.service.World;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Every move, in a cluster of three nodes that greet each other, and in a world with one counter. */
@@ -117,6 +119,8 @@ class PlayTest {
         assertEquals("0>2 1>0 1>2", heardAfter(greeters(), "cut S0 S1, run 250"));
         assertEquals("0>2 1>2", heardAfter(greeters(), "cut S0 S1 both, run 250"));
         assertEquals("0>1 1>2", heardAfter(greeters(), "isolate S0, mend S0 S1, run 250"));
+        assertEquals("0>1 1>0", heardAfter(greeters(), "isolate S0, isolate S2, reconnect S0, run 250"));
+        assertEquals("0>1 1>0", heardAfter(greeters(), "isolate S2, cut S0 S1 both, reconnect S1, isolate S2, run 250"));
     }
 
     @Test
@@ -141,7 +145,7 @@ class PlayTest {
         List<Situation.Choice> choices = new ArrayList<>();
         play.situation().waiting().forEach(one -> choices.addAll(one.choices()));
         play.situation().parties().forEach(one -> choices.addAll(one.choices()));
-        assertTrue(choices.contains(new Situation.Choice("Lose", "lose S0 S1 String #2")), choices.toString());
+        assertTrue(choices.contains(new Situation.Choice("Drop", "lose S0 S1 String #2")), choices.toString());
         choices.forEach(choice -> heardAfter(greeters(), before + ", " + choice.move()));
     }
 
@@ -189,6 +193,28 @@ class PlayTest {
         assertEquals("b has added twice.", broken.sentence());
         assertEquals(4, play.steps().size());
         assertEquals(1_000_000, play.situation().nowNanos());
+    }
+
+    @Test
+    void aSearchFindsTheFewMovesThatViolateARuleAfterThoseMadeSoFar() {
+        List<String> prefix = moves("ask b, pass b");
+        Supplier<Play> newPlay = () -> {
+            heard.clear();
+            return counter();
+        };
+        FailureSearch search = new FailureSearch(newPlay, thrown -> ((Violation) thrown).rule(), prefix);
+        List<String> found = search.search(0, 20);
+        assertEquals(2, found.size(), found::toString);
+        assertEquals("ask b", found.getFirst());
+        assertThrows(Violation.class, () -> newPlay.get().make(Stream.concat(prefix.stream(), found.stream()).toList()));
+        assertEquals(List.of(), new FailureSearch(this::greeters, Throwable::toString, List.of()).search(0, 10));
+    }
+
+    @Test
+    void aTestIsFollowedToChosenEvents() {
+        Play play = failingTest(1);
+        play.make(moves("follow to 1, follow to 1, follow to 4"));
+        assertEquals(List.of(0, 2, 2, 5), play.steps().stream().map(Play.Step::events).toList());
     }
 
     private Play failingTest(int world) {

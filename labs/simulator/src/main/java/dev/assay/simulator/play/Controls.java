@@ -1,6 +1,8 @@
 package dev.assay.simulator.play;
 
 import dev.assay.simulator.Recording;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** What a person can do to one cluster or one world of services, and see of it. */
 public interface Controls {
@@ -29,6 +31,16 @@ public interface Controls {
 
     /** How things stand. It reads the solution's collections, which costs fuel. */
     Situation situation();
+
+    /** The moves of all choices in the {@link #situation}. Implementations avoid reading the solution's state. */
+    default List<String> possibleMoves() {
+        Situation situation = situation();
+        return Stream.concat(
+                        situation.waiting().stream().flatMap(one -> one.choices().stream()),
+                        situation.parties().stream().flatMap(one -> one.choices().stream()))
+                .map(Situation.Choice::move)
+                .toList();
+    }
 
     /** Follows a run that a test drives, until it takes over. */
     interface Listener {

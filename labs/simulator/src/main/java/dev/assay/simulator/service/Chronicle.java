@@ -141,6 +141,13 @@ final class Chronicle {
         }
     }
 
+    /** A call will arrive after its caller has given up. */
+    void delays(int message) {
+        if (!isOff()) {
+            recording.late(message);
+        }
+    }
+
     /** Who has slept goes on. */
     void slept(World.Task task) {
         if (!isOff()) {

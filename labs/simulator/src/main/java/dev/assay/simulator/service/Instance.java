@@ -24,6 +24,7 @@ public final class Instance {
     private Statics statics = new Statics();
     private int calls;
     private boolean comesBack;
+    private boolean isAwaitingRestart;
     private Runnable whenDead = () -> {};
 
     Instance(World world, String name, long skewMillis) {
@@ -83,6 +84,7 @@ public final class Instance {
     public void crash() {
         lease.end();
         life++;
+        isAwaitingRestart = true;
         lease = newLease();
         statics = new Statics();
         world.died(this);
@@ -131,12 +133,18 @@ public final class Instance {
         return statics;
     }
 
+    /** Whether it has crashed, and no request has begun on it since. */
+    boolean isAwaitingRestart() {
+        return isAwaitingRestart;
+    }
+
     int life() {
         return life;
     }
 
     void began(Request<?> request) {
         running.add(request);
+        isAwaitingRestart = false;
     }
 
     void ended(Request<?> request) {

@@ -41,6 +41,7 @@ record RoundTrip<R>(
             case Fault.LostRequest lost -> lost();
             case Fault.LateEffect late -> {
                 takeEffectAfter(late.millis());
+                world.chronicle().delays(message);
                 yield lost();
             }
             case Fault.None none -> reached(fault);

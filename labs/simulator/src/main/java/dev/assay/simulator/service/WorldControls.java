@@ -33,11 +33,11 @@ final class WorldControls implements Controls {
     /** What can become of a call; in a move, the name in lower case with hyphens. */
     private enum Outcome {
         PASS("Succeed"),
-        LOSE_CALL("Lose call"),
-        LOSE_ANSWER("Lose answer"),
-        LATE("Late"),
-        DIE_BEFORE("Die before"),
-        DIE_AFTER("Die after");
+        LOSE_CALL("Drop request"),
+        LOSE_ANSWER("Drop reply"),
+        LATE("Arrive late"),
+        DIE_BEFORE("Crash before"),
+        DIE_AFTER("Crash after");
 
         private final String label;
 
@@ -275,26 +275,43 @@ final class WorldControls implements Controls {
                 .forEach(one -> parties.add(party(one)));
         shown.forEach((name, state) -> {
             if (!instances.containsKey(name)) {
-                parties.add(new Party(name, "data", ObjectFields.of("rows", state.get()), List.of()));
+                parties.add(new Party(name, "data", ObjectFields.of("view", state.get()), List.of()));
             }
         });
         rows.forEach((place, all) -> parties.add(new Party(place, "data", ObjectFields.of("rows", all), List.of())));
-        List<List<String>> names = calls().stream().limit(Situation.MOST_WAITING).map(Undecided::name).toList();
-        List<Waiting> waiting = IntStream.range(0, names.size()).mapToObj(index -> waiting(names, index)).toList();
-        return new Situation(world.nowNanos(), parties, waiting, List.of());
+        return new Situation(world.nowNanos(), parties, waiting(), List.of());
+    }
+
+    @Override
+    public List<String> possibleMoves() {
+        return Stream.concat(waiting().stream().map(Waiting::choices), mortal().stream().map(this::choices))
+                .flatMap(List::stream)
+                .map(Choice::move)
+                .toList();
     }
 
     private Party party(Instance instance) {
         List<Value> values = new ArrayList<>();
         String serves = instance.running().stream().map(Request::what).collect(Collectors.joining(", "));
-        values.add(new Value("requests", "serves", serves.isEmpty() ? "nothing" : ObjectFields.text(serves)));
+        if (!serves.isEmpty()) {
+            values.add(new Value("requests", "running", ObjectFields.text(serves)));
+        }
         values.addAll(ObjectFields.of("memory", shown.getOrDefault(instance.name(), () -> null).get()));
+        String status = isDown(instance) || instance.isAwaitingRestart() ? "down" : "up";
+        return new Party(instance.name(), status, values, status.equals("up") ? choices(instance) : List.of());
+    }
+
+    private List<Choice> choices(Instance instance) {
         List<List<String>> names = mortal().stream().map(one -> Move.name(one.name())).toList();
         int index = mortal().indexOf(instance);
-        List<Choice> choices = index < 0
+        return index < 0
                 ? List.of()
                 : List.of(new Choice("Crash", "crash " + Move.selector(names, index, Integer.MAX_VALUE)));
-        return new Party(instance.name(), isDown(instance) ? "down" : "up", values, choices);
+    }
+
+    private List<Waiting> waiting() {
+        List<List<String>> names = calls().stream().limit(Situation.MOST_WAITING).map(Undecided::name).toList();
+        return IntStream.range(0, names.size()).mapToObj(index -> waiting(names, index)).toList();
     }
 
     private Waiting waiting(List<List<String>> names, int index) {
@@ -308,8 +325,10 @@ final class WorldControls implements Controls {
         Stream.of(Outcome.values())
                 .filter(one::allows)
                 .forEach(outcome -> choices.add(new Choice(outcome.label, outcome.verb() + " " + it)));
-        choices.add(1, one.isHeld ? new Choice("Release", "release " + it) : new Choice("Hold", "hold " + it));
+        choices.add(1, one.isHeld ? new Choice("Release", "release " + it) : new Choice("Delay", "hold " + it));
         String title = ObjectFields.text(call.instance() + " → " + call.port() + " " + call.operation());
-        return new Waiting("call", title, "for " + ObjectFields.text(one.task.what()), one.isHeld, choices);
+        String detail = "for " + ObjectFields.text(one.task.what());
+        String operation = ObjectFields.text(call.operation());
+        return new Waiting("call", title, detail, one.isHeld, choices, call.instance(), call.port(), operation, 0);
     }
 }

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
                     + " until you press Ctrl-C."
         },
         exitCodeList = {
-            "2:The lab, path, file or scenario does not exist, or there is nothing to explore.",
+            "2:The lab, path, file or scenario does not exist, there is nothing to explore, or the port is taken.",
             "3:Your code does not compile, or uses something that is not allowed.",
             "4:Internal error. This is not a problem with your code."
         },
@@ -42,6 +42,8 @@ import picocli.CommandLine.Parameters;
             "  assay explore raft-election my-raft --scenario two-votes"
         })
 public final class ExploreCommand extends LabCommand {
+    private static final int MAX_PORT = 65_535;
+
     @Parameters(
             index = "0",
             arity = "0..1",
@@ -82,8 +84,24 @@ public final class ExploreCommand extends LabCommand {
                     + " is attached.")
     private boolean noBrowser;
 
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description = "Port of the page (default: a free one). Choose one to forward it over SSH or out of a"
+                    + " container.")
+    private int port;
+
+    @Option(
+            names = "--all-interfaces",
+            description = "Listen on all network interfaces instead of 127.0.0.1, as a container's published port"
+                    + " requires. The browser must still use the printed address or localhost.")
+    private boolean allInterfaces;
+
     @Override
     public Integer call() throws InterruptedException {
+        if (port < 0 || port > MAX_PORT) {
+            throw usage("--port must be a number from 1 to %d, but is %d".formatted(MAX_PORT, port));
+        }
         Installation program = program();
         OutputFolder.asked(spec, out);
         return PlayErrors.explaining(terminal, spec, () -> {
@@ -122,6 +140,9 @@ public final class ExploreCommand extends LabCommand {
             throw usage("%s is a session of the lab %s, not of %s"
                     .formatted(scenario, file.get().lab().manifest().id(), labId));
         }
+        if (file.isPresent()) {
+            file.get().requireSameLab(subject.path(), labFolders, spec);
+        }
         if (watch) {
             subject.requireWatchable(spec);
         }
@@ -139,7 +160,7 @@ public final class ExploreCommand extends LabCommand {
                     ? file.get().branch(runner)
                     : scenario == null ? Branch.fresh() : Branch.ofScenario(runner.ready(), scenario);
             session.open(branch, scenario == null ? branch.turns().size() : 0);
-            try (PlayServer server = new PlayServer(session)) {
+            try (PlayServer server = new PlayServer(session, port, allInterfaces)) {
                 show(server.address() + (scenario == null ? "" : "#lecture"));
                 while (watch) {
                     seen = sources.awaitChange(seen);

@@ -24,6 +24,22 @@ sealed interface PlaySource {
     /** What is played. */
     Branch branch(PlayRunner runner) throws IOException;
 
+    /**
+     * Checks that a project does not belong to another lab, which would otherwise look like a compile error.
+     *
+     * @throws ParameterException if it does
+     */
+    default void requireSameLab(String project, LabFolders labFolders, CommandSpec command) throws IOException {
+        String id = lab().manifest().id();
+        if (new LabGuess(labFolders).of(project) instanceof LabGuess.Answer.Found(String other) && !other.equals(id)) {
+            throw new ParameterException(
+                    command.commandLine(),
+                    ("the file was recorded in the lab %s, but %s is a project of the lab %s; give the folder of your"
+                            + " %s project")
+                            .formatted(id, project.equals(".") ? "this folder" : project, other, id));
+        }
+    }
+
     /** What {@code assay explore} has saved. */
     record Saved(Lab lab, PlayFile play) implements PlaySource {
         @Override

@@ -121,11 +121,15 @@ public final class ReplayCommand extends LabCommand {
                             .formatted(file));
         }
         Installation program = program();
-        PlayReplay replay =
-                new PlayReplay(terminal, (PlaySource.Saved) PlaySource.read(file, program.labFolders(), spec));
+        PlaySource.Saved saved = (PlaySource.Saved) PlaySource.read(file, program.labFolders(), spec);
+        PlayReplay replay = new PlayReplay(terminal, saved);
+        String project = path == null ? "." : path;
         return path == null && steps
                 ? replay.list()
-                : PlayErrors.explaining(terminal, spec, () -> replay.run(program, path == null ? "." : path, steps));
+                : PlayErrors.explaining(terminal, spec, () -> {
+                    saved.requireSameLab(project, program.labFolders(), spec);
+                    return replay.run(program, project, steps);
+                });
     }
 
     private byte[] bytes() {

@@ -12,6 +12,7 @@ import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.Request;
 import dev.assay.simulator.service.World;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** For {@code assay explore}: two machines with the click endpoint, in front of a cache and the log. */
@@ -40,6 +41,14 @@ public final class Plays implements Playground<AdClickSolution> {
         world.checkInPlays(() -> Require.that("token", entrance.logged("forged") == 0,
                 "A click with a forged token was logged."));
         clients.request("the cache forgets", entrance.cache()::forget);
+    }
+
+    @Override
+    public Map<String, String> labels() {
+        return Map.of(
+                "n0", "click endpoint",
+                "n1", "click endpoint",
+                "the cache forgets", "the cache loses its entries");
     }
 
     @Override

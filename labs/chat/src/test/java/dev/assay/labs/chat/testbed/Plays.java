@@ -4,7 +4,6 @@ import dev.assay.exam.play.ClientMoves;
 import dev.assay.exam.play.Playground;
 import dev.assay.exam.protocol.PreparedPlay;
 import dev.assay.labs.chat.ChatSolution;
-import dev.assay.labs.chat.Message;
 import dev.assay.simulator.Schedule;
 import java.util.List;
 import java.util.Map;
@@ -26,10 +25,19 @@ public final class Plays implements Playground<ChatSolution> {
         clients.check("both see every message once", users::settle);
     }
 
-    private static Map<Integer, Message> screen(Phone phone, String conversation) {
-        Map<Integer, Message> lines = new TreeMap<>();
-        phone.history(conversation).forEach(shown -> lines.put(lines.size() + 1, shown.message()));
+    private static Map<Integer, String> screen(Phone phone, String conversation) {
+        Map<Integer, String> lines = new TreeMap<>();
+        phone.history(conversation).forEach(shown ->
+                lines.put(lines.size() + 1, shown.message().sender() + ": " + shown.message().body()));
         return lines;
+    }
+
+    @Override
+    public Map<String, String> labels() {
+        return Map.of(
+                "s0", "chat server",
+                "ann writes", "ann sends a message",
+                "bob writes", "bob sends a message");
     }
 
     @Override
@@ -46,6 +54,7 @@ public final class Plays implements Playground<ChatSolution> {
                         ask bob writes
                         # A phone that finds a gap in the numbers asks for what it has missed.
                         run 1000
+                        # Both screens show both messages, each once.
                         check both see every message once
                         """),
                 new PreparedPlay("dies-sending", "The server crashes in the middle of a send", """
@@ -55,7 +64,7 @@ public final class Plays implements Playground<ChatSolution> {
                         until s0 log append
                         # It crashes, and Ann's phone gets no answer.
                         die-before s0 log append
-                        # The phone retries with the same id.
+                        # The phone retries with the same id, and the message appears once.
                         check both see every message once
                         """),
                 new PreparedPlay("offline", "A phone catches up", """

@@ -8,6 +8,7 @@ import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.World;
 import java.util.List;
+import java.util.Map;
 
 /** For {@code assay explore}: two devices that share a file, and synchronise when they are told to. */
 public final class Plays implements Playground<FileStorageSolution> {
@@ -21,6 +22,15 @@ public final class Plays implements Playground<FileStorageSolution> {
             world.show("files of " + names.get(d), household.device(d).folder()::tree);
         }
         household.offer(clients, List.of("a.txt"), schedule.stream("users"));
+    }
+
+    @Override
+    public Map<String, String> labels() {
+        return Map.of(
+                "laptop", "sync client",
+                "phone", "sync client",
+                "service0", "file service",
+                "service1", "file service");
     }
 
     @Override

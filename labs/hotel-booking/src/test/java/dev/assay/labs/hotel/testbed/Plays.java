@@ -10,6 +10,7 @@ import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.World;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /** For {@code assay explore}: one room for one night, and two guests who ask different instances. */
@@ -40,6 +41,15 @@ public final class Plays implements Playground<HotelSolution> {
         clients.request("the room closes", hotel.server(0)::isUp, () -> desk.adjust(0, 1, 1, NIGHT, 0));
         clients.request("the room opens", hotel.server(1)::isUp, () -> desk.adjust(1, 1, 1, NIGHT, 1));
         clients.check("rooms and money are right", desk::settle);
+    }
+
+    @Override
+    public Map<String, String> labels() {
+        return Map.of(
+                "a", "booking service",
+                "b", "booking service",
+                "ann holds", "ann reserves the room at a",
+                "bob holds", "bob reserves the room at b");
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Instance;
 import dev.assay.simulator.service.World;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -98,6 +99,18 @@ public final class Plays implements Playground<KeyValueSolution> {
     }
 
     @Override
+    public Map<String, String> labels() {
+        return Map.of(
+                "a", "client",
+                "b", "client",
+                "c", "client",
+                "a writes", "a writes the key",
+                "b writes", "b writes the key",
+                "a reads", "a reads the key",
+                "b reads", "b reads the key");
+    }
+
+    @Override
     public List<PreparedPlay> scenarios() {
         return List.of(
                 new PreparedPlay("maybe", "The answer to a write is lost", """
@@ -109,6 +122,7 @@ public final class Plays implements Playground<KeyValueSolution> {
                         lose-answer a
                         # The second try is refused. a cannot tell whose write came first: MAYBE.
                         run 1000
+                        # The value was written once, so MAYBE was a true answer.
                         check all answers are linearizable
                         """),
                 new PreparedPlay("late-write", "A write arrives after its sender has given up on it", """
@@ -121,6 +135,7 @@ public final class Plays implements Playground<KeyValueSolution> {
                         ask b writes
                         # At last the first try arrives. Its old version keeps it from undoing anything.
                         run 1000
+                        # The server still has b's value. The late write changed nothing.
                         check all answers are linearizable
                         """),
                 new PreparedPlay("lock", "Who has the lock, if the answer is lost?", """

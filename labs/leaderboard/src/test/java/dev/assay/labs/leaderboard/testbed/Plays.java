@@ -11,6 +11,7 @@ import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** For {@code assay explore}: one instance that counts the wins of two players. */
 public final class Plays implements Playground<LeaderboardSolution> {
@@ -43,6 +44,11 @@ public final class Plays implements Playground<LeaderboardSolution> {
     }
 
     @Override
+    public Map<String, String> labels() {
+        return Map.of("a", "leaderboard service", "the last win comes again", "the last win is logged again");
+    }
+
+    @Override
     public List<PreparedPlay> scenarios() {
         return List.of(
                 new PreparedPlay("twice", "A win is in the log twice", """
@@ -54,6 +60,7 @@ public final class Plays implements Playground<LeaderboardSolution> {
                         ask the last win comes again
                         # How does the instance know that it has seen it?
                         run 200
+                        # The event was read twice, and Ann has one point.
                         check every win counts once
                         """),
                 new PreparedPlay("dies-counting", "The process crashes between the store and its board", """

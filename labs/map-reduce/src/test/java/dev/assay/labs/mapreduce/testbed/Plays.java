@@ -7,6 +7,7 @@ import dev.assay.labs.mapreduce.MapReduceSolution;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.World;
 import java.util.List;
+import java.util.Map;
 
 /** For {@code assay explore}: two workers count the words of two texts; one that dies is replaced after 3 s. */
 public final class Plays implements Playground<MapReduceSolution> {
@@ -17,6 +18,11 @@ public final class Plays implements Playground<MapReduceSolution> {
         MapReduceSystem system = new MapReduceSystem(world, workload, solution, solution);
         system.startAndReplace(3_000, "a", "b");
         clients.check("the job ends with the right result", system::awaitResult);
+    }
+
+    @Override
+    public Map<String, String> labels() {
+        return Map.of("a", "worker", "b", "worker");
     }
 
     @Override
@@ -41,6 +47,7 @@ public final class Plays implements Playground<MapReduceSolution> {
                         run 12000
                         # The old report arrives. It must not change what reduces read.
                         pass a
+                        # The coordinator keeps the files of b's attempt, and the result is right.
                         check the job ends with the right result
                         """));
     }

@@ -44,6 +44,11 @@ public final class Plays implements Playground<MusicSolution> {
     }
 
     @Override
+    public Map<String, String> labels() {
+        return Map.of("w0", "worker", "w1", "worker");
+    }
+
+    @Override
     public List<PreparedPlay> scenarios() {
         return List.of(
                 new PreparedPlay("dies-publishing", "A worker dies with half of a song stored", """

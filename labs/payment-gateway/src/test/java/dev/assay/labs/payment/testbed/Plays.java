@@ -9,6 +9,7 @@ import dev.assay.labs.payment.PaymentRequest;
 import dev.assay.labs.payment.PaymentSolution;
 import dev.assay.simulator.Schedule;
 import java.util.List;
+import java.util.Map;
 
 /** For {@code assay explore}: a gateway of two instances, and buyers who ask again until they get an answer. */
 public final class Plays implements Playground<PaymentSolution> {
@@ -31,6 +32,11 @@ public final class Plays implements Playground<PaymentSolution> {
 
     private static PaymentRequest checkout(String id, String card) {
         return new PaymentRequest(id, "buyer", card, List.of(new OrderSpec(id + "_0", "seller", "12.5", "USD")));
+    }
+
+    @Override
+    public Map<String, String> labels() {
+        return Map.of("a", "gateway", "b", "gateway", "pay c1", "pay checkout c1");
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.assay.exam.protocol.PreparedPlay;
 import dev.assay.labs.primarybackup.PrimaryBackupSolution;
 import dev.assay.simulator.Schedule;
 import java.util.List;
+import java.util.Map;
 
 /** For {@code assay explore}: the view service S0, the servers S1 to S3, and the clients S4 and S5. */
 public final class Plays implements Playground<PrimaryBackupSolution> {
@@ -37,6 +38,11 @@ public final class Plays implements Playground<PrimaryBackupSolution> {
             clients.request("S" + client + " to read", () -> system.isIdle(client), () -> system.get(client, "k"));
         }
         clients.check("all operations complete unless a crash has stopped the service", system::awaitResults);
+    }
+
+    @Override
+    public Map<String, String> labels() {
+        return Map.of("S0", "view service", "S4", "client", "S5", "client");
     }
 
     @Override

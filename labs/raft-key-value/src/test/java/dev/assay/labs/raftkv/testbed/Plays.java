@@ -73,6 +73,7 @@ public final class Plays implements Playground<RaftKeyValueSolution> {
                         heal
                         # It steps down, and its client has to ask elsewhere.
                         run 300
+                        # The check sends further commands. S0 has answered UNKNOWN, never the old value.
                         check all answers are linearizable
                         """),
                 new PreparedPlay("replaced-entry", "Another command is committed at the index of a request", """
@@ -96,6 +97,7 @@ public final class Plays implements Playground<RaftKeyValueSolution> {
                         heal
                         # S0 executes the entry at that index. Its answer belongs to another client.
                         run 300
+                        # The check sends further commands. S0 has answered UNKNOWN, not the other client's result.
                         check all answers are linearizable
                         """));
     }

@@ -5,6 +5,7 @@ import dev.assay.labs.raftlog.LogEntry;
 import dev.assay.labs.raftlog.Snapshot;
 import dev.assay.labs.raftlog.Stable;
 import dev.assay.simulator.PlainValues;
+import dev.assay.simulator.play.Situation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -21,6 +22,16 @@ final class RaftDisk {
 
     long lastIndex() {
         return snapshot.index() + log.size();
+    }
+
+    /** The log as {@code assay explore} draws it. */
+    Situation.Log shownLog(long commitIndex) {
+        List<Situation.Entry> entries = new ArrayList<>();
+        for (LogEntry entry : log) {
+            long index = snapshot.index() + entries.size() + 1;
+            entries.add(new Situation.Entry(index, entry.term(), entry.command(), index <= commitIndex));
+        }
+        return new Situation.Log("term", snapshot.index(), entries);
     }
 
     /** The disk as one boot of the server uses it. */

@@ -87,6 +87,10 @@ public final class ReplicaGroup<C, A> {
         world.watch(new ExecutionOrder<>(this));
         world.watch(replies);
         world.showDisks(this::disk);
+        world.showLogs(id -> {
+            boolean hasStatus = world.isAlive(id) && process(id) != null && process(id).status() != null;
+            return disk(id).shownLog(hasStatus ? process(id).status().commitIndex() : 0);
+        });
     }
 
     /** Before the boot: it is judged too how often snapshots are taken. */

@@ -28,6 +28,7 @@ import dev.assay.simulator.Monitor;
 import dev.assay.simulator.Network;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
+import dev.assay.simulator.play.Situation;
 import dev.assay.simulator.raft.ElectionRules;
 import dev.assay.simulator.raft.ElectionView;
 import dev.assay.simulator.raft.ServerRules;
@@ -81,6 +82,7 @@ public final class RaftCluster {
                 solution.getClass().getPackageName(),
                 schedule));
         world.showDisks(id -> disks[id]);
+        world.showLogs(id -> shownLog(disks[id].snapshot(), disks[id].log(), statuses[id]));
         world.watch(new Census());
         this.elections = new ElectionRules<>(world, new View());
         this.committed = new CommittedLog(this);
@@ -96,6 +98,16 @@ public final class RaftCluster {
     /** A cluster in which it is not judged what is committed, for its majority is not always one of all servers. */
     public static RaftCluster ofChangingMembers(RaftSolution solution, int size, Schedule schedule) {
         return new RaftCluster(solution, size, schedule, false);
+    }
+
+    private static Situation.Log shownLog(Snapshot snapshot, List<LogEntry> log, RaftStatus status) {
+        long commitIndex = status == null ? 0 : status.commitIndex();
+        List<Situation.Entry> entries = new ArrayList<>();
+        for (LogEntry entry : log) {
+            long index = snapshot.index() + entries.size() + 1;
+            entries.add(new Situation.Entry(index, entry.term(), entry.command(), index <= commitIndex));
+        }
+        return new Situation.Log("term", snapshot.index(), entries);
     }
 
     private static boolean isReply(RaftMessage message) {

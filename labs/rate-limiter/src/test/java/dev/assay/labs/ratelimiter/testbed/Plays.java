@@ -10,6 +10,7 @@ import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.World;
 import java.util.List;
+import java.util.Map;
 
 /** For {@code assay explore}: two machines that share a fixed window of one permit a day, and a log of three. */
 public final class Plays implements Playground<RateLimiterSolution> {
@@ -29,6 +30,11 @@ public final class Plays implements Playground<RateLimiterSolution> {
             requests.offer(clients, "2 permits of the log at n" + machine, machine, LOG, "u", 2);
         }
         world.checkInPlays(() -> requests.requireRules(DAY_MILLIS));
+    }
+
+    @Override
+    public Map<String, String> labels() {
+        return Map.of("n0", "rate limiter", "n1", "rate limiter");
     }
 
     @Override

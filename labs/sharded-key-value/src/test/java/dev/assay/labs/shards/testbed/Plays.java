@@ -11,6 +11,7 @@ import dev.assay.labs.shards.ShardsSolution;
 import dev.assay.simulator.Schedule;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
@@ -57,6 +58,21 @@ public final class Plays implements Playground<ShardsSolution> {
     }
 
     @Override
+    public Map<String, String> labels() {
+        return Map.of(
+                "init", "setup",
+                "a", "client",
+                "a writes", "client a writes a key of shard 0",
+                "c1", "controller",
+                "c2", "controller",
+                "c3", "controller",
+                "c4", "controller",
+                "c5", "controller",
+                "c6", "controller",
+                "c7", "controller");
+    }
+
+    @Override
     public List<PreparedPlay> scenarios() {
         return List.of(
                 new PreparedPlay("move", "A shard moves while a client writes", """
@@ -74,6 +90,7 @@ public final class Plays implements Playground<ShardsSolution> {
                         release c1
                         # The client finds the new owner.
                         run 1000
+                        # Only group 2 serves shard 0, and it has accepted the write.
                         check a controller recovers and all is settled
                         """),
                 new PreparedPlay("dead-controller", "A controller dies in the middle of a move", """
@@ -98,6 +115,7 @@ public final class Plays implements Playground<ShardsSolution> {
                         run 200
                         # The old copy arrives at group 2, which knows a later number.
                         pass c1
+                        # All remaining calls of c1 are refused. Shard 0 stays in group 1.
                         check a controller recovers and all is settled
                         """));
     }
