@@ -21,6 +21,7 @@
     <module>labs/kit</module>
     <module>labs/simulator</module>
     <module>labs/exam</module>
+    <module>labs/runner</module>
     <module>labs/raft-election</module>
     <module>labs/raft-log</module>
     <module>labs/consistent-hashing</module>
@@ -76,6 +77,8 @@
     <hikari.version>7.1.0</hikari.version>
     <sqlite.version>3.54.1.0</sqlite.version>
     <postgresql.version>42.7.14</postgresql.version>
+    <jedis.version>7.5.3</jedis.version>
+    <commons-pool2.version>2.12.1</commons-pool2.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <commons-compress.version>1.28.0</commons-compress.version>
@@ -122,6 +125,11 @@
       <dependency>
         <groupId>dev.assay</groupId>
         <artifactId>assay-exam</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.assay</groupId>
+        <artifactId>assay-runner</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -198,6 +206,16 @@
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>
         <version>${postgresql.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>redis.clients</groupId>
+        <artifactId>jedis</artifactId>
+        <version>${jedis.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-pool2</artifactId>
+        <version>${commons-pool2.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>

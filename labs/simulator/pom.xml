@@ -57,7 +57,6 @@
         <dependency>
           <groupId>redis.clients</groupId>
           <artifactId>jedis</artifactId>
-          <version>7.5.3</version>
           <scope>test</scope>
         </dependency>
         <dependency>
@@ -161,6 +160,8 @@
                 <configuration>
                   <sources>
                     <source>src/contracts/java</source>
+                    <!-- The adapters that `assay run` ships. Their module depends on this one, so they are compiled here. -->
+                    <source>../runner/src/main/java</source>
                   </sources>
                 </configuration>
               </execution>

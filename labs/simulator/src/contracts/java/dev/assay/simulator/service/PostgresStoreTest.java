@@ -5,26 +5,34 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.assay.kit.port.OutcomeUnknown;
+import dev.assay.kit.port.Row;
 import dev.assay.kit.port.Store;
-import dev.assay.kit.port.Table;
 import dev.assay.kit.port.Tx;
+import dev.assay.runner.PlainJson;
+import dev.assay.runner.adapter.Postgres;
+import dev.assay.runner.adapter.PostgresStore;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * A real PostgreSQL keeps the contract: made and started here, on a port and in a folder of its own. Steps are 600 ms
+ * The store of {@code assay run}, on a real PostgreSQL that is started here, keeps the contract. Steps are 600 ms
  * apart: whoever waits for a lock waits much longer, and whoever does not is done long before.
  */
 final class PostgresStoreTest extends StoreContract {
     private static final long STEP_MILLIS = 600;
 
     private static PostgresServer server;
+
+    private final Postgres postgres = new Postgres(server.url(), "run", () -> {});
+    private final Store store = new PostgresStore(postgres, new PlainJson(List.of()));
 
     @BeforeAll
     static void start() throws IOException, InterruptedException {
@@ -36,22 +44,25 @@ final class PostgresStoreTest extends StoreContract {
         server.stop();
     }
 
-    PostgresStoreTest() throws SQLException {
-        try (Connection connection = server.connect()) {
-            for (Table<?> table : List.of(ACCOUNTS, NUMBERS, AWKWARD, BYTES)) {
-                PostgresStore.create(connection, table);
-            }
-            for (Table<?> table : ODDLY_NAMED) {
-                PostgresStore.create(connection, table);
-            }
+    @BeforeEach
+    void createSchema() throws SQLException {
+        postgres.createSchema();
+        // Creating the table and connecting must not take a step's time.
+        try (Tx one = store.begin(); Tx other = store.begin()) {
+            one.get(NUMBERS, "k");
+            other.get(NUMBERS, "k");
         }
+    }
+
+    @AfterEach
+    void dropSchema() throws SQLException {
+        postgres.close();
+        postgres.dropSchema();
     }
 
     @Override
     void together(List<Consumer<Session>> sessions) {
-        RealSessions.together(STEP_MILLIS, sessions.stream().<RealSessions.Session>map(session -> steps -> {
-            try (Connection connection = server.connect()) {
-                Store store = new PostgresStore(connection);
+        RealSessions.together(STEP_MILLIS, sessions.stream().<RealSessions.Session>map(session -> steps ->
                 session.accept(new Session() {
                     @Override
                     public Store store() {
@@ -62,26 +73,24 @@ final class PostgresStoreTest extends StoreContract {
                     public void step(int step) {
                         steps.accept(step);
                     }
-                });
-            }
-        }).toList());
+                })).toList());
     }
 
     @Test
     void aConnectionThatIsCutBeforeTheCommitLeavesNothing() throws SQLException {
-        try (Connection cut = server.connect(); Connection other = server.connect()) {
-            int pid;
-            try (var result = cut.createStatement().executeQuery("select pg_backend_pid()")) {
-                result.next();
-                pid = result.getInt(1);
-            }
-            Tx tx = new PostgresStore(cut).begin();
+        try (Tx tx = store.begin(); Connection other = server.connect(); var statement = other.createStatement()) {
             tx.put(NUMBERS, "k", new Number(1));
-            other.createStatement().execute("select pg_terminate_backend(" + pid + ", 5000)");
+            statement.execute(
+                    "select pg_terminate_backend(pid, 5000) from pg_stat_activity where application_name = 'run'");
             assertThrows(OutcomeUnknown.class, tx::commit);
-            tx.close();
-            assertNull(new PostgresStore(other).get(NUMBERS, "k"));
         }
+        assertNull(store.get(NUMBERS, "k"));
+    }
+
+    @Test
+    void theBoundsOfAScanMayContainZero() {
+        List.of("a", "ab", "b").forEach(id -> store.insert(NUMBERS, id, new Number(1)));
+        assertEquals(List.of("ab", "b"), store.scan(NUMBERS, "a\0", "b\0", 9).stream().map(Row::id).toList());
     }
 
     @Test

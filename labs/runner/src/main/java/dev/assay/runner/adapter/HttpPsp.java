@@ -1,4 +1,4 @@
-package dev.assay.simulator.service;
+package dev.assay.runner.adapter;
 
 import dev.assay.kit.port.Money;
 import dev.assay.kit.port.OutcomeUnknown;
@@ -9,6 +9,7 @@ import dev.assay.kit.port.PspStatus;
 import dev.assay.kit.port.PspTransfer;
 import dev.assay.kit.port.TransferStatus;
 import dev.assay.kit.port.Unavailable;
+import dev.assay.runner.http.HttpCall;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -19,11 +20,12 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The port as a client of a provider's HTTP interface: what a status of HTTP, or none, means to the caller. */
-record HttpPsp(HttpClient client, String address, Duration timeout) implements Psp {
+/** A {@link Psp} that calls a {@link StubPspServer}, and translates HTTP statuses and timeouts to the port's errors. */
+public record HttpPsp(HttpClient client, String address, Duration timeout) implements Psp {
     @Override
     public PspPayment create(String key, PspCreate request) {
         if (request == null || request.amount() == null) {
@@ -38,19 +40,19 @@ record HttpPsp(HttpClient client, String address, Duration timeout) implements P
 
     @Override
     public PspPayment capture(String key, String paymentId) {
-        return payment(post("payments/" + given("id", paymentId) + "/capture", key, new TreeMap<>(Map.of("capture",
-                "now"))));
+        return payment(post("capture", key, Map.of("id", given("id", paymentId))));
     }
 
     @Override
     public PspPayment cancel(String key, String paymentId) {
-        return payment(post("payments/" + given("id", paymentId) + "/cancel", key, new TreeMap<>(Map.of("cancel",
-                "now"))));
+        return payment(post("cancel", key, Map.of("id", given("id", paymentId))));
     }
 
     @Override
     public PspPayment refund(String key, String paymentId, Money amount) {
-        return payment(post("payments/" + given("id", paymentId) + "/refund", key, amount(amount)));
+        Map<String, String> form = amount(amount);
+        form.put("id", given("id", paymentId));
+        return payment(post("refund", key, form));
     }
 
     @Override
@@ -73,6 +75,15 @@ record HttpPsp(HttpClient client, String address, Duration timeout) implements P
         return found == null ? null : transfer(found);
     }
 
+    /** All payments, oldest first. */
+    public List<PspPayment> payments() {
+        return send(HttpRequest.newBuilder(URI.create(address + "/v1/all-payments")))
+                .body()
+                .lines()
+                .map(line -> payment(HttpCall.parseForm(line)))
+                .toList();
+    }
+
     private static String given(String what, String text) {
         if (text == null) {
             throw new IllegalArgumentException("no " + what);
@@ -88,13 +99,19 @@ record HttpPsp(HttpClient client, String address, Duration timeout) implements P
     }
 
     private static PspPayment payment(Map<String, String> form) {
-        return new PspPayment(form.get("id"), form.get("reference"), PspStatus.valueOf(form.get("status")), money(form),
-                Long.parseLong(form.get("refunded")), form.get("redirect"), form.get("code"));
+        return new PspPayment(
+                form.get("id"),
+                form.get("reference"),
+                PspStatus.valueOf(form.get("status")),
+                money(form),
+                Long.parseLong(form.get("refunded")),
+                form.get("redirect"),
+                form.get("code"));
     }
 
     private static PspTransfer transfer(Map<String, String> form) {
-        return new PspTransfer(form.get("id"), form.get("reference"), TransferStatus.valueOf(form.get("status")),
-                money(form));
+        return new PspTransfer(
+                form.get("id"), form.get("reference"), TransferStatus.valueOf(form.get("status")), money(form));
     }
 
     private static Money money(Map<String, String> form) {
@@ -102,15 +119,15 @@ record HttpPsp(HttpClient client, String address, Duration timeout) implements P
     }
 
     private Map<String, String> get(String path, String reference) {
-        URI uri = URI.create(address + "/v1/" + path + "?reference=" + URLEncoder.encode(reference,
-                StandardCharsets.UTF_8));
+        URI uri = URI.create(
+                address + "/v1/" + path + "?reference=" + URLEncoder.encode(reference, StandardCharsets.UTF_8));
         HttpResponse<String> response = send(HttpRequest.newBuilder(uri).GET());
         return response.statusCode() == 404 ? null : understood(response);
     }
 
     private Map<String, String> post(String path, String key, Map<String, String> form) {
         return understood(send(HttpRequest.newBuilder(URI.create(address + "/v1/" + path))
-                .header(StubPspServer.KEY, given("key", key))
+                .header(StubPspServer.KEY, URLEncoder.encode(given("key", key), StandardCharsets.UTF_8))
                 .POST(HttpRequest.BodyPublishers.ofString(StubPspServer.text(form)))));
     }
 
@@ -122,15 +139,18 @@ record HttpPsp(HttpClient client, String address, Duration timeout) implements P
         } catch (IOException e) {
             throw new OutcomeUnknown("no answer: " + e);
         } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
+            Thread.currentThread().interrupt();
+            throw new OutcomeUnknown("interrupted");
         }
     }
 
     private static Map<String, String> understood(HttpResponse<String> response) {
         return switch (response.statusCode()) {
-            case 200 -> StubPspServer.form(response.body());
-            case 409 -> throw new Unavailable(response.body());
-            case 400, 404, 422 -> throw new IllegalArgumentException(response.body());
+            case 200 -> HttpCall.parseForm(response.body());
+            case 409, 503 -> throw new Unavailable(response.body());
+            case 400, 404, 422 ->
+                throw new IllegalArgumentException(
+                        HttpCall.parseForm(response.body()).getOrDefault("error", response.body()));
             default -> throw new OutcomeUnknown("status " + response.statusCode() + ": " + response.body());
         };
     }

@@ -1,0 +1,2 @@
+/** HTTP servers and clients on the loopback interface, for the service labs. */
+package dev.assay.runner.http;

@@ -1,0 +1,137 @@
+package dev.assay.runner.resp;
+
+import dev.assay.kit.port.KeyValues;
+import dev.assay.kit.port.PutResult;
+import dev.assay.kit.port.Versioned;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import dev.assay.runner.Cancelled;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Redis commands in terms of a clerk's {@code get} and conditional {@code put}. Shared by all connections. */
+final class KeyValueCommands {
+    private static final Resp.Status OK = new Resp.Status("OK");
+    private static final int LOCKS = 1_024;
+    private static final String COMMANDS = "GET key, SET key value, INCR key, VGET key, VSET key value version, PING";
+
+    /** Writers of one key take turns. Otherwise all but one would be refused, read again and retry. */
+    private final List<Lock> locks =
+            Stream.<Lock>generate(ReentrantLock::new).limit(LOCKS).toList();
+
+    /** The request is wrong. Unlike an {@link IllegalArgumentException}, a solution cannot throw this. */
+    private static final class BadCommand extends RuntimeException {
+        BadCommand(String message) {
+            super(message, null, false, false);
+        }
+    }
+
+    /** Executes a command, and returns a reply for {@link Resp#write}. */
+    Object execute(KeyValues clerk, List<String> command) {
+        String name = command.getFirst().toUpperCase(Locale.ROOT);
+        try {
+            return switch (name) {
+                case "PING" -> command.size() == 1 ? new Resp.Status("PONG") : argument(command, 1, 1);
+                case "ECHO" -> argument(command, 1, 1);
+                case "QUIT" -> OK;
+                // redis-benchmark asks for two settings, and warns if it gets no answer.
+                case "CONFIG" -> setting(command);
+                case "GET" -> {
+                    Versioned<String> found = get(clerk, argument(command, 1, 1));
+                    yield found.version() == 0 ? null : found.value();
+                }
+                case "VGET" -> {
+                    Versioned<String> found = get(clerk, argument(command, 1, 1));
+                    yield List.of(found.version(), found.value());
+                }
+                case "VSET" -> {
+                    long version = integer(argument(command, 3, 3), "the version is not an integer");
+                    PutResult result = put(clerk, command.get(1), command.get(2), version);
+                    yield new Resp.Status(result.name());
+                }
+                case "SET" -> {
+                    String value = argument(command, 2, 2);
+                    yield update(clerk, command.get(1), _ -> value) == null ? maybe() : OK;
+                }
+                case "INCR" -> {
+                    String sum = update(clerk, argument(command, 1, 1), KeyValueCommands::increment);
+                    yield sum == null ? maybe() : Long.valueOf(sum);
+                }
+                default -> throw new BadCommand("unknown command; this server has " + COMMANDS);
+            };
+        } catch (BadCommand bad) {
+            return new Resp.Failure("ERR " + bad.getMessage());
+        }
+    }
+
+    private static String argument(List<String> command, int index, int count) {
+        if (command.size() != count + 1) {
+            throw new BadCommand("wrong number of arguments; this server has " + COMMANDS);
+        }
+        return command.get(index);
+    }
+
+    private static List<String> setting(List<String> command) {
+        if (command.size() != 3 || !command.get(1).equalsIgnoreCase("GET")) {
+            throw new BadCommand("this server has no settings");
+        }
+        return List.of(command.get(2), command.get(2).equals("appendonly") ? "yes" : "");
+    }
+
+    private static long integer(String text, String otherwise) {
+        try {
+            return Long.parseLong(text);
+        } catch (NumberFormatException e) {
+            throw new BadCommand(otherwise);
+        }
+    }
+
+    private static String increment(Versioned<String> old) {
+        long number = old.version() == 0 ? 0 : integer(old.value(), "value is not an integer or out of range");
+        if (number == Long.MAX_VALUE) {
+            throw new BadCommand("increment would overflow");
+        }
+        return Long.toString(number + 1);
+    }
+
+    private static Resp.Failure maybe() {
+        return new Resp.Failure("MAYBE the write may or may not have taken effect; read the key to find out");
+    }
+
+    /** Reads and writes until the write succeeds. Returns the new value, or null if the outcome is unknown. */
+    private String update(KeyValues clerk, String key, Function<Versioned<String>, String> change) {
+        Lock lock = locks.get(Math.floorMod(key.hashCode(), LOCKS));
+        try {
+            lock.lockInterruptibly();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Cancelled();
+        }
+        try {
+            while (!Thread.currentThread().isInterrupted()) {
+                Versioned<String> old = get(clerk, key);
+                String value = change.apply(old);
+                PutResult result = put(clerk, key, value, old.version());
+                if (result != PutResult.REFUSED) {
+                    return result == PutResult.DONE ? value : null;
+                }
+            }
+            throw new Cancelled();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private static Versioned<String> get(KeyValues clerk, String key) {
+        Versioned<String> found = Objects.requireNonNull(clerk.get(key), "the clerk's get() returned null");
+        Objects.requireNonNull(found.value(), "the clerk's get() returned a null value");
+        return found;
+    }
+
+    private static PutResult put(KeyValues clerk, String key, String value, long version) {
+        return Objects.requireNonNull(clerk.put(key, value, version), "the clerk's put() returned null");
+    }
+}
