@@ -3,6 +3,7 @@
      src/main/java    the contract: published; becomes contract.jar
      src/test/java    the public tests: published; becomes public.jar
      src/hidden/java  the hidden tests: never published; becomes hidden.jar
+     src/run/java     optional: how `assay run` hosts a solution; published compiled; becomes run.jar
      These and lab.json make a lab pack in target/pack, from which the grader takes it. The reference solution is compiled
      against them, so that a change that breaks it is seen at once. Where tests ask for it (Submission.reference), a lab's
      pom sets assay.reference.packed to true, and it becomes reference.jar. -->
@@ -164,6 +165,77 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>run</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/run/java</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.assay</groupId>
+          <artifactId>assay-runner</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>run</id>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
+                <configuration>
+                  <compileSourceRoots>
+                    <compileSourceRoot>${project.basedir}/src/run/java</compileSourceRoot>
+                  </compileSourceRoots>
+                  <outputDirectory>${project.build.directory}/run-classes</outputDirectory>
+                  <generatedTestSourcesDirectory>${project.build.directory}/generated-run</generatedTestSourcesDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>run</id>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <classifier>run</classifier>
+                  <classesDirectory>${project.build.directory}/run-classes</classesDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>pack-run</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <copy file="${project.build.directory}/${project.build.finalName}-run.jar"
+                          tofile="${project.build.directory}/pack/run.jar"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>in-intellij</id>
       <activation>

@@ -2,7 +2,8 @@
 <!-- The command line, and the built program in target/assay:
      lib/        the grader's own jars
      box/        the child JVM's jars
-     labs/<id>/  lab.json, contract.jar, public.jar, hidden.jar
+     run/        the further jars of `assay run`
+     labs/<id>/  lab.json, contract.jar, public.jar, hidden.jar, and in some labs run.jar
      built       carries the time at which the build began; the launcher compares sources with it -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
@@ -95,6 +96,9 @@
                 </copy>
                 <copy todir="${assay.home}/box">
                   <fileset dir="${labs}/exam/target/box"/>
+                </copy>
+                <copy todir="${assay.home}/run">
+                  <fileset dir="${labs}/runner/target/run"/>
                 </copy>
                 <copy todir="${assay.home}/labs">
                   <fileset dir="${labs}" includes="*/target/pack/*"/>

@@ -155,12 +155,24 @@ public final class Assay {
     private static int explainUsage(ParameterException wrong, String[] arguments) {
         CommandLine command = wrong.getCommandLine();
         PrintWriter err = command.getErr();
-        err.println("assay: " + wrong.getMessage());
+        err.println("assay: " + withoutUrls(wrong.getMessage(), arguments));
         UnmatchedArgumentException.printSuggestions(wrong, err);
         String words = command.getCommandSpec().qualifiedName();
         err.println("See: " + Terminal.program() + words.substring(command.getCommandSpec().root().name().length())
                 + " --help");
         return ExitCode.USAGE;
+    }
+
+    /** Picocli quotes the arguments that it cannot place, and a server's URL may contain a password. */
+    private static String withoutUrls(String message, String[] arguments) {
+        String safe = message;
+        for (String argument : arguments) {
+            int scheme = argument.indexOf("://");
+            if (scheme >= 0 && (argument.contains("@") || argument.contains("password="))) {
+                safe = safe.replace(argument.substring(scheme), "://...");
+            }
+        }
+        return safe;
     }
 
     private static int explain(Exception trouble, Terminal terminal) {

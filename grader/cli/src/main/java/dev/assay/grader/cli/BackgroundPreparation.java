@@ -53,6 +53,11 @@ public final class BackgroundPreparation {
         process.getOutputStream().close();
     }
 
+    /** Keeps a process and its descendants from being killed when this one ends, because it ends by itself. */
+    public static void spare(Process process) {
+        STARTED.add(process.toHandle());
+    }
+
     /** The processes that this one has started and that have to end with it. */
     static Stream<ProcessHandle> otherDescendants() {
         Set<ProcessHandle> spared = STARTED.stream()

@@ -16,6 +16,7 @@ import dev.assay.grader.cli.student.DoctorCommand;
 import dev.assay.grader.cli.student.ExploreCommand;
 import dev.assay.grader.cli.student.LabsCommand;
 import dev.assay.grader.cli.student.ReplayCommand;
+import dev.assay.grader.cli.student.RunCommand;
 import dev.assay.grader.cli.student.StartCommand;
 import dev.assay.grader.cli.student.StressCommand;
 import dev.assay.grader.cli.support.AssayCommand;
@@ -50,6 +51,7 @@ final class CommandGroups {
             add(STUDENTS, new StartCommand());
         }
         add(STUDENTS, new CheckCommand(), new StressCommand(), new ReplayCommand(), new ExploreCommand());
+        add(STUDENTS, new RunCommand());
         add(STUDENTS, new LabsCommand(), new AllowedCommand(), new DoctorCommand());
         add(INSTRUCTORS, new GradeCommand());
         if (isComplete) {

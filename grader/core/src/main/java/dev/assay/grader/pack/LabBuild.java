@@ -100,6 +100,11 @@ final class LabBuild {
         List<Path> forTests = with(program.childJars(), contract);
         Path publicTests = jar(compiler, "public.jar", List.of(sources.resolve("src/test/java")), forTests);
         jar(compiler, "hidden.jar", List.of(sources.resolve("src/hidden/java")), with(forTests, publicTests));
+        if (Files.isDirectory(sources.resolve("src/run/java"))) {
+            List<Path> forRun = new ArrayList<>(with(forTests, publicTests));
+            forRun.addAll(program.runnerJars());
+            jar(compiler, Lab.RUN, List.of(sources.resolve("src/run/java")), forRun);
+        }
         if (poms.packsReference(id)) {
             jar(compiler, "reference.jar", List.of(reference.resolve("src/main/java")), with(assayJars, contract));
         }

@@ -84,6 +84,12 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
         return jars(jars().resolve("box"));
     }
 
+    /** The jars that only {@code assay run} needs, in alphabetical order. Empty in packages that leave them out. */
+    public List<Path> runnerJars() {
+        Path folder = home.resolve("run");
+        return Files.isDirectory(folder) ? jars(folder) : List.of();
+    }
+
     /** The folder with the program's own built labs. */
     public Path labs() {
         return home.resolve("labs");

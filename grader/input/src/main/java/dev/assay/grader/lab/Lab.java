@@ -35,6 +35,9 @@ public record Lab(
     static final String HIDDEN = "hidden.jar";
     private static final String REFERENCE = "reference.jar";
 
+    /** The file name of {@link #runJar}. */
+    public static final String RUN = "run.jar";
+
     /** A lab as it states itself. */
     public Lab(LabManifest manifest, Path folder) {
         this(manifest, folder, Optional.empty(), Optional.empty());
@@ -63,6 +66,11 @@ public record Lab(
     /** The tests that students have, and the test bed that all tests share. */
     public Path publicJar() {
         return folder.resolve(PUBLIC);
+    }
+
+    /** How {@code assay run} hosts a solution. Most labs have no such file, and grading never reads it. */
+    public Path runJar() {
+        return folder.resolve(RUN);
     }
 
     /** The tests that students do not have. In a student's own installation there is no such file. */

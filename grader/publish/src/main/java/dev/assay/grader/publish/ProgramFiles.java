@@ -60,7 +60,22 @@ public record ProgramFiles(Bundle bundle, String prefix) {
 
     /** Adds every jar of the program, those that publish and that grade a class included. */
     public void addAllJars(Installation installation) throws IOException {
+        addRunnerJars(installation);
         addJars(installation, installation.lib());
+    }
+
+    /** Adds what {@code assay run} needs for a lab, if the lab supports it. Call this before {@link #addJars}. */
+    public void addRunner(Installation installation, Lab lab) throws IOException {
+        if (Files.exists(lab.runJar())) {
+            addRunnerJars(installation);
+            bundle.add(folder(lab) + Lab.RUN, Files.readAllBytes(lab.runJar()));
+        }
+    }
+
+    private void addRunnerJars(Installation installation) throws IOException {
+        for (Path jar : installation.runnerJars()) {
+            bundle.add(prefix + "run/" + jar.getFileName(), Files.readAllBytes(jar));
+        }
     }
 
     private void addJars(Installation installation, List<Path> lib) throws IOException {

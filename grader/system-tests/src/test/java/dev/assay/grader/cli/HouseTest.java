@@ -269,7 +269,7 @@ class HouseTest {
         try (Stream<Path> modules = Files.list(Checkout.root().resolve("labs"))) {
             return modules
                     .flatMap(module -> Files.exists(module.resolve("lab.json"))
-                            ? Stream.of("classes", "test-classes", "hidden-classes")
+                            ? Stream.of("classes", "test-classes", "hidden-classes", "run-classes")
                                     .map(name -> module.resolve("target").resolve(name))
                             : Stream.of(module.resolve("target/classes")))
                     .filter(Files::isDirectory)

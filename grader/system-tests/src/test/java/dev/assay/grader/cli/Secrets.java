@@ -102,7 +102,7 @@ final class Secrets {
     /** Lawyers write sentences that a test may end with, too. */
     private static String licences() throws IOException {
         Bundle program = new Bundle();
-        new ProgramFiles(program, "").addJars(Installation.fromSystemProperties());
+        new ProgramFiles(program, "").addAllJars(Installation.fromSystemProperties());
         return new String(program.items().get("THIRD-PARTY.txt").bytes(), StandardCharsets.UTF_8);
     }
 
@@ -135,7 +135,7 @@ final class Secrets {
                         // What other tests have handed in lies below target/, and is not always text.
                         return !path.contains("/target/")
                                 && (path.contains("/src/main/")
-                                        || path.matches("labs/[^/]+/src/test/java/dev/assay/labs/.*"));
+                                        || path.matches("labs/[^/]+/src/(test|run)/java/dev/assay/labs/.*"));
                     })
                     .toList();
         }

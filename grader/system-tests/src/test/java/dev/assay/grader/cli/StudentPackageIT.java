@@ -160,7 +160,7 @@ class StudentPackageIT {
     @DisplayName("is offered what can be done there, and told why there is no grade")
     void commands() throws Exception {
         Run help = assay("--help");
-        for (String command : List.of("labs", "check", "stress", "replay", "explore", "allowed", "doctor")) {
+        for (String command : List.of("labs", "check", "stress", "replay", "explore", "run", "allowed", "doctor")) {
             assertTrue(help.output().contains("\n  " + command + " "), help.output());
         }
         assertFalse(help.output().matches("(?s).*\n  (grade|verify|skeleton|publish) .*"), help.output());

@@ -26,6 +26,11 @@ final class EarlierSolutionOption {
 
     /** What the option names for a lab; empty if it is not given. */
     Optional<EarlierSolution> of(Lab lab, LabFolders labs) throws IOException {
+        return of(path, lab, labs, spec);
+    }
+
+    /** The same for a command that describes the option itself; {@code path} is null if it is not given. */
+    static Optional<EarlierSolution> of(String path, Lab lab, LabFolders labs, CommandSpec spec) throws IOException {
         if (path == null) {
             return Optional.empty();
         }

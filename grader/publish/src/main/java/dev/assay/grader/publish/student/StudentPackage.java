@@ -33,6 +33,7 @@ public final class StudentPackage {
 
     private static final String TESTS = "src/test/java/";
     private static final String WRITING_TESTS = "docs/how-to/writing-tests.md";
+    private static final String RUNNING = "docs/how-to/run.md";
     private static final List<String> GUIDES = List.of(
             "docs/how-to/reading-a-failure.md",
             "docs/how-to/explore.md",
@@ -101,6 +102,7 @@ public final class StudentPackage {
         bundle.add("README.md", filled(resource("README.md.template")));
         bundle.add(".gitattributes", resource("gitattributes.template"));
         ProgramFiles program = new ProgramFiles(bundle, HOME + "/");
+        program.addRunner(installation, lab);
         program.addJars(installation);
         bundle.addProgram("assay", launcher("assay", "\n", bundle));
         bundle.add("assay.cmd", launcher("assay.cmd", "\r\n", bundle));
@@ -141,6 +143,9 @@ public final class StudentPackage {
         Map<String, String> pages = new TreeMap<>();
         for (String page : GUIDES) {
             pages.put(page, Files.readString(checkout.resolve(page)));
+        }
+        if (Files.exists(lab.runJar())) {
+            pages.put(RUNNING, Files.readString(checkout.resolve(RUNNING)));
         }
         pages.put(WRITING_TESTS, writingTests(Files.readString(checkout.resolve(WRITING_TESTS)), bundle));
         if (hasHandout()) {

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /** What the boards have to be, by the log alone. */
@@ -46,10 +47,10 @@ public final class Truth {
     private final Map<String, Long> copies = new HashMap<>();
     private final List<LogEntry<ScoreEvent>> malformed = new ArrayList<>();
 
-    private Truth(Arena arena, Predicate<LogEntry<ScoreEvent>> entries) {
+    private Truth(IntFunction<List<LogEntry<ScoreEvent>>> log, Predicate<LogEntry<ScoreEvent>> entries) {
         Map<String, Map<String, Total>> totals = new HashMap<>();
         for (int partition = 0; partition < Schema.GAME_SCORE.partitions(); partition++) {
-            for (LogEntry<ScoreEvent> entry : arena.log().entries(Schema.GAME_SCORE, partition)) {
+            for (LogEntry<ScoreEvent> entry : log.apply(partition)) {
                 ScoreEvent event = entry.value();
                 if (!entries.test(entry)) {
                     continue;
@@ -74,12 +75,18 @@ public final class Truth {
 
     /** By all that is in the log. */
     public static Truth of(Arena arena) {
-        return new Truth(arena, entry -> true);
+        return of(partition -> arena.log().entries(Schema.GAME_SCORE, partition));
+    }
+
+    /** By the entries of each partition of any log. */
+    static Truth of(IntFunction<List<LogEntry<ScoreEvent>>> log) {
+        return new Truth(log, entry -> true);
     }
 
     /** By what was in the log at a virtual time. */
     static Truth before(Arena arena, long millis) {
-        return new Truth(arena, entry -> entry.timestamp() <= millis);
+        return new Truth(
+                partition -> arena.log().entries(Schema.GAME_SCORE, partition), entry -> entry.timestamp() <= millis);
     }
 
     /** The period of a time in milliseconds since 1970. */
