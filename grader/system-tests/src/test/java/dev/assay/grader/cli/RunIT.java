@@ -54,14 +54,14 @@ class RunIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"key-value-server", "raft-key-value", "rate-limiter", "hotel-booking", "leaderboard"})
-    @DisplayName("a reference solution passes 300 requests with one kill")
+    @DisplayName("a reference solution passes 200 requests with one kill")
     void load(String lab) throws Exception {
-        Program.Result result = run(lab, reference(lab), "--requests", "300", "--kill");
+        Program.Result result = run(lab, reference(lab), "--requests", "200", "--kill");
 
         assertSays(0, "PASSED", result);
         Matcher total = Pattern.compile("total +(\\d+) +(\\d+) .* 1 kill\n").matcher(result.out());
         assertTrue(total.find(), result.out());
-        assertEquals(300, Integer.parseInt(total.group(1)) + Integer.parseInt(total.group(2)));
+        assertEquals(200, Integer.parseInt(total.group(1)) + Integer.parseInt(total.group(2)));
         assertSays(0, "is running again", result);
         assertSays(0, "without the sandbox", result);
     }

@@ -2,6 +2,7 @@ package dev.assay.runner.node;
 
 import dev.assay.kit.port.OutcomeUnknown;
 import dev.assay.kit.port.Unavailable;
+import dev.assay.runner.Cancelled;
 import dev.assay.runner.Environment;
 import dev.assay.runner.Host;
 import java.io.BufferedInputStream;
@@ -15,7 +16,6 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import dev.assay.runner.Cancelled;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;

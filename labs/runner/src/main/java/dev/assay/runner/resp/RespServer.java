@@ -1,6 +1,7 @@
 package dev.assay.runner.resp;
 
 import dev.assay.kit.port.KeyValues;
+import dev.assay.runner.Cancelled;
 import dev.assay.runner.Environment;
 import dev.assay.runner.Host;
 import dev.assay.runner.node.Connections;
@@ -14,7 +15,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import java.util.Map;
-import dev.assay.runner.Cancelled;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;

@@ -5,10 +5,10 @@ import dev.assay.kit.port.TxAborted;
 import dev.assay.runner.Workload;
 import dev.assay.simulator.Violation;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -18,7 +18,6 @@ import java.util.concurrent.TimeoutException;
  */
 final class LoadTest {
     private static final int MAX_REQUESTS = 1_000_000;
-    private static final int MAX_IN_FLIGHT = 128;
     /** Requests leave in bursts, because evenly spaced ones would rarely race with each other. */
     private static final int BURSTS_PER_SECOND = 20;
 
@@ -36,7 +35,7 @@ final class LoadTest {
     private final List<Child> children;
     private final RunClock clock;
     private final Progress progress;
-    private final Semaphore slots = new Semaphore(MAX_IN_FLIGHT);
+    private final RequestWindow window = new RequestWindow();
     private final Latencies thisSecond = new Latencies();
     private final Latencies overall = new Latencies();
     private volatile long lastAnswerNanos;
@@ -67,7 +66,9 @@ final class LoadTest {
         Thread reporter = Thread.ofPlatform().daemon().start(this::reportEverySecond);
         Thread checker = Thread.ofPlatform().daemon().start(this::checkEverySecond);
         int sent = sendAll((int) planned, rate);
-        acquire(MAX_IN_FLIGHT);
+        while (!window.tryDrain(POLL_MILLIS)) {
+            requireProgress();
+        }
         isSending = false;
         reporter.interrupt();
         reporter.join();
@@ -100,9 +101,11 @@ final class LoadTest {
             long burst = (long) number * BURSTS_PER_SECOND / rate;
             long due = start + burst * TimeUnit.SECONDS.toNanos(1) / BURSTS_PER_SECOND;
             TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
-            acquire(1);
+            do {
+                requireProgress();
+            } while (!window.tryEnter(POLL_MILLIS));
             if (System.nanoTime() - start > maxNanos) {
-                slots.release();
+                window.leave(Duration.ZERO);
                 return number;
             }
             int request = number;
@@ -116,13 +119,11 @@ final class LoadTest {
         return planned;
     }
 
-    private void acquire(int permits) throws RunFailure, InterruptedException {
-        do {
-            progress.throwIfFailed();
-            if (System.nanoTime() - lastAnswerNanos > TimeUnit.SECONDS.toNanos(MAX_SILENCE_SECONDS)) {
-                throw noAnswers("no request was answered for " + MAX_SILENCE_SECONDS + " s");
-            }
-        } while (!slots.tryAcquire(permits, POLL_MILLIS, TimeUnit.MILLISECONDS));
+    private void requireProgress() throws RunFailure {
+        progress.throwIfFailed();
+        if (System.nanoTime() - lastAnswerNanos > TimeUnit.SECONDS.toNanos(MAX_SILENCE_SECONDS)) {
+            throw noAnswers("no request was answered for " + MAX_SILENCE_SECONDS + " s");
+        }
     }
 
     private RunFailure noAnswers(String what) {
@@ -130,6 +131,7 @@ final class LoadTest {
     }
 
     private void send(int number, long dueNanos) {
+        long sent = System.nanoTime();
         try {
             workload.send(number);
             long now = System.nanoTime();
@@ -143,7 +145,7 @@ final class LoadTest {
         } catch (InterruptedException | RuntimeException | Error e) {
             fail(e);
         } finally {
-            slots.release();
+            window.leave(Duration.ofNanos(System.nanoTime() - sent));
         }
     }
 
