@@ -276,7 +276,7 @@ class RunIT {
 
     private static void assertSays(int exitCode, String words, Program.Result result) {
         String said = result.out() + result.err();
-        assertEquals(exitCode, result.exitCode(), said);
+        assertEquals(exitCode, result.exitCode(), said.replaceAll("(?m)^ +\\d+ +\\d+ .*\\n", ""));
         assertTrue(said.contains(words), said);
     }
 }

@@ -21,17 +21,19 @@ final class Link {
 
     private final Host host;
     private final int peer;
+    private final Runnable onDisconnect;
     private final BlockingQueue<byte[]> queue = new LinkedBlockingQueue<>();
     private final AtomicLong queuedBytes = new AtomicLong();
     private volatile boolean isConnected;
 
-    private Link(Host host, int peer) {
+    private Link(Host host, int peer, Runnable onDisconnect) {
         this.host = host;
         this.peer = peer;
+        this.onDisconnect = onDisconnect;
     }
 
-    static Link open(Host host, int peer) {
-        Link link = new Link(host, peer);
+    static Link open(Host host, int peer, Runnable onDisconnect) {
+        Link link = new Link(host, peer, onDisconnect);
         host.runForever("the connection to " + host.processes().get(peer), link::run);
         return link;
     }
@@ -79,6 +81,7 @@ final class Link {
             writer.join();
             queue.clear();
             queuedBytes.set(0);
+            onDisconnect.run();
         }
     }
 

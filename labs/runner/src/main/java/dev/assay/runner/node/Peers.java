@@ -34,6 +34,14 @@ public final class Peers {
     private static final int HEADER_BYTES = 1 + Long.BYTES + Integer.BYTES;
     private static final int HANDSHAKE_TIMEOUT_MILLIS = 30_000;
 
+    /**
+     * Longer than the timeouts of the simulation. On a busy machine every attempt could exceed those, and the retries
+     * would add to the load. A call to a process that dies does not wait this long.
+     */
+    private static final long CALL_TIMEOUT_MILLIS = 2_000;
+
+    private record Call(int to, CompletableFuture<Object> response) {}
+
     /** Gets what arrives. Its methods must not block. */
     public interface Receiver {
         /** A message from {@link #send}. */
@@ -45,7 +53,7 @@ public final class Peers {
 
     private final Host host;
     private final List<Link> links = new ArrayList<>();
-    private final Map<Long, CompletableFuture<Object>> calls = new ConcurrentHashMap<>();
+    private final Map<Long, Call> calls = new ConcurrentHashMap<>();
     /** Starts from the clock, so that a late response to an earlier incarnation matches no call. */
     private final AtomicLong lastCallId = new AtomicLong(System.currentTimeMillis() * 1_000_000);
 
@@ -54,9 +62,16 @@ public final class Peers {
     /** Starts to connect to the other processes. Call {@link #listen} before anything else. */
     public Peers(Host host) {
         this.host = host;
-        for (int peer = 0; peer < host.processes().size(); peer++) {
-            links.add(peer == host.self() ? null : Link.open(host, peer));
+        for (int id = 0; id < host.processes().size(); id++) {
+            int peer = id;
+            links.add(peer == host.self() ? null : Link.open(host, peer, () -> failCalls(peer)));
         }
+    }
+
+    private void failCalls(int peer) {
+        calls.values().stream()
+                .filter(call -> call.to() == peer)
+                .forEach(call -> call.response().completeExceptionally(new IOException("disconnected")));
     }
 
     /** Accepts connections in a process that only makes calls. */
@@ -102,19 +117,19 @@ public final class Peers {
      * Sends a request to a process, which may be this one, and waits for the response.
      *
      * @throws Unavailable if there is no connection, so that the request was not sent
-     * @throws OutcomeUnknown if no response comes in time
+     * @throws OutcomeUnknown if no response comes in two seconds, or the connection breaks
      * @throws Cancelled if the thread is interrupted
      */
-    public Object call(int to, Object request, long timeoutMillis) {
+    public Object call(int to, Object request) {
         long id = lastCallId.incrementAndGet();
         CompletableFuture<Object> response = new CompletableFuture<>();
-        calls.put(id, response);
+        calls.put(id, new Call(to, response));
         try {
             if (!transmit(to, REQUEST, id, request)) {
                 Thread.sleep(1); // a caller that retries at once must not keep the link from reconnecting
                 throw new Unavailable("no connection to " + host.processes().get(to));
             }
-            return response.get(timeoutMillis, TimeUnit.MILLISECONDS);
+            return response.get(CALL_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException e) {
             throw new OutcomeUnknown("no answer from " + host.processes().get(to));
         } catch (InterruptedException e) {
@@ -169,9 +184,9 @@ public final class Peers {
             case MESSAGE -> receiver.message(from, value);
             case REQUEST -> receiver.request(from, id, value);
             default -> {
-                CompletableFuture<Object> call = calls.get(id);
+                Call call = calls.get(id);
                 if (call != null) {
-                    call.complete(value);
+                    call.response().complete(value);
                 }
             }
         }

@@ -22,7 +22,6 @@ import java.util.List;
 public final class RealRun implements Deployment<KeyValueSolution> {
     private static final int GATEWAY = 0;
     private static final int SERVER = 1;
-    private static final long TIMEOUT_MILLIS = 200;
 
     private record Get(String key) {}
 
@@ -62,13 +61,13 @@ public final class RealRun implements Deployment<KeyValueSolution> {
     private record RemoteServer(Peers peers) implements KeyValueServer {
         @Override
         public Versioned<String> get(String key) {
-            Versioned<?> found = (Versioned<?>) peers.call(SERVER, new Get(key), TIMEOUT_MILLIS);
+            Versioned<?> found = (Versioned<?>) peers.call(SERVER, new Get(key));
             return found == null ? null : new Versioned<>(found.version(), (String) found.value());
         }
 
         @Override
         public boolean put(String key, String value, long version) {
-            return (Boolean) peers.call(SERVER, new Put(key, value, version), TIMEOUT_MILLIS);
+            return (Boolean) peers.call(SERVER, new Put(key, value, version));
         }
     }
 

@@ -18,7 +18,6 @@ import java.util.List;
 /** Three servers. Each runs Raft, a replica and a store, and a clerk for every Redis client that connects to it. */
 public final class RealRun implements Deployment<RaftKeyValueSolution> {
     private static final List<Integer> SERVERS = List.of(0, 1, 2);
-    private static final long TIMEOUT_MILLIS = 400;
 
     @Override
     public List<String> processes() {
@@ -37,7 +36,7 @@ public final class RealRun implements Deployment<RaftKeyValueSolution> {
 
     private static GroupMember member(Peers peers, int id) {
         return command -> {
-            ServerReply<?> reply = (ServerReply<?>) peers.call(id, command, TIMEOUT_MILLIS);
+            ServerReply<?> reply = (ServerReply<?>) peers.call(id, command);
             return new ServerReply<>(reply.status(), (KeyAnswer) reply.answer());
         };
     }
