@@ -36,6 +36,7 @@ final class ValueQuestions {
             ", the third time that the line runs");
     private static final int MIN_STEPS = 3;
     private static final int MAX_PARTS = 6;
+    private static final int MAX_PART_CHARS = 16;
 
     private ValueQuestions() {}
 
@@ -153,6 +154,7 @@ final class ValueQuestions {
                 .collect(Collectors.joining(" ", "", " " + scenario.test().title()));
         WORD.matcher(shown).results().forEach(word -> given.add(word.group()));
         boolean isGuessable = given.contains(value.text())
+                || value.flattened().filter(Value::isScalar).allMatch(part -> COMMON.contains(part.text()))
                 || (value.kind() != Value.Kind.NUMBER && shown.contains(ValueText.complete(value)))
                 || (isNamed && isNextTo(value, given));
         boolean isConstant =
@@ -203,7 +205,8 @@ final class ValueQuestions {
                         && (part.kind() == Value.Kind.NUMBER ? SHORT_NUMBER : WORD)
                                 .matcher(part.text())
                                 .matches()
-                        && part.text().length() <= 16);
+                        && part.text().length() <= MAX_PART_CHARS
+ && !part.text().equals("null"));
         if (!isTypable || parts.size() < 2 || parts.size() > MAX_PARTS) {
             return Optional.empty();
         }
