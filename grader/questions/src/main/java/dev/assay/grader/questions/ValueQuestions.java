@@ -206,7 +206,7 @@ final class ValueQuestions {
                                 .matcher(part.text())
                                 .matches()
                         && part.text().length() <= MAX_PART_CHARS
- && !part.text().equals("null"));
+                        && !part.text().equals("null"));
         if (!isTypable || parts.size() < 2 || parts.size() > MAX_PARTS) {
             return Optional.empty();
         }
