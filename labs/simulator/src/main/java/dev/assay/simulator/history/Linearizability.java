@@ -49,6 +49,22 @@ public final class Linearizability {
                 .toList();
     }
 
+    /**
+     * The earliest answer that no order can explain together with the answers before it. This is much cheaper to find
+     * than a {@link #contradiction}.
+     *
+     * @return empty if the history is linearizable
+     */
+    public static <S, I, O> Optional<Operation<I, O>> firstUnexplained(
+            SequentialModel<S, I, O> model, List<Operation<I, O>> history) {
+        if (holds(model, history)) {
+            return Optional.empty();
+        }
+        return shortestImpossibleBeginning(model, history).stream()
+                .filter(operation -> operation.output().isPresent())
+                .reduce((earlier, later) -> later);
+    }
+
     private static <S, I, O> boolean isKnownToBeImpossible(
             SequentialModel<S, I, O> model, List<Operation<I, O>> history) {
         return new LinearizationSearch<>(model, history).hasOrder(EFFORT).equals(Optional.of(false));

@@ -164,6 +164,11 @@ final class ValueText {
         return words.toString();
     }
 
+    /** The values of a record's fields, in order. They may be null. */
+    static List<Object> components(Record row) {
+        return FIELDS.get(row.getClass()).stream().map(field -> read(field, row)).toList();
+    }
+
     private static Object read(Field field, Object row) {
         try {
             return field.get(row);

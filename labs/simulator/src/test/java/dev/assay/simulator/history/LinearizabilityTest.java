@@ -54,6 +54,7 @@ class LinearizabilityTest {
     void findsOneStaleRead() {
         List<Operation<Request, Answer>> history = longHistory(new SplittableRandom(7), 10, 1_000);
         assertTrue(Linearizability.holds(MODEL, history));
+        assertEquals(Optional.empty(), Linearizability.firstUnexplained(MODEL, history));
 
         int place = history.size() / 2;
         while (!(history.get(place).output().orElse(null) instanceof Value value) || value.state().version() < 5) {
@@ -67,6 +68,7 @@ class LinearizabilityTest {
         List<Operation<Request, Answer>> contradiction = Linearizability.contradiction(MODEL, history);
         assertEquals(2, contradiction.size(), () -> "" + contradiction);
         assertTrue(contradiction.contains(stale));
+        assertEquals(Optional.of(stale), Linearizability.firstUnexplained(MODEL, history));
     }
 
     @Test
