@@ -32,6 +32,7 @@
     <module>labs/sharded-key-value</module>
     <module>labs/primary-backup</module>
     <module>labs/paxos</module>
+    <module>labs/transactions</module>
     <module>labs/payment-gateway</module>
     <module>labs/hotel-booking</module>
     <module>labs/leaderboard</module>

@@ -1,0 +1,140 @@
+package dev.assay.labs.transactions.hidden;
+
+import static dev.assay.labs.transactions.testbed.Programs.get;
+import static dev.assay.labs.transactions.testbed.Programs.keyIn;
+import static dev.assay.labs.transactions.testbed.Programs.put;
+import static dev.assay.labs.transactions.testbed.Programs.update;
+
+import dev.assay.labs.transactions.Program;
+import dev.assay.labs.transactions.Program.Update;
+import dev.assay.labs.transactions.Shards;
+import dev.assay.labs.transactions.TransactionsSolution;
+import dev.assay.labs.transactions.testbed.CallSweep;
+import dev.assay.labs.transactions.testbed.Deployment;
+import dev.assay.labs.transactions.testbed.Execution;
+import dev.assay.labs.transactions.testbed.TransactionClient;
+import dev.assay.labs.transactions.testbed.TransactionSystem;
+import dev.assay.simulator.Schedule;
+import dev.assay.simulator.service.Fault;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * A transaction that gets a fault, and the transactions that another client then runs on its keys.
+ *
+ * @param keys the keys that the victim uses, in the order of their shards
+ */
+record Conflict(Deployment deployment, List<String> keys, Program victim, List<Program> rivals) {
+    /** The victim updates three shards in three groups, and the rival updates two of them. */
+    static Conflict overlap(Schedule schedule, TransactionsSolution solution) {
+        return all(schedule, solution).getFirst();
+    }
+
+    /** Both clients update the same two shards. */
+    static Conflict twoShards(Schedule schedule, TransactionsSolution solution) {
+        return all(schedule, solution).get(1);
+    }
+
+    /** The conflicts that are the most sensitive to lost and repeated writes. */
+    static List<Conflict> basic(Schedule schedule, TransactionsSolution solution) {
+        return all(schedule, solution).subList(0, 4);
+    }
+
+    static List<Conflict> all(Schedule schedule, TransactionsSolution solution) {
+        // Three consecutive shards belong to three different groups.
+        int lowest = schedule.stream("shards").nextInt(Shards.COUNT - 2);
+        String x = keyIn(lowest, 0);
+        String y = keyIn(lowest + 1, 0);
+        String z = keyIn(lowest + 2, 0);
+        String nextToY = keyIn(lowest + 1, 1);
+        Deployment spread = Deployment.of(solution);
+        Deployment oneGroup = spread.withOwners(Collections.nCopies(Shards.COUNT, 1));
+        return List.of(
+                of(spread, update("red", x, y, z), update("blue", y, z)),
+                of(spread, update("red", x, z), update("blue", x, z)),
+                of(spread, update("red", y, nextToY), update("blue", x, y), update("green", nextToY)),
+                of(spread, put("red", x, y), get(x, y), update("blue", x, y)),
+                of(oneGroup, update("red", x, y), update("blue", y), update("green", x)),
+                // Write skew: each transaction reads what the other one writes.
+                of(spread, new Update("red", Set.of(x), Set.of(z)), new Update("blue", Set.of(z), Set.of(x))),
+                of(spread, new Update("red", Set.of(z), Set.of(x)), new Update("blue", Set.of(x), Set.of(z))),
+                of(spread, get(x, z), get(x, z), put("blue", x, z)),
+                of(spread, get(x, z), put("blue", x), put("green", z), put("grey", x)),
+                of(spread, put("red", x, z), put("blue", x, z)));
+    }
+
+    private static Conflict of(Deployment deployment, Program victim, Program... rivals) {
+        List<String> keys = Stream.concat(victim.reads().stream(), victim.writes().stream())
+                .distinct()
+                .sorted(Comparator.comparingInt(Shards::of).thenComparing(Comparator.naturalOrder()))
+                .toList();
+        return new Conflict(deployment, keys, victim, List.of(rivals));
+    }
+
+    Conflict withSnapshots(int interval) {
+        return new Conflict(deployment.withSnapshots(interval), keys, victim, rivals);
+    }
+
+    /** Injects the fault at each of the victim's calls in turn, and then runs the rest of the scenario. */
+    void sweep(Schedule schedule, Fault fault, Consumer<TransactionSystem> rest) {
+        new CallSweep(schedule, deployment).run((system, call) -> {
+            Execution execution = strike(system, call, fault);
+            rest.accept(system);
+            return execution;
+        });
+    }
+
+    /** What follows the victim's fault in a sweep over pairs of calls. */
+    interface SecondFault {
+        /** Begins another execution, injects a fault at the given call, and returns the execution. */
+        Execution inject(TransactionSystem system, Execution victim, int call);
+    }
+
+    /** The same for each pair of a call of the victim and a call of a second execution. */
+    void sweepPairs(Schedule schedule, Fault fault, SecondFault second) {
+        var victimCalls =
+                new CallSweep(schedule, deployment, 7, 7).calls((system, call) -> strike(system, call, fault));
+        for (int victimCall : victimCalls) {
+            new CallSweep(schedule, deployment, 5, 8)
+                    .run((system, call) -> second.inject(system, strike(system, victimCall, fault), call));
+        }
+    }
+
+    Execution strike(TransactionSystem system, int call, Fault fault) {
+        return victimClient(system).begin(victim).failAt(call, fault).awaitFault();
+    }
+
+    static TransactionClient victimClient(TransactionSystem system) {
+        return system.client("victim");
+    }
+
+    /** Runs the rival's transactions, while the victim's coordinator is paused or has crashed. */
+    void runRivalsInTime(TransactionSystem system) {
+        rivals.forEach(program -> system.client("rival").begin(program).awaitDespiteStalls());
+    }
+
+    /** The same without the time limit, which does not apply to lost or repeated requests and to moves. */
+    void runRivals(TransactionSystem system) {
+        rivals.forEach(system.client("rival")::run);
+    }
+
+    /** Gets the victim an answer from a new coordinator, if it has none. */
+    static void retry(TransactionSystem system) {
+        if (victimClient(system).isWaiting()) {
+            victimClient(system).retry().await();
+        }
+    }
+
+    /**
+     * Runs two more transactions of the victim on other keys of its lowest and highest shard. They overwrite what these
+     * shards remember about the client, but release no lock on the earlier keys.
+     */
+    void runNext(TransactionSystem system) {
+        victimClient(system).run(update("next", keyIn(Shards.of(keys.getFirst()), 2)));
+        victimClient(system).run(update("last", keyIn(Shards.of(keys.getLast()), 2)));
+    }
+}

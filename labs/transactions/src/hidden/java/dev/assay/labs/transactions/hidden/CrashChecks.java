@@ -1,0 +1,96 @@
+package dev.assay.labs.transactions.hidden;
+
+import static dev.assay.labs.transactions.testbed.Programs.get;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Part;
+import dev.assay.exam.Schedules;
+import dev.assay.labs.transactions.TransactionsSolution;
+import dev.assay.labs.transactions.testbed.Deployment;
+import dev.assay.labs.transactions.testbed.MemoryLimits;
+import dev.assay.labs.transactions.testbed.TransactionSystem;
+import dev.assay.simulator.service.Fault;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Coordinators that crash. */
+@Part(id = "D", title = "Coordinator crashes")
+final class CrashChecks {
+    private static final Fault CRASH = new Fault.CrashAfter();
+
+    @Test
+    @Check(
+            id = "D1",
+            title = "A coordinator crashes at each call in turn, and its client never retries",
+            points = 8,
+            hint = "Record the decision in one place before any shard applies it. Every reader and writer that meets a"
+                    + " lock must follow that decision.")
+    void abandonedTransaction(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            for (Conflict conflict : Conflict.all(schedule, solution)) {
+                conflict.sweep(schedule, CRASH, conflict::runRivalsInTime);
+            }
+            for (Conflict conflict : Conflict.basic(schedule, solution)) {
+                for (List<String> keys :
+                        List.of(conflict.keys(), conflict.keys().reversed())) {
+                    conflict.sweep(
+                            schedule,
+                            CRASH,
+                            system -> keys.forEach(key ->
+                                    system.client("reader").begin(get(key)).awaitDespiteStalls()));
+                }
+            }
+        });
+    }
+
+    @Test
+    @Check(
+            id = "D2",
+            title = "A coordinator crashes at each call in turn, and its client retries",
+            points = 8,
+            keeps = "It tests a retry after a crash without any other fault.",
+            hint = "If the transaction has committed, the retry must return the values that were read then, and see to"
+                    + " it that all shards apply the writes.")
+    void retriedTransaction(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            for (Conflict conflict : Conflict.basic(schedule, solution)) {
+                conflict.sweep(schedule, CRASH, system -> {
+                    Conflict.victimClient(system).retry().awaitDespiteStalls();
+                    conflict.runNext(system);
+                });
+                conflict.sweep(schedule, CRASH, system -> {
+                    conflict.runRivalsInTime(system);
+                    Conflict.victimClient(system).retry().awaitDespiteStalls();
+                });
+            }
+        });
+    }
+
+    @Test
+    @Check(
+            id = "D3",
+            title = "A paused coordinator is overtaken, its replacement crashes, and it resumes",
+            points = 4,
+            keeps = "It is the only test in which a replacement crashes before the first coordinator resumes.",
+            hint = "An aborted attempt stays aborted, even after a new attempt of the same transaction has begun.")
+    void crashedReplacement(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Conflict conflict = Conflict.twoShards(schedule, solution);
+            conflict.sweepPairs(schedule, TransactionSystem.LONG_PAUSE, (system, _, call) -> {
+                conflict.runRivalsInTime(system);
+                return Conflict.victimClient(system).retry().failAt(call, CRASH).awaitFault();
+            });
+        });
+    }
+
+    @Test
+    @Check(
+            id = "D4",
+            title = "Crashed and aborted attempts leave nothing behind that keeps growing",
+            points = 2,
+            hint = "One number for each client can stand for all its earlier attempts. Old read locks must go too.")
+    void boundedMemoryWithCrashes(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule ->
+                TransactionSystem.run(schedule, Deployment.of(solution), MemoryLimits::requireBoundedWithCrashes));
+    }
+}

@@ -1,0 +1,24 @@
+package dev.assay.labs.transactions.hidden;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Part;
+import dev.assay.exam.Schedules;
+import dev.assay.labs.transactions.TransactionsSolution;
+import dev.assay.labs.transactions.testbed.ConcurrentWorkload;
+import org.junit.jupiter.api.Test;
+
+/** All kinds of fault in the same run. */
+@Part(id = "F", title = "Everything at once")
+final class EverythingChecks {
+    @Test
+    @Check(
+            id = "F1",
+            title = "Clients compete under random faults, crashes, moves and duplicates",
+            points = 8,
+            schedules = 25,
+            hint = "Fix the other failures first. Then run assay stress, which includes runs of this kind.",
+            keeps = "It is the only test with several kinds of fault at once, and with random programs under faults.")
+    void randomFaults(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> ConcurrentWorkload.run(schedule, solution, 6));
+    }
+}

@@ -1,0 +1,140 @@
+package dev.assay.labs.transactions.hidden;
+
+import static dev.assay.labs.transactions.testbed.Programs.put;
+import static dev.assay.labs.transactions.testbed.Programs.update;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Part;
+import dev.assay.exam.Schedules;
+import dev.assay.labs.transactions.Program;
+import dev.assay.labs.transactions.Program.Copy;
+import dev.assay.labs.transactions.Program.Swap;
+import dev.assay.labs.transactions.TransactionsSolution;
+import dev.assay.labs.transactions.testbed.CallSweep;
+import dev.assay.labs.transactions.testbed.Deployment;
+import dev.assay.labs.transactions.testbed.Execution;
+import dev.assay.labs.transactions.testbed.TransactionClient;
+import dev.assay.labs.transactions.testbed.TransactionSystem;
+import dev.assay.simulator.service.Fault;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Transactions that compete for keys. Coordinators pause, but none crashes. */
+@Part(id = "B", title = "Isolation")
+final class IsolationChecks {
+    private static final Fault LONGER_PAUSE = new Fault.Pause(300_000);
+    private static final Fault LONGEST_PAUSE = new Fault.Pause(600_000);
+
+    @Test
+    @Check(
+            id = "B1",
+            title = "A coordinator pauses at each call in turn, while another client uses its keys",
+            points = 10,
+            hint =
+                    "Reads conflict with writes, and writes with each other. Before you take a lock away from its holder,"
+                            + " make sure that the holder can never commit with it.")
+    void pausedVictim(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            for (Conflict conflict : Conflict.all(schedule, solution)) {
+                conflict.sweep(schedule, TransactionSystem.LONG_PAUSE, conflict::runRivalsInTime);
+            }
+        });
+    }
+
+    @Test
+    @Check(
+            id = "B2",
+            title = "A paused coordinator resumes after its client has retried and moved on",
+            points = 5,
+            hint = "The old coordinator must not run the transaction again or disturb a later one, and it must end.")
+    void supersededVictim(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            for (Conflict conflict : Conflict.basic(schedule, solution)) {
+                conflict.sweep(schedule, TransactionSystem.LONG_PAUSE, system -> {
+                    Conflict.retry(system);
+                    conflict.runNext(system);
+                    conflict.runRivals(system);
+                });
+            }
+            Conflict conflict = Conflict.twoShards(schedule, solution);
+            conflict.sweep(schedule, TransactionSystem.LONG_PAUSE, system -> {
+                Conflict.retry(system);
+                conflict.runRivals(system);
+            });
+            conflict.sweepPairs(schedule, TransactionSystem.LONG_PAUSE, (system, _, call) -> {
+                Conflict.retry(system);
+                Execution next =
+                        Conflict.victimClient(system).begin(conflict.rivals().getFirst());
+                return next.failAt(call, LONGER_PAUSE).awaitFault();
+            });
+            // The old coordinator starts only after the client's next transaction has been aborted.
+            new CallSweep(schedule, conflict.deployment()).run((system, call) -> {
+                conflict.strike(system, 0, TransactionSystem.LONG_PAUSE);
+                Conflict.retry(system);
+                Execution next = Conflict.victimClient(system).begin(conflict.victim());
+                next.failAt(call, new Fault.CrashAfter()).awaitFault();
+                conflict.runRivals(system);
+                return next;
+            });
+        });
+    }
+
+    @Test
+    @Check(
+            id = "B3",
+            title = "Clients and coordinators that start at the same instant all make progress",
+            points = 4,
+            hint = "Lock in one global order, or break ties at random. Two coordinators with the same transaction must"
+                    + " not keep aborting each other either.")
+    void lockstep(TransactionsSolution solution, Schedules schedules) {
+        List<Program> programs = List.of(
+                new Swap("a", "b"),
+                new Swap("b", "a"),
+                new Copy("a", "b"),
+                new Copy("b", "a"),
+                update("red", "a", "b"));
+        schedules.forEach(schedule -> TransactionSystem.run(schedule, Deployment.of(solution), system -> {
+            system.client("setup").run(put("blue", "a", "b"));
+            for (int round = 0; round < programs.size(); round++) {
+                for (int count : List.of(2, 4)) {
+                    for (int i = 0; i < count; i++) {
+                        system.client("client" + i).begin(programs.get((round + i) % programs.size()));
+                    }
+                    system.awaitAll();
+                }
+            }
+            for (int delayMillis = 0; delayMillis <= 50; delayMillis += 5) {
+                TransactionClient impatient = system.client("impatient");
+                impatient.begin(update("green", "a", "b", "c"));
+                system.world().runFor(delayMillis);
+                impatient.retry();
+                system.awaitAll();
+            }
+        }));
+    }
+
+    @Test
+    @Check(
+            id = "B4",
+            title = "Two competing coordinators pause at each pair of calls",
+            points = 3,
+            keeps = "It is the only test that pauses a coordinator while it cleans up after another one.",
+            hint = "A coordinator can also pause while it cleans up after another one. What it has seen may be out of"
+                    + " date when it resumes.")
+    void bothPaused(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Conflict conflict = Conflict.twoShards(schedule, solution);
+            conflict.sweepPairs(schedule, TransactionSystem.LONG_PAUSE, (system, _, call) -> {
+                Execution rival = system.client("rival").begin(conflict.rivals().getFirst());
+                return rival.failAt(call, LONGER_PAUSE).awaitFault();
+            });
+            // The victim makes just one more call, so the rival resumes before the victim has released its locks.
+            conflict.sweepPairs(schedule, TransactionSystem.LONG_PAUSE, (system, victim, call) -> {
+                victim.failAt(victim.calls(), LONGEST_PAUSE);
+                Execution rival = system.client("rival")
+                        .begin(update("blue", conflict.keys().getLast()));
+                return rival.failAt(call, LONGER_PAUSE).awaitFault();
+            });
+        });
+    }
+}

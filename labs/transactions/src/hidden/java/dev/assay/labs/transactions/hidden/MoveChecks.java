@@ -1,0 +1,111 @@
+package dev.assay.labs.transactions.hidden;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Part;
+import dev.assay.exam.Schedules;
+import dev.assay.labs.transactions.Shards;
+import dev.assay.labs.transactions.TransactionsSolution;
+import dev.assay.labs.transactions.testbed.MemoryLimits;
+import dev.assay.labs.transactions.testbed.TransactionSystem;
+import dev.assay.simulator.service.Fault;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** State that has to survive a move of its shard, or a restore from a snapshot. */
+@Part(id = "E", title = "Moves and snapshots")
+final class MoveChecks {
+    /** Gives every shard another one of the groups 1 to 3. */
+    private static void moveAll(TransactionSystem system) {
+        List<Integer> owners = system.groups().owners();
+        system.groups()
+                .moveTo(IntStream.range(0, Shards.COUNT)
+                        .mapToObj(shard -> 1 + (owners.get(shard) + shard % 2) % 3)
+                        .toList());
+    }
+
+    @Test
+    @Check(
+            id = "E1",
+            title = "Shards move at each call of a transaction in turn",
+            points = 6,
+            keeps = "It tests moves without snapshots, and without groups that are switched off.",
+            hint = "Locks, decisions and records of clients move with their shard. A group must refuse every request"
+                    + " for a shard that it does not own.")
+    void movesAtEveryCall(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            for (Conflict conflict : Conflict.basic(schedule, solution)) {
+                conflict.sweep(schedule, new Fault.CrashAfter(), system -> {
+                    moveAll(system);
+                    conflict.runRivals(system);
+                    system.groups().moveTo(conflict.deployment().owners());
+                    Conflict.retry(system);
+                });
+                for (Fault fault : List.of(new Fault.Pause(100), new Fault.LostReply())) {
+                    conflict.sweep(schedule, fault, system -> {
+                        moveAll(system);
+                        system.awaitAll();
+                        conflict.runNext(system);
+                    });
+                }
+            }
+            Conflict overlap = Conflict.overlap(schedule, solution);
+            overlap.sweep(schedule, TransactionSystem.LONG_PAUSE, system -> {
+                moveAll(system);
+                overlap.runRivals(system);
+                system.groups().moveTo(overlap.deployment().owners());
+            });
+            Duplicates.afterwards(schedule, overlap, system -> {
+                moveAll(system);
+                system.groups().moveTo(overlap.deployment().owners());
+            });
+        });
+    }
+
+    @Test
+    @Check(
+            id = "E2",
+            title = "Groups that have lost their shards free the memory, or are switched off",
+            points = 2,
+            hint = "Ask the directory again after a timeout too. Refer to a decision by its shard, not by its group.")
+    void retiredGroups(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Conflict conflict = Conflict.overlap(schedule, solution);
+            for (Fault fault : List.of(new Fault.CrashAfter(), new Fault.LostReply())) {
+                conflict.sweep(schedule, fault, system -> {
+                    system.groups().moveTo(List.of(400, 500, 500, 400, 600, 600));
+                    system.disconnect(List.of(1, 2, 3));
+                    conflict.runRivals(system);
+                });
+            }
+            int shard = schedule.stream("large shard").nextInt(Shards.COUNT);
+            TransactionSystem.run(
+                    schedule, conflict.deployment(), system -> MemoryLimits.requireFreedByRelease(system, shard));
+        });
+    }
+
+    @Test
+    @Check(
+            id = "E3",
+            title = "Replicas are restored from snapshots while keys are locked and shards move",
+            points = 4,
+            keeps = "It is the only test that restores a replica after every operation.",
+            hint = "A snapshot contains all that later answers depend on, and restore replaces everything. Answers must"
+                    + " not depend on randomness or on the iteration order of a HashMap.")
+    void restoredReplicas(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            for (int interval = 1; interval <= 3; interval++) {
+                Conflict conflict = Conflict.twoShards(schedule, solution).withSnapshots(interval);
+                conflict.sweep(schedule, new Fault.CrashAfter(), system -> {
+                    conflict.runRivals(system);
+                    int requests = system.groups().requestCount();
+                    moveAll(system);
+                    system.groups().repeat(0, requests);
+                    Conflict.retry(system);
+                    system.groups().moveTo(conflict.deployment().owners());
+                    system.groups().repeat(0, requests);
+                });
+            }
+        });
+    }
+}

@@ -1,0 +1,88 @@
+package dev.assay.labs.transactions.hidden;
+
+import static dev.assay.labs.transactions.testbed.Programs.update;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Part;
+import dev.assay.exam.Schedules;
+import dev.assay.labs.transactions.Program;
+import dev.assay.labs.transactions.TransactionsSolution;
+import dev.assay.labs.transactions.testbed.CallSweep;
+import dev.assay.labs.transactions.testbed.Deployment;
+import dev.assay.labs.transactions.testbed.ProgressLimits;
+import dev.assay.labs.transactions.testbed.TransactionSystem;
+import dev.assay.simulator.service.Fault;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Requests and answers that are lost, late or duplicated. */
+@Part(id = "C", title = "Lost and repeated requests")
+final class NetworkChecks {
+    @Test
+    @Check(
+            id = "C1",
+            title = "Each call in turn is lost, refused, late or unanswered",
+            points = 8,
+            keeps = "It is the only test that tries every network fault at every call.",
+            hint = "Retry every request until it is answered, and make every request safe to execute twice.")
+    void oneFailedCall(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            for (Conflict conflict : Conflict.basic(schedule, solution)) {
+                for (Fault fault : TransactionSystem.NETWORK_FAULTS) {
+                    conflict.sweep(schedule, fault, system -> {
+                        conflict.runRivals(system);
+                        system.awaitAll();
+                        conflict.runNext(system);
+                    });
+                }
+            }
+        });
+    }
+
+    @Test
+    @Check(
+            id = "C2",
+            title = "The requests of a finished transaction are executed again",
+            points = 4,
+            keeps = "It tests duplicates without needing a solution that survives pauses and crashes.",
+            hint = "An old request must not apply its writes again, not even through a lock that another coordinator"
+                    + " then cleans up.")
+    void oldRequests(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            for (Conflict conflict : Conflict.basic(schedule, solution)) {
+                Duplicates.afterwards(schedule, conflict, system -> {});
+                Duplicates.afterwards(schedule, conflict, conflict::runNext);
+            }
+        });
+    }
+
+    @Test
+    @Check(
+            id = "C3",
+            title = "Old requests are executed again in the middle of a later transaction",
+            points = 4,
+            hint = "A request must name the transaction and the attempt that it belongs to, and affect no other.")
+    void oldRequestsMeetNewLocks(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Conflict conflict = Conflict.twoShards(schedule, solution);
+            Duplicates.duringNextTransaction(schedule, conflict);
+            Duplicates.duringRetry(schedule, conflict);
+        });
+    }
+
+    @Test
+    @Check(
+            id = "C4",
+            title = "All calls fail for a minute",
+            points = 2,
+            hint = "Never give up, and put an upper limit on the pause between two tries.")
+    void longOutage(TransactionsSolution solution, Schedules schedules) {
+        Program program = update("red", "a", "b");
+        schedules.forEach(schedule -> {
+            for (Fault fault : List.of(new Fault.LostRequest(), new Fault.Refused())) {
+                new CallSweep(schedule, Deployment.of(solution), 3, 3)
+                        .run((system, call) -> ProgressLimits.requireRecoveryFromOutage(system, program, fault, call));
+            }
+        });
+    }
+}

@@ -1,0 +1,126 @@
+package dev.assay.labs.transactions.stress;
+
+import static dev.assay.labs.transactions.testbed.Programs.update;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Part;
+import dev.assay.exam.Schedules;
+import dev.assay.labs.transactions.Program;
+import dev.assay.labs.transactions.Shards;
+import dev.assay.labs.transactions.TransactionsSolution;
+import dev.assay.labs.transactions.testbed.ConcurrentWorkload;
+import dev.assay.labs.transactions.testbed.Deployment;
+import dev.assay.labs.transactions.testbed.Execution;
+import dev.assay.labs.transactions.testbed.MemoryLimits;
+import dev.assay.labs.transactions.testbed.Programs;
+import dev.assay.labs.transactions.testbed.ProgressLimits;
+import dev.assay.labs.transactions.testbed.SerialWorkload;
+import dev.assay.labs.transactions.testbed.TransactionClient;
+import dev.assay.labs.transactions.testbed.TransactionSystem;
+import dev.assay.simulator.Draw;
+import dev.assay.simulator.RandomStream;
+import dev.assay.simulator.service.Fault;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** A randomized search for mistakes in groups and coordinators. */
+@Part(id = Part.STRESS, title = "Stress")
+final class TransactionsStress {
+    private static final List<String> KEYS = List.of("a", "b", "c", "d", "g");
+
+    @Test
+    @Check(
+            id = "X1",
+            title = "Random transactions run one at a time",
+            schedules = 4,
+            hint = "Keys and values can be any strings, numbers can have gaps, and a coordinator serves any client.")
+    void serial(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("workload");
+            Deployment deployment =
+                    Deployment.of(solution).withRandomOwners(random).withSnapshots(Draw.oneOf(random, 0, 5));
+            TransactionSystem.run(
+                    schedule, deployment, system -> SerialWorkload.run(system, random, Execution::awaitUncontended));
+        });
+    }
+
+    @Test
+    @Check(
+            id = "X2",
+            title = "Coordinators pause or crash at random calls, and others continue",
+            schedules = 80,
+            hint = "Anything can happen between two of your calls, including a retry of the same transaction.")
+    void stalls(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> TransactionSystem.run(schedule, Deployment.of(solution), system -> {
+            RandomStream random = schedule.stream("steps");
+            List<String> keys = Draw.shuffled(random, KEYS).subList(0, 2 + random.nextInt(2));
+            for (int step = 0; step < 6; step++) {
+                TransactionClient client = system.client("client" + (1 + random.nextInt(3)));
+                Program program = Programs.random(random, keys, "v" + step);
+                Execution execution = client.isWaiting() ? client.retry() : client.begin(program);
+                int call = Draw.scaled(random, 0, 5) + random.nextInt(8);
+                Fault fault =
+                        Draw.oneOf(random, new Fault.CrashAfter(), new Fault.Pause(1_000L * (1 + random.nextInt(20))));
+                if (schedule.choose(3, "stall", step) > 0) {
+                    execution.failAt(call, fault).awaitFault();
+                } else {
+                    execution.await();
+                }
+            }
+        }));
+    }
+
+    @Test
+    @Check(
+            id = "X3",
+            title = "Clients run at the same time under random faults, moves and duplicates",
+            schedules = 15,
+            hint = "If another stress test fails too, start there: its failure is easier to read.")
+    void concurrent(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> ConcurrentWorkload.run(schedule, solution, 4));
+    }
+
+    @Test
+    @Check(
+            id = "X4",
+            title = "Transactions are independent of other keys, and survive outages",
+            hint = "Lock single keys, keep decisions in the transaction's own shards, and limit your pauses.")
+    void progress(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("outage");
+            Deployment deployment = Deployment.of(solution);
+            List<Integer> shards = Draw.shuffled(
+                    random, IntStream.range(0, Shards.COUNT).boxed().toList());
+            ProgressLimits.requireIndependence(schedule, deployment, shards.subList(0, 2));
+            for (Fault fault : List.of(new Fault.LostRequest(), new Fault.Refused())) {
+                TransactionSystem.run(
+                        schedule,
+                        deployment,
+                        system -> ProgressLimits.requireRecoveryFromOutage(
+                                system, update("red", "a", "b"), fault, random.nextInt(6)));
+            }
+            TransactionSystem.run(schedule, deployment, system -> {
+                system.client("teller").run(update("red", "a", "b"));
+                system.groups().moveTo(Collections.nCopies(Shards.COUNT, 3));
+                system.disconnect(List.of(1, 2));
+                system.client("teller").run(update("blue", "a", "b"));
+            });
+        });
+    }
+
+    @Test
+    @Check(
+            id = "X5",
+            title = "The memory of groups is bounded",
+            hint = "Keep only the latest transaction of each client, and forget a shard when you release it.")
+    void memory(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Deployment deployment = Deployment.of(solution);
+            int shard = schedule.stream("shard").nextInt(Shards.COUNT);
+            TransactionSystem.run(schedule, deployment, MemoryLimits::requireBoundedWithCrashes);
+            TransactionSystem.run(schedule, deployment, system -> MemoryLimits.requireFreedByRelease(system, shard));
+        });
+    }
+}

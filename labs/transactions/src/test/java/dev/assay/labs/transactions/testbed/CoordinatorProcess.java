@@ -1,0 +1,129 @@
+package dev.assay.labs.transactions.testbed;
+
+import dev.assay.exam.Require;
+import dev.assay.kit.port.PortException;
+import dev.assay.labs.transactions.Coordinator;
+import dev.assay.labs.transactions.Groups;
+import dev.assay.labs.transactions.Transaction;
+import dev.assay.simulator.Blame;
+import dev.assay.simulator.FixedText;
+import dev.assay.simulator.Lease;
+import dev.assay.simulator.RandomStream;
+import dev.assay.simulator.Violation;
+import dev.assay.simulator.service.Instance;
+import dev.assay.simulator.service.PlainData;
+import dev.assay.simulator.service.RecordValues;
+import dev.assay.simulator.service.Request;
+import dev.assay.simulator.service.Service;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/** A simulated process that runs one of the solution's coordinators, and is its connection to the groups. */
+final class CoordinatorProcess {
+    private static final long TIMEOUT_MILLIS = 300;
+    private static final int MAX_CLOCK_SKEW_MILLIS = 3_600_000;
+
+    private final TransactionSystem system;
+    private final Instance instance;
+    private final Coordinator coordinator;
+    private boolean hasCrashed;
+
+    CoordinatorProcess(TransactionSystem system, String name) {
+        this.system = system;
+        RandomStream clock =
+                system.schedule().stream("clock " + name, system.world().nowMillis());
+        instance = system.world().instance(name, clock.nextInt(MAX_CLOCK_SKEW_MILLIS));
+        instance.whenDead(() -> hasCrashed = true);
+        coordinator = system.deployment().solution().coordinator(new Connection(), instance.clock(), system.ids());
+        Require.that("API", coordinator != null, "The solution's coordinator() returned null.");
+        system.world().show(name, () -> hasCrashed ? null : coordinator);
+    }
+
+    Instance instance() {
+        return instance;
+    }
+
+    /** Whether it can take a transaction now. */
+    boolean isAvailable() {
+        return !hasCrashed && instance.isIdle();
+    }
+
+    /** Starts executing a transaction of the history. The first answer to a transaction is added to the history. */
+    Request<?> begin(int index) {
+        TransactionHistory history = system.history();
+        Transaction transaction = history.transaction(index);
+        return instance.begin("#" + transaction.number() + " " + Programs.describe(transaction.program()), () -> {
+            try {
+                Map<String, String> result = coordinator.execute(transaction);
+                if (!history.isAnswered(index)) {
+                    Map<String, String> read = checked(transaction, result);
+                    history.answer(index, read);
+                    return read;
+                }
+            } catch (RuntimeException thrown) {
+                if (!history.isAnswered(index)) {
+                    requireNoPortException(thrown);
+                    throw thrown;
+                }
+            }
+            return "ignored, because the client already has an answer";
+        });
+    }
+
+    private static void requireNoPortException(RuntimeException thrown) {
+        if (thrown instanceof PortException) {
+            throw Violation.of(
+                    "gives-up", FixedText.of("A coordinator let ", Blame.kind(thrown), " escape instead of retrying."));
+        }
+    }
+
+    private static Map<String, String> checked(Transaction transaction, Map<String, String> result) {
+        Require.that("result", result != null, "execute returned null, although the client had no answer yet.");
+        Map<?, ?> returned = PlainData.copy(result);
+        Map<String, String> read = new TreeMap<>();
+        returned.forEach((key, value) -> {
+            if (key instanceof String name && value instanceof String text) {
+                read.put(name, text);
+            }
+        });
+        if (read.size() != returned.size() || !read.keySet().equals(transaction.reads())) {
+            throw Violation.of(
+                    "result",
+                    "execute did not return a value for exactly the keys that the transaction reads.",
+                    "The transaction reads the keys " + transaction.reads() + ", but execute returned "
+                            + (read.size() == returned.size() ? "values for " + read.keySet() : "a map with a null")
+                            + ".");
+        }
+        return read;
+    }
+
+    private final class Connection implements Groups {
+        private final Lease lease = instance.lease();
+
+        @Override
+        public Record ask(int group, Record request) {
+            lease.require();
+            Record copy = PlainData.copy(Objects.requireNonNull(request, "the request is null"));
+            system.groups().recordSent(group, copy);
+            // Printing the fields is expensive, and only a trace shows them.
+            String operation = system.schedule().trial().isRecorded()
+                    ? RecordValues.asOperation(copy)
+                    : copy.getClass().getSimpleName();
+            return call(
+                    ShardedGroups.name(group), operation, () -> system.groups().apply(group, copy));
+        }
+
+        @Override
+        public List<Integer> owners() {
+            lease.require();
+            return call("directory", "owners", system.groups()::owners);
+        }
+
+        private <R> R call(String service, String operation, Supplier<R> effect) {
+            return system.world().call(new Service(service), operation, TIMEOUT_MILLIS, effect);
+        }
+    }
+}

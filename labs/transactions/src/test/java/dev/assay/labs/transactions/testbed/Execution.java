@@ -1,0 +1,113 @@
+package dev.assay.labs.transactions.testbed;
+
+import dev.assay.labs.transactions.Transaction;
+import dev.assay.simulator.Violation;
+import dev.assay.simulator.service.Fault;
+import dev.assay.simulator.service.Instance;
+import dev.assay.simulator.service.Request;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** One call of a coordinator's {@code execute}. A test can plan faults for it, and wait for it within a time limit. */
+public final class Execution {
+    private static final long UNCONTENDED_MILLIS_PER_KEY = 200;
+    private static final long RECOVERY_MILLIS_PER_KEY = 5_000;
+    /** Longer than a call takes, and shorter than its timeout. */
+    private static final long SETTLE_MILLIS = 50;
+
+    private final TransactionSystem system;
+    private final Instance instance;
+    private final Transaction transaction;
+    private final Request<?> request;
+    private final Map<Integer, Fault> plannedFaults = new HashMap<>();
+    private int calls;
+
+    Execution(TransactionSystem system, Instance instance, Transaction transaction, Request<?> request) {
+        this.system = system;
+        this.instance = instance;
+        this.transaction = transaction;
+        this.request = request;
+    }
+
+    /**
+     * Plans a fault.
+     *
+     * @param call counted from 0, including calls to the directory; nothing happens if there are fewer calls
+     */
+    public Execution failAt(int call, Fault fault) {
+        plannedFaults.put(call, fault);
+        return this;
+    }
+
+    /** The number of calls that it has made. */
+    public int calls() {
+        return calls;
+    }
+
+    /** Whether it has returned, or its coordinator has crashed. */
+    public boolean hasEnded() {
+        return request.state() != Request.State.RUNNING;
+    }
+
+    /** Lets time pass until it has ended. */
+    public Execution await() {
+        system.await(this::hasEnded);
+        return this;
+    }
+
+    /** Lets time pass until it has ended or the planned faults have been injected, and then for 50 ms more. */
+    public Execution awaitFault() {
+        system.await(() -> hasEnded() || plannedFaults.isEmpty());
+        system.world().runFor(SETTLE_MILLIS);
+        return this;
+    }
+
+    /** Requires that it ends within the contract's limit for a transaction that has nothing to wait for. */
+    public Execution awaitUncontended() {
+        return awaitWithin(
+                UNCONTENDED_MILLIS_PER_KEY * (transaction.keys().size() + 1),
+                "slow",
+                "A transaction that had nothing to wait for took more than 200 ms for each key plus 200 ms.");
+    }
+
+    /** Requires that it ends within the contract's limit for the coordinators that have crashed or paused so far. */
+    public Execution awaitDespiteStalls() {
+        long stalls = system.world().injectedFaults().stream()
+                .filter(Execution::isStall)
+                .count();
+        return awaitWithin(
+                RECOVERY_MILLIS_PER_KEY * transaction.keys().size() * Math.max(1, stalls),
+                "blocked",
+                "A transaction was blocked for more than 5 s for each key, although all groups were reachable and no"
+                        + " other coordinator was active.");
+    }
+
+    private static boolean isStall(Fault fault) {
+        return fault instanceof Fault.Pause || fault instanceof Fault.CrashBefore || fault instanceof Fault.CrashAfter;
+    }
+
+    private Execution awaitWithin(long limitMillis, String rule, String statement) {
+        if (!system.world().runUntil(this::hasEnded, limitMillis)) {
+            throw Violation.of(
+                    rule,
+                    statement,
+                    instance.name() + " has not finished [" + Programs.describe(transaction.program())
+                            + "] within its limit of " + limitMillis + " ms.");
+        }
+        return this;
+    }
+
+    String coordinatorName() {
+        return instance.name();
+    }
+
+    Request<?> request() {
+        return request;
+    }
+
+    /** Counts a call, and returns the fault that was planned for it, if any. */
+    Optional<Fault> nextCall() {
+        return Optional.ofNullable(plannedFaults.remove(calls++));
+    }
+}

@@ -1,0 +1,79 @@
+package dev.assay.labs.transactions.testbed;
+
+import static dev.assay.labs.transactions.testbed.Programs.put;
+import static dev.assay.labs.transactions.testbed.Programs.update;
+
+import dev.assay.exam.Require;
+import dev.assay.labs.transactions.Group;
+import dev.assay.labs.transactions.Program.Copy;
+import dev.assay.labs.transactions.Program.Update;
+import dev.assay.labs.transactions.Shards;
+import dev.assay.simulator.service.Fault;
+import java.util.Set;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+
+/** Scenarios for the memory limits in the Javadoc of {@link Group}. */
+public final class MemoryLimits {
+    private static final int FEW_TRANSACTIONS = 30;
+    private static final int MANY_TRANSACTIONS = 300;
+    /** The keys of the large shard take 4,000 slots, and so do its values. */
+    private static final long MAX_SLOTS_LEFT = 2_000;
+
+    private MemoryLimits() {}
+
+    /** Two clients take turns on the same keys, and nothing goes wrong. */
+    public static void requireBoundedWithoutFaults(TransactionSystem system) {
+        requireBounded(system, round -> {
+            system.client("teller").run(update("red", "a", "b"));
+            system.client("rival").run(new Copy("c", "a"));
+        });
+    }
+
+    /** In every round, a coordinator crashes, another client needs some of its keys, and the first client retries. */
+    public static void requireBoundedWithCrashes(TransactionSystem system) {
+        TransactionClient teller = system.client("teller");
+        requireBounded(system, round -> {
+            teller.begin(new Update("red", Set.of("a", "b", "c"), Set.of("b")))
+                    .failAt(1 + round % 5, new Fault.CrashAfter())
+                    .await();
+            system.client("rival").run(update("blue", "b"));
+            if (teller.isWaiting()) {
+                teller.retry().await();
+            }
+        });
+    }
+
+    private static void requireBounded(TransactionSystem system, IntConsumer twoTransactions) {
+        IntStream.range(0, FEW_TRANSACTIONS / 2).forEach(twoTransactions);
+        long few = system.groups().totalMemory();
+        IntStream.range(FEW_TRANSACTIONS / 2, MANY_TRANSACTIONS / 2).forEach(twoTransactions);
+        long many = system.groups().totalMemory();
+        Require.that(
+                "memory",
+                many <= 2 * few,
+                "The groups' memory more than doubled from 30 to 300 transactions of the same clients on the same"
+                        + " keys.",
+                "The groups keep " + few + " words of memory after 30 transactions, and " + many + " after 300.");
+    }
+
+    /** Fills a shard and moves it away, and requires that its old owner frees the memory. */
+    public static void requireFreedByRelease(TransactionSystem system, int shard) {
+        int owner = system.groups().owners().get(shard);
+        long empty = system.groups().memory(owner);
+        String padding = "-".repeat(400);
+        TransactionClient teller = system.client("teller");
+        IntStream.iterate(0, suffix -> suffix + 1)
+                .mapToObj(suffix -> padding + suffix)
+                .filter(key -> Shards.of(key) == shard)
+                .limit(40)
+                .forEach(key -> teller.run(put("red", key)));
+        system.groups().move(shard, owner == 1 ? 2 : 1);
+        long left = system.groups().memory(owner) - empty;
+        Require.that(
+                "memory",
+                left <= MAX_SLOTS_LEFT,
+                "A group still kept the keys or values of a shard after it had released the shard.",
+                "After release, the group keeps " + left + " words of memory more than when the shard was empty.");
+    }
+}

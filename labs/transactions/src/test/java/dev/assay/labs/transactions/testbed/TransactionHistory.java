@@ -1,0 +1,144 @@
+package dev.assay.labs.transactions.testbed;
+
+import dev.assay.labs.transactions.Transaction;
+import dev.assay.simulator.ClientOperation;
+import dev.assay.simulator.Violation;
+import dev.assay.simulator.history.Linearizability;
+import dev.assay.simulator.history.Operation;
+import dev.assay.simulator.history.SequentialModel;
+import dev.assay.simulator.service.World;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What clients have asked and been told. The history is strictly serializable if it is linearizable with each
+ * transaction as one operation on the whole database.
+ */
+final class TransactionHistory {
+    private static final int MAX_TRANSACTIONS_SHOWN = 6;
+
+    private final World world;
+    private final List<Operation<Transaction, Map<String, String>>> operations = new ArrayList<>();
+    private long lastNanos;
+
+    TransactionHistory(World world) {
+        this.world = world;
+    }
+
+    /** Adds a transaction without an answer, and returns its index. */
+    int begin(Transaction transaction) {
+        operations.add(Operation.unanswered(transaction.client(), nextNanos(), transaction));
+        return operations.size() - 1;
+    }
+
+    void answer(int index, Map<String, String> read) {
+        var begun = operations.get(index);
+        operations.set(index, Operation.answered(begun.client(), begun.calledAt(), nextNanos(), begun.input(), read));
+    }
+
+    Transaction transaction(int index) {
+        return operations.get(index).input();
+    }
+
+    boolean isAnswered(int index) {
+        return operations.get(index).output().isPresent();
+    }
+
+    /** Never the same time twice: the checker would treat a call right after an answer as concurrent with it. */
+    private long nextNanos() {
+        lastNanos = Math.max(lastNanos + 1, world.nowNanos());
+        return lastNanos;
+    }
+
+    /** All keys that a transaction has used. */
+    Set<String> keys() {
+        Set<String> keys = new TreeSet<>();
+        operations.forEach(operation -> keys.addAll(operation.input().keys()));
+        return keys;
+    }
+
+    void requireSerializable() {
+        Linearizability.firstUnexplained(new Database(), operations).ifPresent(wrong -> {
+            throw violation(wrong);
+        });
+    }
+
+    private Violation violation(Operation<Transaction, Map<String, String>> wrong) {
+        var related = operations.stream()
+                .filter(one -> !one.equals(wrong) && one.calledAt() < wrong.answeredAt())
+                .filter(one ->
+                        !Collections.disjoint(one.input().keys(), wrong.input().keys()))
+                .toList();
+        var shown = related.subList(Math.max(0, related.size() - MAX_TRANSACTIONS_SHOWN), related.size());
+        String others = shown.stream().map(TransactionHistory::summary).collect(Collectors.joining("; "));
+        return Violation.of(
+                        "serializable",
+                        "The transactions are not strictly serializable: no serial order explains what they read. A"
+                                + " transaction read stale or uncommitted values, or one was lost, applied in part or"
+                                + " applied twice.",
+                        "No serial order explains this result: [" + summary(wrong)
+                                + "]. The latest other transactions on its keys: [" + others + "].")
+                .withHistory(Stream.concat(shown.stream(), Stream.of(wrong))
+                        .filter(one -> one.output().isPresent())
+                        .sorted(Comparator.comparingLong(Operation::calledAt))
+                        .map(one -> new ClientOperation(
+                                one.client(),
+                                one.calledAt(),
+                                one.answeredAt(),
+                                Programs.describe(one.input().program()),
+                                result(one),
+                                one.equals(wrong)))
+                        .toList());
+    }
+
+    private static String summary(Operation<Transaction, Map<String, String>> operation) {
+        return operation.client() + ": " + Programs.describe(operation.input().program()) + " -> " + result(operation);
+    }
+
+    private static String result(Operation<Transaction, Map<String, String>> operation) {
+        return operation
+                .output()
+                .map(read -> read.isEmpty()
+                        ? "done"
+                        : read.entrySet().stream()
+                                .map(entry -> entry.getKey() + "=\"" + entry.getValue() + "\"")
+                                .collect(Collectors.joining(" ")))
+                .orElse("no answer");
+    }
+
+    /** A database that runs one transaction at a time. */
+    private static final class Database
+            implements SequentialModel<Map<String, String>, Transaction, Map<String, String>> {
+        @Override
+        public Map<String, String> initialState() {
+            return Map.of();
+        }
+
+        @Override
+        public Optional<Map<String, String>> after(
+                Map<String, String> state, Transaction transaction, Optional<Map<String, String>> answer) {
+            Map<String, String> read = new HashMap<>();
+            transaction.program().reads().forEach(key -> read.put(key, state.getOrDefault(key, "")));
+            if (answer.isPresent() && !answer.get().equals(read)) {
+                return Optional.empty();
+            }
+            Map<String, String> next = new HashMap<>(state);
+            next.putAll(transaction.program().run(read));
+            return Optional.of(next);
+        }
+
+        @Override
+        public boolean canWrite(Transaction transaction, Optional<Map<String, String>> answer) {
+            return !transaction.program().writes().isEmpty();
+        }
+    }
+}
