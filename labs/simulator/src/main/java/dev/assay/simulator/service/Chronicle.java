@@ -4,6 +4,7 @@ import dev.assay.simulator.ServiceRecording;
 import dev.assay.simulator.ServiceRecording.Words;
 import dev.assay.simulator.Trial;
 import java.util.Optional;
+import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -120,6 +121,13 @@ final class Chronicle {
             String name = place + "/" + id;
             recording.wrote(
                     eventAtService(task), name, ValueText.changes(name, null, row), ValueText.changes(name, draft, row));
+        }
+    }
+
+    /** The same, without saying what has changed. */
+    void writes(World.Task task, String place, String id) {
+        if (!isOff()) {
+            recording.wrote(eventAtService(task), place + "/" + id, Map.of());
         }
     }
 

@@ -533,6 +533,11 @@ public final class World {
         showRow(place, id, after);
     }
 
+    /** Like {@link #writes(String, String, Object, Object)}, for state whose contents a trace cannot show. */
+    public void writes(String place, String id) {
+        chronicle.writes(current, place, id);
+    }
+
     /** While this runs, student code that it calls may call no port. */
     <R> R inScript(Supplier<R> script) {
         isInScript = true;
