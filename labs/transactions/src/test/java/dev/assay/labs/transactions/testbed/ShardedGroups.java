@@ -28,8 +28,13 @@ public final class ShardedGroups {
     private final Map<Integer, Replicas<Group>> groups = new TreeMap<>();
     private final List<Integer> owners;
     private final List<Sent> sent = new ArrayList<>();
+    /** Each group's latest operation. Empty unless the run is recorded. */
+    private final Map<Integer, String> latestOperations = new TreeMap<>();
 
-    ShardedGroups(World world, Deployment deployment) {
+    private final boolean isRecorded;
+
+    ShardedGroups(World world, Deployment deployment, boolean isRecorded) {
+        this.isRecorded = isRecorded;
         this.world = world;
         this.deployment = deployment;
         owners = new ArrayList<>(deployment.owners());
@@ -58,6 +63,8 @@ public final class ShardedGroups {
                 "operator", () -> "moves shard " + shard + " from " + name(previous) + " to " + name(group), () -> {
                     Record state = guarded(() -> groups.get(previous)
                             .applyWithoutComparing(replica -> copyOfResult("release", replica.release(shard))));
+                    trace(previous, () -> "release " + shard);
+                    trace(group, () -> "adopt " + shard);
                     owners.set(shard, group);
                     adopt(shard, Optional.of(state));
                 });
@@ -97,7 +104,7 @@ public final class ShardedGroups {
         Sent old = sent.get(index);
         world.outside(
                 "network",
-                () -> "delivers a duplicate to " + name(old.group()) + ": " + RecordValues.asOperation(old.request()),
+                () -> "repeats to " + name(old.group()) + ": " + RecordValues.asOperation(old.request()),
                 () -> apply(old.group(), old.request()));
     }
 
@@ -123,8 +130,24 @@ public final class ShardedGroups {
     }
 
     Record apply(int group, Record request) {
+        trace(group, () -> RecordValues.asOperation(request));
         return guarded(() ->
                 groups.get(group).apply(request, replica -> copyOfResult("apply", replica.apply(request))));
+    }
+
+    /**
+     * A trace keeps the events that a failure depends on. A group's state is opaque, so each of its operations is taken
+     * to depend on the previous one. Polls for a lock are left out of that chain.
+     */
+    private void trace(int group, Supplier<String> operation) {
+        if (!isRecorded) {
+            return;
+        }
+        String text = operation.get();
+        world.reads(name(group), "state");
+        if (!text.equals(latestOperations.put(group, text))) {
+            world.writes(name(group), "state");
+        }
     }
 
     private static Record copyOfResult(String method, Record result) {

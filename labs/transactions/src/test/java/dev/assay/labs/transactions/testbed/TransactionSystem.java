@@ -63,7 +63,7 @@ public final class TransactionSystem {
                 .withLatency(deployment.latency())
                 .withFaults(this::faultAt));
         ids = new SimulatedIds(schedule);
-        groups = new ShardedGroups(world, deployment);
+        groups = new ShardedGroups(world, deployment, schedule.trial().isRecorded());
         history = new TransactionHistory(world);
     }
 
