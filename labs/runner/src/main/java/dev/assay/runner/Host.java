@@ -53,6 +53,9 @@ public interface Host extends Environment {
     /** Reports an exception that the solution should not have thrown. The process goes on, but a load test fails. */
     void reportError(Throwable thrown);
 
+    /** Where in the solution an exception was thrown, as {@code " at File.java:12"}; empty if it was thrown elsewhere. */
+    String locate(Throwable thrown);
+
     /** Counts one answered client request for the live page. */
     void countRequest();
 }

@@ -170,6 +170,8 @@ public final class Assay {
             int scheme = argument.indexOf("://");
             if (scheme >= 0 && (argument.contains("@") || argument.contains("password="))) {
                 safe = safe.replace(argument.substring(scheme), "://...");
+            } else if (argument.contains("password=")) {
+                safe = safe.replace(argument, "...");
             }
         }
         return safe;

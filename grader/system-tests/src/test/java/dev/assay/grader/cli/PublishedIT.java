@@ -44,6 +44,9 @@ class PublishedIT {
 
     private static final long MOST_STUDENT_BYTES = 15_000_000;
 
+    /** What the labs that support {@code assay run} may add. */
+    private static final long MAX_RUNNER_BYTES = 3_000_000;
+
     private Secrets secrets;
     private Path published;
 
@@ -76,9 +79,10 @@ class PublishedIT {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (Stream<Path> zips = Files.list(published.resolve("students"))) {
             for (Path zip : zips.filter(file -> file.toString().endsWith(".zip")).toList()) {
-                assertTrue(Files.size(zip) <= MOST_STUDENT_BYTES, zip + " has " + Files.size(zip) + " bytes");
                 String lab = zip.getFileName().toString().replace(".zip", "");
                 Path project = zip.resolveSibling(lab);
+                long maxBytes = MOST_STUDENT_BYTES + (Files.exists(project.resolve(".assay/run")) ? MAX_RUNNER_BYTES : 0);
+                assertTrue(Files.size(zip) <= maxBytes, zip + " has " + Files.size(zip) + " bytes");
                 StringWriter said = new StringWriter();
                 try (var files = compiler.getStandardFileManager(null, null, null)) {
                     files.setLocationFromPaths(StandardLocation.CLASS_PATH, below(project.resolve(".assay"), ".jar"));

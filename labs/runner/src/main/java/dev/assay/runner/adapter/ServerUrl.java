@@ -20,7 +20,8 @@ public record ServerUrl(String scheme, String host, int port, String database, M
     /** Tried first, because a password in the query may contain an at sign. */
     private static final Pattern WITHOUT_LOGIN = Pattern.compile(SCHEME + "(?<user>)(?<password>)" + SERVER);
 
-    private static final Pattern WITH_LOGIN = Pattern.compile(SCHEME + "(?<user>[^:]*):?(?<password>.*)@" + SERVER);
+    private static final Pattern WITH_LOGIN =
+            Pattern.compile(SCHEME + "(?<user>[^:/?]*?)(?::(?<password>.*?))?@" + SERVER);
 
     /**
      * Parses {@code postgresql://[USER[:PASSWORD]@]HOST[:PORT][/DATABASE][?NAME=VALUE&...]}.
@@ -75,10 +76,10 @@ public record ServerUrl(String scheme, String host, int port, String database, M
                         text.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 
-    /** The same URL with this password, unless it has one already or the argument is null. */
+    /** The same URL with this password, unless it has one already or the argument is null or empty. */
     public ServerUrl withDefaultPassword(String password) {
         Map<String, String> more = new TreeMap<>(options);
-        more.computeIfAbsent("password", _ -> password);
+        more.computeIfAbsent("password", _ -> password == null || password.isEmpty() ? null : password);
         return new ServerUrl(scheme, host, port, database, more);
     }
 

@@ -40,21 +40,27 @@ public final class HttpEndpoint implements AutoCloseable {
     private final HttpServer server;
     private final Consumer<Throwable> onError;
     private final Runnable onAnswer;
+    private final Function<Throwable, String> locate;
     private final Map<String, Function<HttpCall, HttpReply>> routes = new LinkedHashMap<>();
     private final Semaphore posts = new Semaphore(MAX_RUNNING_POSTS, true);
     private String secretPath = "";
 
     /** Binds the client port of a process. Add routes, and then call {@link #start}. */
     public HttpEndpoint(Host host) throws IOException {
-        this(host.port(host.self()), host::reportError, host::countRequest, host::newThread);
+        this(host.port(host.self()), host::reportError, host::countRequest, host::locate, host::newThread);
     }
 
     /** Binds a port, or any free one for 0. {@code onError} is told the cause of every status 500. */
     public HttpEndpoint(int port, Consumer<Throwable> onError) throws IOException {
-        this(port, onError, () -> {}, Thread.ofVirtual().factory());
+        this(port, onError, () -> {}, _ -> "", Thread.ofVirtual().factory());
     }
 
-    private HttpEndpoint(int port, Consumer<Throwable> onError, Runnable onAnswer, ThreadFactory threads)
+    private HttpEndpoint(
+            int port,
+            Consumer<Throwable> onError,
+            Runnable onAnswer,
+            Function<Throwable, String> locate,
+            ThreadFactory threads)
             throws IOException {
         // The JDK's server is configured only through system properties, which it reads once.
         System.setProperty("sun.net.httpserver.nodelay", "true");
@@ -62,6 +68,7 @@ public final class HttpEndpoint implements AutoCloseable {
         System.setProperty("jdk.httpserver.maxConnections", Integer.toString(MAX_CONNECTIONS));
         this.onError = onError;
         this.onAnswer = onAnswer;
+        this.locate = locate;
         this.server = HttpServer.create(Environment.loopback(port), MAX_CONNECTIONS);
         server.setExecutor(task -> threads.newThread(task).start());
         server.createContext("/", this::serve);
@@ -102,7 +109,9 @@ public final class HttpEndpoint implements AutoCloseable {
                 reply = answer(exchange);
                 reply.headers().forEach(exchange.getResponseHeaders()::set);
             } catch (IllegalArgumentException e) {
-                reply = HttpReply.error(400, String.valueOf(e.getMessage()));
+                // A contract may ask the solution to throw this, but it may also be a bug, so the line is named.
+                String line = locate.apply(e);
+                reply = HttpReply.error(400, line.isEmpty() ? String.valueOf(e.getMessage()) : e + line);
             } catch (PortException e) {
                 reply = HttpReply.error(503, "a server did not answer; retry the request (" + e.getMessage() + ")");
             } catch (RuntimeException | Error e) {

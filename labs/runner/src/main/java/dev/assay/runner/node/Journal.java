@@ -128,7 +128,7 @@ public final class Journal implements AutoCloseable {
             return;
         }
         if (sizeBytes() > MAX_BYTES) {
-            throw new IOException(file + " has reached the limit of " + (MAX_BYTES >> 20) + " MiB");
+            throw new IOException(file + " has reached the limit of " + (MAX_BYTES >> 20) + " MiB; store less data");
         }
         Path draft = file.resolveSibling(file.getFileName() + ".new");
         if (isRewritten) {

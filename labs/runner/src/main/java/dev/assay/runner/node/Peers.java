@@ -8,6 +8,7 @@ import dev.assay.runner.Host;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -151,7 +152,8 @@ public final class Peers {
     private byte[] frame(byte kind, long id, Object value) {
         byte[] json = host.codec().write(value, Object.class).getBytes(StandardCharsets.UTF_8);
         if (json.length > Link.MAX_QUEUED_BYTES) {
-            throw new IllegalStateException("a message is larger than " + (Link.MAX_QUEUED_BYTES >> 20) + " MiB");
+            throw new UncheckedIOException(new IOException(
+                    "a message exceeds the limit of " + (Link.MAX_QUEUED_BYTES >> 20) + " MiB; store less data"));
         }
         return ByteBuffer.allocate(HEADER_BYTES + json.length)
                 .put(kind)

@@ -180,6 +180,10 @@ final class Child implements AutoCloseable {
             case NOTICE -> progress.frequentEvent(name() + ": " + report.text());
             case ERROR -> error(report.text());
             case CRASH -> crash = report.text();
+            case FATAL -> {
+                wasKilled = true;
+                progress.fail(RunFailure.INTERNAL_ERROR, name() + " " + report.text());
+            }
             case REQUESTS -> progress.served().addAndGet(Long.parseLong(report.text()));
         }
     }

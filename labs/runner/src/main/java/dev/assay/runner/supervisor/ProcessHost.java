@@ -63,8 +63,11 @@ final class ProcessHost extends RunEnvironment implements Host {
             if (hasRun.getAndSet(false)) {
                 stalled = 0;
                 Thread.startVirtualThread(() -> hasRun.set(true));
-            } else if (++stalled == STALLED_REPORTS) {
-                notice("has been busy for 10 s without waiting, perhaps in an endless loop" + runningLine());
+            } else if (++stalled % STALLED_REPORTS == 0) {
+                String line = runningLine();
+                if (!line.isEmpty()) {
+                    notice("has been busy for 10 s without waiting, perhaps in an endless loop" + line);
+                }
             }
             long count = requests.getAndSet(0);
             if (count > 0) {
@@ -109,7 +112,8 @@ final class ProcessHost extends RunEnvironment implements Host {
 
     private void crash(String why, Throwable cause) {
         cause.printStackTrace();
-        supervisor.accept(new Report(Report.Kind.CRASH, why));
+        boolean isExternal = cause instanceof IOException || cause instanceof UncheckedIOException;
+        supervisor.accept(new Report(isExternal ? Report.Kind.FATAL : Report.Kind.CRASH, why));
         Runtime.getRuntime().halt(CRASH_EXIT_CODE);
     }
 
@@ -211,6 +215,11 @@ final class ProcessHost extends RunEnvironment implements Host {
     public void reportError(Throwable thrown) {
         thrown.printStackTrace();
         supervisor.accept(new Report(Report.Kind.ERROR, describe(thrown)));
+    }
+
+    @Override
+    public String locate(Throwable thrown) {
+        return solutionLine(thrown.getStackTrace());
     }
 
     @Override

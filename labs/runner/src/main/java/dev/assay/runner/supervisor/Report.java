@@ -15,6 +15,8 @@ record Report(Kind kind, String text) {
         ERROR,
         /** The process is about to exit because of an exception. */
         CRASH,
+        /** The process is about to exit because of a port, a file or a limit. That is not the solution's fault. */
+        FATAL,
         /** The number of requests that it has answered since its last such report. */
         REQUESTS
     }

@@ -16,6 +16,8 @@ class ServerUrlTest {
         "postgresql://me:a%40b+c%@localhost/db, a@b+c%",
         "postgresql://me:a@b/c?d#e:f@localhost/db, a@b/c?d#e:f",
         "postgresql://me:123/x@localhost/db?sslmode=disable, 123/x",
+        "postgresql://me@localhost/db?password=p@ss, p@ss",
+        "postgresql://me@localhost:5432/db?password=p@ss, p@ss",
         "jdbc:postgresql://localhost/db?user=me&password=a@b, a@b"
     })
     void thePasswordIsUsedButNotShown(String text, String password) {

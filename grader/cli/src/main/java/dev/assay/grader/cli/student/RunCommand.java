@@ -202,7 +202,8 @@ public final class RunCommand extends LabCommand {
 
     /** The argument is not repeated, because a misplaced URL may contain a password. */
     private void refuseRemote(String argument) {
-        if (argument != null && (argument.startsWith("git:") || argument.contains("://"))) {
+        if (argument != null
+                && (argument.startsWith("git:") || argument.contains("://") || argument.contains("password="))) {
             throw usage("the code must be in a local folder; a server's URL goes after --postgres or --redis");
         }
     }

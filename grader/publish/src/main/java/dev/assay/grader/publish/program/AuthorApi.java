@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** The API reference for lab authors: the Javadoc of the packages that docs/reference/api.md lists. */
 final class AuthorApi {
-    private static final List<String> MODULES = List.of("kit", "simulator", "exam");
+    private static final List<String> MODULES = List.of("kit", "simulator", "exam", "runner");
 
     private static final List<String> PACKAGES = List.of(
             "dev.assay.kit",
@@ -28,7 +28,11 @@ final class AuthorApi {
             "dev.assay.simulator.raft",
             "dev.assay.simulator.service",
             "dev.assay.exam",
-            "dev.assay.exam.play");
+            "dev.assay.exam.play",
+            "dev.assay.runner",
+            "dev.assay.runner.http",
+            "dev.assay.runner.node",
+            "dev.assay.runner.resp");
 
     /** Public types in packages that are otherwise internal. */
     private static final List<String> TYPES = List.of(
@@ -66,7 +70,10 @@ final class AuthorApi {
         List<String> arguments = new ArrayList<>(List.of("-locale", "en", "-encoding", "UTF-8", "-d", out.toString()));
         arguments.addAll(List.of("-quiet", "-notimestamp", "--no-fonts", "-notree", "-nohelp", "-Xdoclint:none"));
         arguments.addAll(List.of("-doctitle", title, "-windowtitle", title));
-        arguments.addAll(List.of("-classpath", joined(program.childJars().stream())));
+        Stream<Path> gson = program.lib().stream()
+                .filter(jar -> jar.getFileName().toString().startsWith("gson-"));
+        Stream<Path> libraries = Stream.concat(program.childJars().stream(), program.runnerJars().stream());
+        arguments.addAll(List.of("-classpath", joined(Stream.concat(libraries, gson))));
         arguments.add("-sourcepath");
         arguments.add(joined(MODULES.stream().map(name -> checkout.resolve("labs/" + name + "/src/main/java"))));
         arguments.addAll(PACKAGES);

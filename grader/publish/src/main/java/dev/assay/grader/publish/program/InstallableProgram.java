@@ -83,6 +83,9 @@ public final class InstallableProgram {
         for (String sources : List.of("src/main/java", "src/test/java")) {
             bundle.addAll(SHARE + lab + sources + "/", project.resolve(lab + sources));
         }
+        if (Files.isDirectory(project.resolve(lab + "src/run/java"))) {
+            bundle.addAll(SHARE + lab + "src/run/java/", project.resolve(lab + "src/run/java"));
+        }
         String skeleton = "skeletons/%s/src/main/java".formatted(id);
         bundle.addAll(SHARE + skeleton + "/", project.resolve(skeleton));
         String matrix = "solutions/%s/matrix.txt".formatted(id);

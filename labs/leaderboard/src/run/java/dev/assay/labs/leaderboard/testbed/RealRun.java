@@ -2,6 +2,7 @@ package dev.assay.labs.leaderboard.testbed;
 
 import dev.assay.kit.port.Log;
 import dev.assay.kit.port.LogEntry;
+import dev.assay.kit.port.OutcomeUnknown;
 import dev.assay.kit.port.PortException;
 import dev.assay.kit.port.Push;
 import dev.assay.kit.port.Topic;
@@ -69,7 +70,13 @@ public final class RealRun implements Deployment<LeaderboardSolution> {
     @Override
     public void start(LeaderboardSolution solution, Host host) throws IOException {
         Log log = host.log();
-        Push push = (_, frame) -> log.append(PUSHES, 0, (Snapshot) frame);
+        Push push = (_, frame) -> {
+            try {
+                log.append(PUSHES, 0, (Snapshot) frame);
+            } catch (OutcomeUnknown e) {
+                host.notice("a push may have been lost: " + e.getMessage()); // Push delivers at most once
+            }
+        };
         LeaderboardService service = solution.service(
                 new LeaderboardPorts(host.store(), log, push, host.time(), LeaderboardConfig.standard()), solution);
         host.start(service, 0);
