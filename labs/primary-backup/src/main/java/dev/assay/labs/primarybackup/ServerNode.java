@@ -26,7 +26,8 @@ import dev.assay.kit.Node;
  *
  * <p><b>Progress.</b> Suppose that messages between the view service, the primary, the backup and the clients arrive
  * within 10 ms, and that waiting clients retry every 100 ms. Then the primary acknowledges its view within 2 s, with or
- * without requests. After that, it answers each request within 2 s, whatever was lost before.
+ * without requests. After that, it answers each request within 2 s, whatever was lost before. The state that
+ * a new backup needs may be the result of several hundred operations.
  *
  * <p><b>Cost.</b> These limits apply while an acknowledged view stays the same, messages take 1 ms, and one operation is
  * in progress at a time.

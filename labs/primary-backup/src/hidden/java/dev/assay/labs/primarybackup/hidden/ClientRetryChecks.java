@@ -23,9 +23,11 @@ final class ClientRetryChecks {
             ClientBench bench = new ClientBench(solution, schedule).begin().runFor(200);
             bench.changePrimary(true).requireRememberedView(100);
             for (boolean refuses : List.of(true, false, true)) {
+                int beforeThisView = bench.messageCount();
                 bench.changePrimary(refuses).begin().awaitResult();
                 bench.repeatMessages().runFor(1_100).begin().repeatMessages();
                 bench.requireRememberedView(10);
+                bench.repeatMessages(beforeThisView).begin().awaitResult();
             }
         });
     }
@@ -44,7 +46,7 @@ final class ClientRetryChecks {
             bench.runDuring(ClientBench.Outage.SERVERS_SILENT, 1_500);
             bench.changePrimary(false).requireRememberedView(20);
             for (ClientBench.Outage outage : ClientBench.Outage.values()) {
-                long millis = outage == ClientBench.Outage.SERVERS_REFUSE ? 1_100 : 20_000;
+                long millis = outage.serversRefuse() ? 1_100 : 20_000;
                 bench.begin().runDuring(outage, millis).awaitResult();
                 bench.begin().runDuring(outage, 600).changePrimary(false).awaitResult();
             }

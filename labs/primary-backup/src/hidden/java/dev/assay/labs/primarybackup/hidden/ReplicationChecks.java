@@ -9,6 +9,7 @@ import dev.assay.labs.primarybackup.ViewServiceNode;
 import dev.assay.labs.primarybackup.testbed.ScriptedClient;
 import dev.assay.labs.primarybackup.testbed.ServerBench;
 import dev.assay.labs.primarybackup.testbed.SteadyCost;
+import dev.assay.simulator.LinkOptions;
 import dev.assay.simulator.Schedule;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -88,9 +89,8 @@ final class ReplicationChecks {
             title = "A primary that has missed its replacement is asked to read and to append",
             points = 6,
             schedules = 2,
-            keeps = "Builds the split brain on purpose, so that the failure names its cause.",
-            hint =
-                    "Reads need the backup's confirmation too, and a server confirms nothing for a view other than its own.")
+            hint = "A read needs a confirmation too, and the backup must have sent it after the read arrived. A server"
+                    + " confirms nothing for a view other than its own.")
     void replacedPrimaryIsAsked(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int variant = 0; variant < 3; variant++) {
@@ -109,6 +109,12 @@ final class ReplicationChecks {
                             .repeatMessages(1, 2)
                             .runFor(50);
                     bench.appendTimes(1).finish();
+                }
+            }
+            // The short pause fits between two resends. The long one gives a protocol with batches time to send.
+            for (long pauseMillis : List.of(3L, 100L)) {
+                for (boolean reads : List.of(true, false)) {
+                    readBehindDelayedConfirmation(afterThreeAppends(solution, schedule), reads, pauseMillis);
                 }
             }
         });
@@ -162,6 +168,22 @@ final class ReplicationChecks {
                         .finish();
             }
         });
+    }
+
+    /** S2 confirms an operation and is promoted. The confirmation reaches S1 only after a later read has arrived there. */
+    private static void readBehindDelayedConfirmation(ServerBench bench, boolean firstIsRead, long pauseMillis) {
+        bench.network().options(LinkOptions.delay(1_000, 1_000));
+        bench.runFor(100).network().cut(2, 1);
+        ScriptedClient first = bench.client(1);
+        (firstIsRead ? first.get(KEY) : first.append(KEY)).sendTo(1);
+        bench.runFor(pauseMillis).hideNewViewsFrom(1).changeView(2, View.NONE);
+        ScriptedClient writer = bench.client(0).append(KEY);
+        bench.sendViewTo(2).runFor(2).tryAt(2, writer);
+        if (writer.isWaiting()) {
+            bench.awaitAcknowledgement().complete(writer);
+        }
+        bench.client(2).get(KEY).sendTo(1);
+        bench.runFor(pauseMillis).repeatMessages(2, 1).runFor(50).finish();
     }
 
     static ServerBench afterThreeAppends(PrimaryBackupSolution solution, Schedule schedule) {

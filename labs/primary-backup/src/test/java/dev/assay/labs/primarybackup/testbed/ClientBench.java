@@ -27,7 +27,14 @@ public final class ClientBench {
         /** Only the view service answers. */
         SERVERS_SILENT,
         /** The view service answers, and every server refuses. */
-        SERVERS_REFUSE
+        SERVERS_REFUSE,
+        /** The view service is silent, and every server refuses. */
+        ONLY_REFUSALS;
+
+        /** Whether the servers answer with {@link NotPrimary}. Otherwise they are silent. */
+        public boolean serversRefuse() {
+            return this == SERVERS_REFUSE || this == ONLY_REFUSALS;
+        }
     }
 
     private static final int CLIENT = 4;
@@ -63,7 +70,7 @@ public final class ClientBench {
         this.oldMessages = new OldMessages(nodes);
         nodes.cluster().network().options(Deployment.FAST_LINKS);
         nodes.cluster().puppet(ViewServiceNode.ID, (from, message) -> {
-            if (outage != Outage.ALL_SILENT) {
+            if (outage != Outage.ALL_SILENT && outage != Outage.ONLY_REFUSALS) {
                 nodes.cluster().sendAs(ViewServiceNode.ID, CLIENT, view);
             }
         });
@@ -122,7 +129,7 @@ public final class ClientBench {
                     millis,
                     "A client that got no answers sent more than 20 requests per second.");
         }
-        if (kind != Outage.SERVERS_REFUSE) {
+        if (!kind.serversRefuse()) {
             requireRate(
                     requests + viewQueries - messagesBefore,
                     MAX_MESSAGES_PER_SECOND,
@@ -140,10 +147,20 @@ public final class ClientBench {
 
     /** Delivers all views, replies and refusals so far again. */
     public ClientBench repeatMessages() {
+        return repeatMessages(messageCount());
+    }
+
+    /** The same, but only for the messages that had been sent when {@link #messageCount} returned this count. */
+    public ClientBench repeatMessages(int count) {
         for (int from = 0; from < CLIENT; from++) {
-            oldMessages.repeat(from, CLIENT, oldMessages.count(CLIENT));
+            oldMessages.repeat(from, CLIENT, count);
         }
         return this;
+    }
+
+    /** How many messages have been sent to the client so far. */
+    public int messageCount() {
+        return oldMessages.count(CLIENT);
     }
 
     /** Completes an operation, and requires that so many more use the view that the client then knows. */
@@ -175,7 +192,10 @@ public final class ClientBench {
                 case 1 -> changePrimary(random.chance(500));
                 case 2 -> begin().runDuring(Outage.ALL_SILENT, Draw.oneOf(random, 200, 2_000, 12_000));
                 case 3 -> begin().runDuring(Outage.SERVERS_SILENT, Draw.oneOf(random, 200, 2_000));
-                case 4 -> begin().runDuring(Outage.SERVERS_REFUSE, Draw.oneOf(random, 20, 600));
+                case 4 -> {
+                    Outage refusals = Draw.oneOf(random, Outage.SERVERS_REFUSE, Outage.ONLY_REFUSALS);
+                    begin().runDuring(refusals, Draw.oneOf(random, 20, 600));
+                }
                 case 5 -> oldMessages.repeatSome(CLIENT, random);
                 case 6 -> {
                     begin();
@@ -191,7 +211,7 @@ public final class ClientBench {
     private void serve(int server, Request request) {
         if (outage == null && server == view.primary()) {
             nodes.cluster().sendAs(server, CLIENT, new Reply(request.number(), "result " + request.number()));
-        } else if (outage == null ? oldPrimariesRefuse : outage == Outage.SERVERS_REFUSE) {
+        } else if (outage == null ? oldPrimariesRefuse : outage.serversRefuse()) {
             nodes.cluster().sendAs(server, CLIENT, new NotPrimary(request.number()));
         }
     }

@@ -52,11 +52,15 @@ final class ScriptedViewService implements Puppet<Record> {
         Arrays.fill(frozen, null);
     }
 
+    void sendView(int server) {
+        nodes.cluster().sendAs(ViewServiceNode.ID, server, frozen[server] == null ? view : frozen[server]);
+    }
+
     @Override
     public void receive(int from, Record message) {
         if (message instanceof Ping ping) {
             acknowledged |= from == view.primary() && ping.viewNumber() == view.number();
         }
-        nodes.cluster().sendAs(ViewServiceNode.ID, from, frozen[from] == null ? view : frozen[from]);
+        sendView(from);
     }
 }

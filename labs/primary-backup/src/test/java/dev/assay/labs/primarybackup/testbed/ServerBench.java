@@ -91,6 +91,12 @@ public final class ServerBench {
         return this;
     }
 
+    /** The view service sends a server the view now, without waiting for its next ping. */
+    public ServerBench sendViewTo(int server) {
+        views.sendView(server);
+        return this;
+    }
+
     /** Requires that the current view is acknowledged in time. Its servers must be able to reach each other. */
     public ServerBench awaitAcknowledgement() {
         if (!runUntil(views::isAcknowledged, PROGRESS_WITHIN_MILLIS)) {
