@@ -73,7 +73,8 @@ final class ControllerChecks {
     @Test
     @Check(id = "C2", title = "Each call of a controller in turn is lost, late or unanswered", points = 6,
             hint = "A step may be refused because your own first attempt already did it. After MAYBE, the write may"
-                    + " have succeeded.")
+                    + " have succeeded.",
+            keeps = "It loses one call at a time, so the failure shows which call is not retried.")
     void eachCallIsLost(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofControllers(solution, schedules, runs -> {
             loseEachCall(runs, (system, subject) -> subject.run("initialize, and two changes", controller -> {
