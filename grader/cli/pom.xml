@@ -2,6 +2,7 @@
 <!-- The command line, and the built program in target/assay:
      lib/        the grader's own jars
      box/        the child JVM's jars
+     junit/      the test libraries of JUnit labs
      run/        the further jars of `assay run`
      labs/<id>/  lab.json, contract.jar, public.jar, hidden.jar, and in some labs run.jar
      built       carries the time at which the build began; the launcher compares sources with it -->
@@ -67,6 +68,78 @@
       <artifactId>slf4j-nop</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <!-- The test libraries of JUnit labs. They are copied to junit/, and are on no class path of the grader. -->
+    <dependency>
+      <groupId>junit</groupId>
+      <artifactId>junit</artifactId>
+      <version>4.13.2</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.vintage</groupId>
+      <artifactId>junit-vintage-engine</artifactId>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.hamcrest</groupId>
+      <artifactId>hamcrest</artifactId>
+      <version>3.0</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <version>3.27.7</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.bytebuddy</groupId>
+      <artifactId>byte-buddy</artifactId>
+      <version>1.18.3</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.google.truth</groupId>
+      <artifactId>truth</artifactId>
+      <version>1.4.5</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+      <version>33.4.3-android</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>failureaccess</artifactId>
+      <version>1.0.2</version>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -99,6 +172,16 @@
                 </copy>
                 <copy todir="${assay.home}/run">
                   <fileset dir="${labs}/runner/target/run"/>
+                </copy>
+                <copy todir="${assay.home}/junit" flatten="true">
+                  <file file="${junit:junit:jar}"/>
+                  <file file="${org.junit.vintage:junit-vintage-engine:jar}"/>
+                  <file file="${org.hamcrest:hamcrest:jar}"/>
+                  <file file="${org.assertj:assertj-core:jar}"/>
+                  <file file="${net.bytebuddy:byte-buddy:jar}"/>
+                  <file file="${com.google.truth:truth:jar}"/>
+                  <file file="${com.google.guava:guava:jar}"/>
+                  <file file="${com.google.guava:failureaccess:jar}"/>
                 </copy>
                 <copy todir="${assay.home}/labs">
                   <fileset dir="${labs}" includes="*/target/pack/*"/>

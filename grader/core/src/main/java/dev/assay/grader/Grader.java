@@ -248,8 +248,7 @@ public final class Grader implements AutoCloseable {
 
     private AdmissionCheck admissionCheck(Lab lab) {
         return admissionChecks.computeIfAbsent(
-                lab.manifest().id(), unused ->
-                        new AdmissionCheck(contract(lab), installation.simulatorJar(), lab.manifest().entry()));
+                lab.manifest().id(), unused -> AdmissionCheck.of(lab, installation, compiler));
     }
 
     private SortedMap<String, byte[]> reference(Lab lab) {
@@ -288,7 +287,7 @@ public final class Grader implements AutoCloseable {
         SubmittedSources intake(String path) throws Rejected {
             watcher.enters("intake");
             long start = System.nanoTime();
-            SubmittedSources submission = new Intake().forPackage(manifest.studentPackage()).read(path);
+            SubmittedSources submission = new Intake().forLab(manifest).read(path);
             left("intake", start);
             return submission;
         }
@@ -297,8 +296,7 @@ public final class Grader implements AutoCloseable {
             if (!earlier.canRun()) {
                 return ungradable(Optional.of(submission), earlier.errors(), earlier.refusals());
             }
-            Compiler.Contract contract = new Compiler.Contract(
-                    contract(lab), manifest.studentPackage(), manifest.entry(), manifest.solution());
+            Compiler.Contract contract = Compiler.Contract.of(lab, installation);
             return switch (in("compile", () -> compiler.compile(submission, contract))) {
                 case Compiled.Diagnostics(List<Diagnostic> errors) ->
                     ungradable(Optional.of(submission), errors, List.of());

@@ -5,6 +5,7 @@ import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.junit.TestMethods;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
@@ -20,6 +21,7 @@ import java.lang.classfile.MethodModel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -79,6 +81,27 @@ public record OwnTests(List<SourceFile> sources, List<String> edited) {
         return compiler.compileTests(SubmittedSources.of(sources, List.of()), classPath, program);
     }
 
+    /** The enabled tests among a student's own for a JUnit lab, which may be written for JUnit 4 too. */
+    static List<LabManifest.Test> discoverJUnit(Compiled.Classes compiled) {
+        Map<String, byte[]> classes = new HashMap<>();
+        compiled.bytes().forEach((name, bytes) -> classes.put(name.replace('.', '/'), bytes));
+        Set<String> ids = new HashSet<>();
+        return TestMethods.in(classes.keySet(), classes).stream()
+                .filter(test -> !test.isDisabled())
+                .map(test -> new LabManifest.Test(
+                        id(test.name(), ids),
+                        PART.id(),
+                        test.title(),
+                        LabManifest.Visibility.PUBLIC,
+                        0,
+                        1,
+                        "",
+                        LabManifest.Feedback.HINT,
+                        List.of(),
+                        test.method()))
+                .toList();
+    }
+
     /** The enabled test methods of compiled tests, by class name and then in the order of the source. */
     static List<LabManifest.Test> discover(Compiled.Classes compiled) {
         List<LabManifest.Test> tests = new ArrayList<>();
@@ -98,8 +121,7 @@ public record OwnTests(List<SourceFile> sources, List<String> edited) {
         return tests;
     }
 
-    private static LabManifest.Test test(String className, MethodModel method, Set<String> takenIds) {
-        String name = method.methodName().stringValue();
+    private static String id(String name, Set<String> takenIds) {
         // Ids become file names, and traces allow only letters, digits and single separators in them.
         String plain = name.replaceAll("[^A-Za-z0-9]+", "-").replaceFirst("(.{50}).*", "$1");
         String stem =
@@ -108,6 +130,12 @@ public record OwnTests(List<SourceFile> sources, List<String> edited) {
         for (int number = 2; !takenIds.add(id); number++) {
             id = stem + number;
         }
+        return id;
+    }
+
+    private static LabManifest.Test test(String className, MethodModel method, Set<String> takenIds) {
+        String name = method.methodName().stringValue();
+        String id = id(name, takenIds);
         String title = value(method, "Check", "title")
                 .or(() -> value(method, "DisplayName", "value"))
                 .orElse(className.substring(className.lastIndexOf('.') + 1));

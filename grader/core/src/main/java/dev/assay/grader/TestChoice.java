@@ -1,15 +1,18 @@
 package dev.assay.grader;
 
 import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.grader.admit.JUnitLinker;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.intake.Diagnostic;
+import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -51,7 +54,16 @@ public record TestChoice(OwnTests own, List<String> only) {
         List<LabManifest.Test> tests = new ArrayList<>(all.tests());
         SortedMap<String, byte[]> classes = new TreeMap<>(all.submission());
         if (!own.sources().isEmpty()) {
-            switch (own.compile(compiler, installation, lab, program)) {
+            Optional<JUnitLinker> junit = lab.manifest()
+                    .junit()
+                    .map(_ -> new JUnitLinker(TestJar.read(lab.publicJar()), installation, compiler));
+            switch (junit.map(linker -> linker.compileOwnTests(own.sources(), program))
+                    .orElseGet(() -> own.compile(compiler, installation, lab, program))) {
+                case Compiled.Classes compiled
+                when junit.isPresent() -> {
+                    tests.addAll(OwnTests.discoverJUnit(compiled));
+                    classes.putAll(junit.get().linkOwnTests(compiled, program));
+                }
                 case Compiled.Classes compiled -> {
                     tests.addAll(OwnTests.discover(compiled));
                     compiled.bytes().forEach((name, bytes) -> classes.put(ExaminationOrder.OWN_CLASS + name, bytes));

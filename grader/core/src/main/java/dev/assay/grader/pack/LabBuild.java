@@ -4,8 +4,10 @@ import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.intake.Diagnostic;
 import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.JUnitSettings;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.TextFile;
 import java.io.IOException;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,6 +32,7 @@ final class LabBuild {
 
     private static final String WHOLE_LAB = "lab";
     private static final String MAVEN = "maven";
+    private static final Pattern JUNIT_KIND = Pattern.compile("\"kind\"\\s*:\\s*\"" + JUnitSettings.KIND + "\"");
 
     private final Installation program;
     private final Path project;
@@ -92,7 +96,29 @@ final class LabBuild {
         PackFiles.write(output.resolve(STAMPS), lines.getBytes(StandardCharsets.UTF_8));
     }
 
+    private void compileJUnit(Compiler compiler) throws IOException {
+        JUnitBuild build = JUnitBuild.of(JUnitSources.read(project, id), program, compiler);
+        Map<String, TestJar> jars = Map.of(
+                "contract.jar", build.contract(), "public.jar", build.publicTests(), "hidden.jar", build.hiddenTests());
+        for (Map.Entry<String, TestJar> jar : jars.entrySet()) {
+            PackFiles.write(
+                    output.resolve(jar.getKey()), PackFiles.jar(jar.getValue().entries()));
+            completed.put(jar.getKey(), JUnitSettings.KIND);
+        }
+    }
+
+    /** Looks at the text, because a lab with mistakes in its manifest is built too. */
+    private boolean isJUnit() throws IOException {
+        return JUNIT_KIND
+                .matcher(TextFile.read(sources.resolve(Lab.MANIFEST)).text())
+                .find();
+    }
+
     private void compile(Compiler compiler) throws IOException {
+        if (isJUnit()) {
+            compileJUnit(compiler);
+            return;
+        }
         List<Path> assayJars = program.childJars().stream()
                 .filter(jar -> jar.getFileName().toString().startsWith("assay-"))
                 .toList();
@@ -174,7 +200,7 @@ final class LabBuild {
         }
     }
 
-    private static String text(Diagnostic error) {
+    static String text(Diagnostic error) {
         return error.file().isEmpty()
                 ? error.message()
                 : "%s:%d: %s".formatted(error.file(), error.line(), error.message());

@@ -35,7 +35,7 @@ final class SubmissionGrading {
         this.grader = grader;
         this.store = store;
         this.identity = grader.identity(lab);
-        this.intake = new Intake().forPackage(lab.manifest().studentPackage());
+        this.intake = new Intake().forLab(lab.manifest());
     }
 
     /** What a grade that is made now depends on beside the submission. */

@@ -1,5 +1,7 @@
 package dev.assay.grader.intake;
 
+import dev.assay.grader.lab.JUnitSettings;
+import dev.assay.grader.lab.LabManifest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -32,6 +35,7 @@ import java.util.TreeMap;
 public final class Intake {
     private final IntakeLimits limits;
     private final String studentPackage;
+    private final Set<String> classes;
 
     /** An intake with the standard limits. */
     public Intake() {
@@ -40,10 +44,11 @@ public final class Intake {
 
     /** An intake with limits of one's own. */
     public Intake(IntakeLimits limits) {
-        this(limits, "");
+        this(limits, "", Set.of());
     }
 
-    private Intake(IntakeLimits limits, String studentPackage) {
+    private Intake(IntakeLimits limits, String studentPackage, Set<String> classes) {
+        this.classes = classes;
         this.limits = limits;
         this.studentPackage = studentPackage;
     }
@@ -55,7 +60,15 @@ public final class Intake {
      * @param name the lab's student package, such as {@code raft}
      */
     public Intake forPackage(String name) {
-        return new Intake(limits, name);
+        return new Intake(limits, name, Set.of());
+    }
+
+    /** An intake for one lab. A JUnit lab has no package of its own, so its project is the one with its classes. */
+    public Intake forLab(LabManifest lab) {
+        return new Intake(
+                limits,
+                lab.studentPackage(),
+                Set.copyOf(lab.junit().map(JUnitSettings::classes).orElse(List.of())));
     }
 
     /**
@@ -90,7 +103,7 @@ public final class Intake {
 
     private HistoryWalk.Version version(GitRepository repository, String tree) throws IOException {
         UnpackBudget budget = new UnpackBudget(limits);
-        try (SourceSearch search = new SourceSearch(limits, budget, studentPackage)) {
+        try (SourceSearch search = new SourceSearch(limits, budget, studentPackage, classes)) {
             HistoryWalk.Version version;
             try {
                 String digest = read(new GitTree(repository, tree, limits, budget), search).digest();
@@ -169,7 +182,7 @@ public final class Intake {
     private <T> T searching(String path, Search<T> work) throws Rejected {
         return contained(path, () -> {
             UnpackBudget budget = new UnpackBudget(limits);
-            try (SourceSearch search = new SourceSearch(limits, budget, studentPackage)) {
+            try (SourceSearch search = new SourceSearch(limits, budget, studentPackage, classes)) {
                 if (!path.startsWith(GitLocation.PREFIX)) {
                     try (FileTree tree = tree(path, budget)) {
                         return work.in(tree, search);
@@ -228,7 +241,7 @@ public final class Intake {
     }
 
     SubmittedSources read(FileTree tree) throws IOException, Rejected {
-        try (SourceSearch search = new SourceSearch(limits, new UnpackBudget(limits), studentPackage)) {
+        try (SourceSearch search = new SourceSearch(limits, new UnpackBudget(limits), studentPackage, classes)) {
             return read(tree, search);
         }
     }

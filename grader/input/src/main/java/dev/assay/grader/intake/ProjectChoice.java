@@ -45,9 +45,11 @@ final class ProjectChoice {
             boolean isRival = haveEqualClaim(chosen, other) && !chosen.continues(other);
             if (isRival && !hasLab) {
                 throw Rejected.ungradable(
-                        ("the submission has no sources in package %s, only other projects (%s, %s); add the project"
-                                        + " for this lab")
-                                .formatted(studentPackage, chosen.shown(), other.shown()));
+                        "the submission has no sources %s, only other projects (%s, %s); add the project for this lab"
+                                .formatted(
+                                        studentPackage.isEmpty() ? "of this lab" : "in package " + studentPackage,
+                                        chosen.shown(),
+                                        other.shown()));
             }
             if (!hasLab || haveSameSources(chosen, other, limits)) {
                 continue;

@@ -1,6 +1,7 @@
 package dev.assay.grader.intake;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -12,7 +13,7 @@ import java.util.regex.Pattern;
  * @param types the simple names of its top-level types
  * @param placeholders how many lines still look like a skeleton's unwritten code
  */
-record SourceOutline(String packageName, Set<String> types, int placeholders) {
+public record SourceOutline(String packageName, Set<String> types, int placeholders) {
     /** The outline of a file that was not read. */
     static final SourceOutline UNKNOWN = new SourceOutline("", Set.of(), 0);
 
@@ -21,7 +22,8 @@ record SourceOutline(String packageName, Set<String> types, int placeholders) {
     private static final Pattern STUB =
             Pattern.compile("throw new UnsupportedOperationException\\(\"\\w+\\.\\w+\"\\);");
 
-    static SourceOutline of(String text) {
+    /** Outlines a source. */
+    public static SourceOutline of(String text) {
         Declarations found = new Declarations();
         tokens(text, found);
         long placeholders = text.lines()
@@ -32,8 +34,16 @@ record SourceOutline(String packageName, Set<String> types, int placeholders) {
         return new SourceOutline(found.packageName.toString(), Set.copyOf(found.types), (int) placeholders);
     }
 
+    /** The fully qualified names of its top-level types, sorted. */
+    public List<String> qualifiedTypes() {
+        return types.stream()
+                .map(type -> packageName.isEmpty() ? type : packageName + "." + type)
+                .sorted()
+                .toList();
+    }
+
     /** Reports each word and each punctuation character outside comments and literals. */
-    static void tokens(String text, Consumer<String> consumer) {
+    public static void tokens(String text, Consumer<String> consumer) {
         int at = 0;
         while (at < text.length()) {
             char c = text.charAt(at);

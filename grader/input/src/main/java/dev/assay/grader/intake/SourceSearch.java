@@ -32,6 +32,7 @@ final class SourceSearch implements AutoCloseable {
     private final UnpackBudget budget;
     private final String studentPackage;
     private final String packageFolder;
+    private final Set<String> classes;
     private final List<Diagnostic> unreadable = new ArrayList<>();
     private final List<FileTree> opened = new ArrayList<>();
     private final TreeSet<String> seen = new TreeSet<>();
@@ -41,8 +42,12 @@ final class SourceSearch implements AutoCloseable {
     private int outlined;
     private long outlinedBytes;
 
-    /** @param studentPackage the lab's package; empty if every source counts as the lab's */
-    SourceSearch(IntakeLimits limits, UnpackBudget budget, String studentPackage) {
+    /**
+     * @param studentPackage the lab's package; empty if every source counts as the lab's
+     * @param classes for a JUnit lab, its classes; a project that has one of them is the lab's, with all its sources
+     */
+    SourceSearch(IntakeLimits limits, UnpackBudget budget, String studentPackage, Set<String> classes) {
+        this.classes = classes;
         this.limits = limits;
         this.budget = budget;
         this.studentPackage = studentPackage;
@@ -151,9 +156,16 @@ final class SourceSearch implements AutoCloseable {
         List<Project> projects = new ArrayList<>();
         byRoot.forEach((root, inRoot) -> {
             inRoot.sort(Comparator.comparing(Project.Source::path));
+            if (!classes.isEmpty() && inRoot.stream().noneMatch(this::declaresLabClass)) {
+                inRoot.replaceAll(source -> new Project.Source(source.entry(), source.path(), source.outline(), false));
+            }
             projects.add(new Project(tree, archive, root, inRoot, entries));
         });
         return projects;
+    }
+
+    private boolean declaresLabClass(Project.Source source) {
+        return source.outline().qualifiedTypes().stream().anyMatch(classes::contains);
     }
 
     private SourceOutline outline(FileTree tree, FileTree.Entry source) {

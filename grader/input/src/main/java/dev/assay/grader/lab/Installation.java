@@ -20,6 +20,9 @@ import java.util.stream.Stream;
  * @param packs labs from elsewhere; of two labs with one id the first counts, and the program's own come last
  */
 public record Installation(Path home, Optional<Path> root, List<LabPack> packs) {
+    /** The folder of the {@link #testLibraries()} in the program's folder. */
+    public static final String TEST_LIBRARIES = "junit";
+
     private static final String HOME_PROPERTY = "assay.home";
     private static final String ROOT_PROPERTY = "assay.root";
     private static final String CACHE_PROPERTY = "assay.cache";
@@ -87,6 +90,12 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
     /** The jars that only {@code assay run} needs, in alphabetical order. Empty in packages that leave them out. */
     public List<Path> runnerJars() {
         Path folder = home.resolve("run");
+        return Files.isDirectory(folder) ? jars(folder) : List.of();
+    }
+
+    /** The test libraries for JUnit labs, in alphabetical order. A package has only those that its labs need. */
+    public List<Path> testLibraries() {
+        Path folder = home.resolve(TEST_LIBRARIES);
         return Files.isDirectory(folder) ? jars(folder) : List.of();
     }
 

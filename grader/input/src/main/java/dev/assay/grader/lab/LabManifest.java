@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
  * @param tests the tests in the order in which they run
  * @param design rules about how a submission is built, in their order
  * @param guidance hints by rule, closed parts and stress tests
+ * @param junit present in a JUnit lab, whose contract, studentPackage, entry and solution are empty
  */
 public record LabManifest(
         String id,
@@ -46,7 +48,8 @@ public record LabManifest(
         List<Part> parts,
         List<Test> tests,
         List<DesignRule> design,
-        Guidance guidance) {
+        Guidance guidance,
+        Optional<JUnitSettings> junit) {
 
     /** The {@code schema} of every lab.json that this grader reads. */
     public static final String SCHEMA = "assay/lab/v1";
@@ -59,6 +62,51 @@ public record LabManifest(
         parts = List.copyOf(parts);
         tests = List.copyOf(tests);
         design = List.copyOf(design);
+    }
+
+    /**
+     * A JUnit lab, unchecked.
+     *
+     * @param parts their points are ignored and become the sums of their tests
+     * @param tests their points are weights, which are scaled to {@link #MAX_POINTS}
+     * @param closed the ids of the closed parts
+     */
+    public static LabManifest ofJUnit(
+            String id, String title, String version, long fuelPerTest, List<Part> parts, List<Test> tests,
+            List<String> closed, JUnitSettings settings) {
+        Iterator<Integer> shares = Overrides.share(MAX_POINTS, tests.stream().map(Test::points).toList()).iterator();
+        List<Test> scaled = tests.stream().map(test -> test.withPoints(shares.next())).toList();
+        List<Part> summed = parts.stream()
+                .map(part -> new Part(
+                        part.id(),
+                        part.title(),
+                        scaled.stream().filter(test -> test.part().equals(part.id())).mapToInt(Test::points).sum()))
+                .toList();
+        return new LabManifest(
+                id, title, version, "", "", "", "", 0, fuelPerTest, summed, scaled, List.of(),
+                new Guidance(List.of(), closed, List.of()), Optional.of(settings));
+    }
+
+    /** This JUnit lab with other settings. */
+    public LabManifest with(JUnitSettings settings) {
+        return new LabManifest(
+                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, tests, design,
+                guidance, Optional.of(settings));
+    }
+
+    /** Whether the lab's tests are ordinary JUnit tests, without a contract and without simulation. */
+    public boolean isJUnit() {
+        return junit.isPresent();
+    }
+
+    /** A lab that is not a JUnit lab. */
+    public LabManifest(
+            String id, String title, String version, String contract, String studentPackage, String entry,
+            String solution, int skeletonFloor, long fuelPerTest, List<Part> parts, List<Test> tests,
+            List<DesignRule> design, Guidance guidance) {
+        this(
+                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, tests, design,
+                guidance, Optional.empty());
     }
 
     /** A lab without guidance. */
@@ -149,7 +197,7 @@ public record LabManifest(
      * @param part the id of the part that it belongs to
      * @param title what it shows, as students read it
      * @param visibility whether students have its source
-     * @param points what it is worth, in hundredths, at least 0; always 0 for a public test
+     * @param points what it is worth, in hundredths, at least 0; 0 for a public test, except in a JUnit lab
      * @param schedules how many simulated runs it makes, at least 1
      * @param hint help for whoever fails it, empty if there is none
      * @param feedback how much a student learns of its failure
@@ -185,6 +233,11 @@ public record LabManifest(
 
         private Test opened() {
             return new Test(id, part, title, Visibility.OPEN, points, schedules, hint, feedback, needs, method);
+        }
+
+        /** The same test with other points, in hundredths. */
+        public Test withPoints(int others) {
+            return new Test(id, part, title, visibility, others, schedules, hint, feedback, needs, method);
         }
 
         /** The same test, which needs others. */
@@ -281,8 +334,7 @@ public record LabManifest(
     /** This manifest with other tests, unchecked; {@link #problems} checks it. */
     public LabManifest withTests(List<Test> others) {
         return new LabManifest(
-                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts,
-                others, design, guidance);
+                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, others, design, guidance, junit);
     }
 
     /** This manifest with the tests that a lab's classes declare, stress tests among them; unchecked. */
@@ -291,7 +343,7 @@ public record LabManifest(
                 .collect(Collectors.partitioningBy(test -> test.part().equals(Guidance.STRESS.id())));
         return new LabManifest(
                 id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts,
-                byStress.get(false), design, new Guidance(guidance.rules(), guidance.closed(), byStress.get(true)));
+                byStress.get(false), design, new Guidance(guidance.rules(), guidance.closed(), byStress.get(true)), junit);
     }
 
     /** This manifest with one more part, unchecked. */
@@ -303,7 +355,7 @@ public record LabManifest(
     public LabManifest withParts(List<Part> others) {
         return new LabManifest(
                 id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest,
-                others, tests, design, guidance);
+                others, tests, design, guidance, junit);
     }
 
     /** This manifest without its stress tests. */
@@ -315,7 +367,7 @@ public record LabManifest(
     public LabManifest withStressTests() {
         return new LabManifest(
                 id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest,
-                List.of(Guidance.STRESS), guidance.stress(), List.of(), guidance);
+                List.of(Guidance.STRESS), guidance.stress(), List.of(), guidance, junit);
     }
 
     /** This manifest with the tests that students have, and the parts that they are in. Only open tests have points. */
@@ -335,8 +387,8 @@ public record LabManifest(
                         open.stream().filter(test -> test.part().equals(part.id())).mapToInt(Test::points).sum()))
                 .toList();
         return new LabManifest(
-                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, theirs,
-                open, designForStudents(), guidance);
+                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, theirs, open,
+                designForStudents(), guidance, junit);
     }
 
     /**
@@ -345,11 +397,11 @@ public record LabManifest(
      */
     public LabManifest forStudents() {
         List<Test> told = tests.stream()
-                .map(test -> test.isHidden() ? test.forStudents(contract + ".NotHere#hidden") : test)
+                .map(test -> test.isHidden() ? test.forStudents((isJUnit() ? "" : contract + ".") + "NotHere#hidden") : test)
                 .toList();
         return new LabManifest(
                 id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, told,
-                designForStudents(), guidance);
+                designForStudents(), guidance, junit.map(JUnitSettings::forStudents));
     }
 
     private List<DesignRule> designForStudents() {

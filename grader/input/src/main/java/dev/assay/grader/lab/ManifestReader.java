@@ -66,6 +66,9 @@ final class ManifestReader {
     }
 
     private static LabManifest manifest(JsonValue lab, boolean withTests) {
+        if (lab.get("kind").ifPresent().isPresent()) {
+            return JUnitManifestJson.read(lab);
+        }
         lab.only(
                 "schema", "id", "title", "version", "contract", "studentPackage", "entry", "solution", "skeletonFloor",
                 "fuelPerTest", "design", "rules", "closed", "parts", "tests", "stress");
@@ -139,7 +142,7 @@ final class ManifestReader {
         return value.intValue(0, LabManifest.MAX_POINTS / 100);
     }
 
-    private static <T> List<T> optionalList(JsonValue value, Function<JsonValue, T> reader) {
+    static <T> List<T> optionalList(JsonValue value, Function<JsonValue, T> reader) {
         return value.ifPresent().map(list -> list.list(reader)).orElse(List.of());
     }
 }

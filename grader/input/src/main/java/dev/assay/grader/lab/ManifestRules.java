@@ -18,6 +18,8 @@ final class ManifestRules {
     private static final Pattern TYPE = Pattern.compile("([a-z][a-z0-9_]*\\.)+[A-Z][A-Za-z0-9_$]*");
     private static final Pattern METHOD = Pattern.compile(TYPE + "#[A-Za-z_$][A-Za-z0-9_$]*");
 
+    private static final Pattern JUNIT_METHOD = Pattern.compile("[^#\\s]+#[^#\\s]+");
+
     private final LabManifest lab;
     private final String place;
     private final List<String> problems = new ArrayList<>();
@@ -38,17 +40,7 @@ final class ManifestRules {
 
     List<String> problemsOfHead() {
         form(LAB_ID, lab.id(), "id", "lower-case letters, digits and single hyphens, like \"raft-election\"");
-        form(PACKAGE, lab.contract(), "contract", "a package, like \"dev.assay.labs.raft\"");
-        form(PACKAGE, lab.studentPackage(), "studentPackage", "a package, like \"raft\"");
-        form(TYPE, lab.entry(), "entry", "a fully qualified class name, like \"raft.Solution\"");
-        form(TYPE, lab.solution(), "solution", "a fully qualified interface name");
-        if (!lab.entry().startsWith(lab.studentPackage() + ".")) {
-            say("entry \"%s\" is outside of studentPackage \"%s\"; move one of them", lab.entry(),
-                    lab.studentPackage());
-        }
-        if (!lab.solution().startsWith(lab.contract() + ".")) {
-            say("solution \"%s\" is outside of contract \"%s\"; move one of them", lab.solution(), lab.contract());
-        }
+        lab.junit().ifPresentOrElse(this::classes, this::contract);
         for (Map.Entry<String, String> text : Map.of("title", lab.title(), "version", lab.version()).entrySet()) {
             if (text.getValue().isBlank()) {
                 say("%s is empty; fill it in", text.getKey());
@@ -70,10 +62,32 @@ final class ManifestRules {
             }
         }
         int sum = lab.parts().stream().mapToInt(LabManifest.Part::points).sum();
-        if (sum != LabManifest.MAX_POINTS) {
+        if (lab.isJUnit() && lab.tests().stream().allMatch(test -> test.points() == 0)) {
+            say("no test has points; give points to at least one");
+        } else if (sum != LabManifest.MAX_POINTS) {
             say("the parts add up to %s points; they must add up to %s", whole(sum), whole(LabManifest.MAX_POINTS));
         }
         return List.copyOf(problems);
+    }
+
+    private void contract() {
+        form(PACKAGE, lab.contract(), "contract", "a package, like \"dev.assay.labs.raft\"");
+        form(PACKAGE, lab.studentPackage(), "studentPackage", "a package, like \"raft\"");
+        form(TYPE, lab.entry(), "entry", "a fully qualified class name, like \"raft.Solution\"");
+        form(TYPE, lab.solution(), "solution", "a fully qualified interface name");
+        if (!lab.entry().startsWith(lab.studentPackage() + ".")) {
+            say("entry \"%s\" is outside of studentPackage \"%s\"; move one of them", lab.entry(),
+                    lab.studentPackage());
+        }
+        if (!lab.solution().startsWith(lab.contract() + ".")) {
+            say("solution \"%s\" is outside of contract \"%s\"; move one of them", lab.solution(), lab.contract());
+        }
+    }
+
+    private void classes(JUnitSettings settings) {
+        if (settings.classes().isEmpty()) {
+            say("\"classes\" is empty; list the classes that students write");
+        }
     }
 
     private void tests() {
@@ -97,12 +111,12 @@ final class ManifestRules {
             if (test.title().isBlank()) {
                 say("test \"%s\" has no title; add one that says what it checks", test.id());
             }
-            if (test.visibility() == LabManifest.Visibility.PUBLIC && test.points() != 0) {
+            if (test.visibility() == LabManifest.Visibility.PUBLIC && test.points() != 0 && !lab.isJUnit()) {
                 say("test \"%s\" is public and has %s points; only hidden tests can have points, so set"
                         + " them to 0", test.id(),
                         whole(test.points()));
             }
-            if (!METHOD.matcher(test.method()).matches()) {
+            if (!(lab.isJUnit() ? JUNIT_METHOD : METHOD).matcher(test.method()).matches()) {
                 say("test \"%s\" has method \"%s\"; it must look like \"dev.assay.labs.raft.hidden.OneServer#a2\"",
                         test.id(), test.method());
             }

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * differs from the one before only where the lab does.
  */
 final class ManifestWriter {
-    private static final Gson PRETTY = new GsonBuilder()
+    static final Gson PRETTY = new GsonBuilder()
             .disableHtmlEscaping()
             .setFormattingStyle(FormattingStyle.PRETTY.withNewline("\n"))
             .create();
@@ -22,6 +22,9 @@ final class ManifestWriter {
     private ManifestWriter() {}
 
     static String json(LabManifest lab) {
+        if (lab.isJUnit()) {
+            return JUnitManifestJson.write(lab);
+        }
         JsonObject head = new JsonObject();
         head.addProperty("schema", LabManifest.SCHEMA);
         head.addProperty("id", lab.id());

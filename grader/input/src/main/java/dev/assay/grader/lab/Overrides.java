@@ -110,7 +110,7 @@ public record Overrides(LabManifest stated, SortedMap<String, Integer> parts, So
         return new LabManifest(
                 stated.id(), stated.title(), stated.version(), stated.contract(), stated.studentPackage(),
                 stated.entry(), stated.solution(), stated.skeletonFloor(), stated.fuelPerTest(), theirParts, tests,
-                design, stated.guidance());
+                design, stated.guidance(), stated.junit());
     }
 
     /** What is otherwise, for people: {@code part A weighs 40; without D2, E3}. */

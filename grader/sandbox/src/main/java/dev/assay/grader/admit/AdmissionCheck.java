@@ -1,7 +1,10 @@
 package dev.assay.grader.admit;
 
 import dev.assay.grader.compile.Compiled;
+import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.compile.WorkLimit;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.Lab;
 import dev.assay.grader.weave.Checkpoint;
 import dev.assay.grader.weave.ClassPath;
 import dev.assay.grader.weave.Metering;
@@ -38,11 +41,40 @@ public final class AdmissionCheck {
     private static final int MIN_VARIABLES = 8;
 
     private final VisibleClasses world;
-    private final Metering metering;
-    private final String entry;
-    private final AllowList allowed = AllowList.standard();
-    private final Replacements replacements = Replacements.standard();
+    private final AllowList allowed;
+    private final Replacements replacements;
+    private final Rewriting rewriting;
     private final ClassLimits limits = ClassLimits.STANDARD;
+
+    /** What differs between the kinds of labs: how classes whose forbidden places are trapped become runnable. */
+    interface Rewriting {
+        /** The classes to check. Reports those that this kind of lab cannot take. */
+        default Compiled.Classes select(Compiled.Classes compiled, RefusalCollector findings) {
+            return compiled;
+        }
+
+        /** Rewrites the classes {@code trapped}, by internal name, which were made of {@code compiled}. */
+        Admission.Admitted rewrite(
+                Compiled.Classes compiled, Map<String, byte[]> trapped, ClassFile writer, RefusalCollector findings);
+    }
+
+    /**
+     * A check for a built lab of either kind. What it admits to a JUnit lab includes the lab's rewritten tests.
+     *
+     * @param compiler compiles those tests again for a submission that needs it
+     */
+    public static AdmissionCheck of(Lab lab, Installation installation, Compiler compiler) {
+        return lab.manifest().isJUnit()
+                ? of(JUnitLinker.of(lab, installation, compiler))
+                : new AdmissionCheck(
+                        List.of(lab.contractJar(), installation.kitJar()), installation.simulatorJar(),
+                        lab.manifest().entry());
+    }
+
+    /** A check for a JUnit lab with these tests. */
+    public static AdmissionCheck of(JUnitLinker tests) {
+        return new AdmissionCheck(List.of(), AllowList.forJUnitLabs(), Replacements.forJUnitLabs(), tests.rewriting());
+    }
 
     /**
      * A check for one lab.
@@ -53,19 +85,37 @@ public final class AdmissionCheck {
      * @throws UncheckedIOException if a jar cannot be read
      */
     public AdmissionCheck(List<Path> contract, Path runtime, String entry) {
+        this(contract, AllowList.standard(), Replacements.standard(), perProcess(contract, runtime, entry));
+    }
+
+    private AdmissionCheck(List<Path> contract, AllowList allowed, Replacements replacements, Rewriting rewriting) {
+        // Both kinds of rewriting have initialised ConstantDescs by now, which JDK 25.0.3 needs to parse descriptors.
+        this.world = VisibleClasses.of(contract);
+        this.allowed = allowed;
+        this.replacements = replacements;
+        this.rewriting = rewriting;
+    }
+
+    /** Gives each simulated process its own static fields, and meters the result. */
+    private static Rewriting perProcess(List<Path> contract, Path runtime, String entry) {
         // On JDK 25.0.3 descriptors of methods fail to parse unless this class has been initialised before them.
         if (ConstantDescs.CD_void == null) {
             throw new AssertionError();
         }
-        this.world = VisibleClasses.of(contract);
         List<Path> known = new ArrayList<>(contract);
         known.add(runtime);
+        Metering metering;
         try {
-            this.metering = new Metering(ClassPath.of(known));
+            metering = new Metering(ClassPath.of(known));
         } catch (IOException e) {
             throw new UncheckedIOException("the lab's contract cannot be read; rebuild the lab", e);
         }
-        this.entry = entry;
+        return (compiled, trapped, writer, findings) -> {
+            Map<String, byte[]> unmetered = ProcessStatics.rewrite(trapped, ClassNameForms.internal(entry), writer);
+            return new Admission.Admitted(
+                    byBinaryName(metering.weave(unmetered, findings.unlistedTypes())), byBinaryName(unmetered),
+                    findings.sorted());
+        };
     }
 
     /** Admission has failed on well-formed classes: a defect of the grader, not of the submission. */
@@ -116,7 +166,9 @@ public final class AdmissionCheck {
         }
     }
 
-    private Admission examined(Compiled.Classes compiled) {
+    private Admission examined(Compiled.Classes submitted) {
+        RefusalCollector findings = new RefusalCollector(submitted.sources());
+        Compiled.Classes compiled = rewriting.select(submitted, findings);
         SortedMap<String, ClassModel> models = new TreeMap<>();
         Map<String, ClassOutline> shapes = new HashMap<>();
         ClassFile reader = ClassFile.of();
@@ -125,7 +177,6 @@ public final class AdmissionCheck {
             models.put(name, model);
             shapes.put(name, ClassOutline.of(model));
         });
-        RefusalCollector findings = new RefusalCollector(compiled.sources());
         models.forEach((name, model) -> {
             if (model.methods().stream().anyMatch(method -> method.methodName().equalsString("main"))) {
                 findings.isProgram(name);
@@ -148,14 +199,10 @@ public final class AdmissionCheck {
         Map<String, byte[]> trapped = new HashMap<>();
         compiled.bytes().forEach((name, bytes) -> trapped.put(
                 ClassNameForms.internal(name), traps.get(name).isEmpty() ? bytes : traps.get(name).write(writer)));
-        Map<String, byte[]> unmetered = ProcessStatics.rewrite(trapped, ClassNameForms.internal(entry), writer);
-        return new Admission.Admitted(
-                byBinaryName(metering.weave(unmetered, findings.unlistedTypes())),
-                byBinaryName(unmetered),
-                findings.sorted());
+        return rewriting.rewrite(compiled, trapped, writer, findings);
     }
 
-    private static SortedMap<String, byte[]> byBinaryName(Map<String, byte[]> classes) {
+    static SortedMap<String, byte[]> byBinaryName(Map<String, byte[]> classes) {
         SortedMap<String, byte[]> renamed = new TreeMap<>();
         classes.forEach((name, bytes) -> renamed.put(ClassNameForms.binary(name), bytes));
         return renamed;

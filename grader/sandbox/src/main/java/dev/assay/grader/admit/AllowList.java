@@ -21,6 +21,8 @@ final class AllowList {
     private final Set<String> packages = new HashSet<>();
     private final List<Topic> topics = new ArrayList<>();
     private int version;
+    /** The list that this one extends; null if there is none. */
+    private AllowList base;
 
     /**
      * What belongs together.
@@ -53,6 +55,13 @@ final class AllowList {
     /** The list that comes with the grader. */
     static AllowList standard() {
         return new AllowList(AdmissionTexts.lines(RESOURCE));
+    }
+
+    /** The standard list and what JUnit labs allow besides. Its topics are only those additions. */
+    static AllowList forJUnitLabs() {
+        AllowList list = new AllowList(AdmissionTexts.lines("allow-list-junit.txt"));
+        list.base = standard();
+        return list;
     }
 
     /**
@@ -134,17 +143,23 @@ final class AllowList {
 
     /** Whether a class may be named at all. */
     boolean admits(String className) {
-        return classes.containsKey(className) || isInPackage(className);
+        return classes.containsKey(className) || isInPackage(className) || (base != null && base.admits(className));
     }
 
     /** Whether a member may be used, some overload of it at least, given that the class declares it publicly. */
     boolean admits(String className, String member) {
+        if (base != null && base.admits(className, member)) {
+            return true;
+        }
         Members members = classes.get(className);
         return members != null ? members.admits(member) : isInPackage(className);
     }
 
     /** The same for one overload of a method or constructor. */
     boolean admits(String className, String member, MethodTypeDesc type) {
+        if (base != null && base.admits(className, member, type)) {
+            return true;
+        }
         Members members = classes.get(className);
         String overload = member + type.parameterList().stream()
                 .map(ClassDesc::displayName)

@@ -1,5 +1,9 @@
 package dev.assay.grader.admit;
 
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
 /** What students read: what there is of the JDK, topic by topic, and what is missing on purpose. */
 public final class AllowedPage {
     private AllowedPage() {}
@@ -35,6 +39,29 @@ public final class AllowedPage {
         refused.topics().forEach(topic ->
                 page.append(row(topic.title(), LabAlternatives.ALL.in(String.join(" ", topic.words())))));
         return page.append("\nThis is version %d of the allow-list.\n".formatted(allowed.version())).toString();
+    }
+
+    /** The page for JUnit labs. A topic of their allow-list replaces the standard topic of the same title. */
+    public static String markdownForJUnitLabs() {
+        Map<String, String> topics = new LinkedHashMap<>();
+        for (AllowList list : List.of(AllowList.standard(), AllowList.forJUnitLabs())) {
+            list.topics().forEach(topic -> topics.put(topic.title(), String.join(" ", topic.words())));
+        }
+        StringBuilder page = new StringBuilder(
+                """
+                # What you may use in a JUnit lab
+                Write ordinary Java. So that every run gives the same result, your code may not use threads, files, the network,
+                windows, reflection, `System.exit` or other libraries. The report lists each forbidden use with its file, line, reason
+                and replacement. Only the tests that reach a forbidden use fail.
+
+                Assay counts instructions, not seconds. Each test allows many times the instructions and memory that a good solution
+                needs. Calls may nest 9,000 deep. If your code exceeds a budget, the test fails and reports the line.
+
+                | Topic | What you may use |
+                |---|---|
+                """);
+        topics.forEach((title, words) -> page.append(row(title, words)));
+        return page.toString();
     }
 
     private static String row(String title, String words) {

@@ -43,6 +43,15 @@ final class Replacements {
         return new Replacements(AdmissionTexts.lines(RESOURCE));
     }
 
+    /** The same table with advice that fits JUnit labs. */
+    static Replacements forJUnitLabs() {
+        Replacements table = standard();
+        Replacements changes = new Replacements(AdmissionTexts.lines("refused-junit.txt"));
+        table.exact.putAll(changes.exact);
+        table.prefixes.putAll(changes.prefixes);
+        return table;
+    }
+
     /**
      * @param lines as described at the top of refused.txt
      * @throws IllegalArgumentException if a line has another form, or repeats another one

@@ -5,7 +5,12 @@ import dev.assay.grader.aot.CacheUse;
 import dev.assay.grader.aot.JvmStart;
 import dev.assay.grader.intake.Diagnostic;
 import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.intake.SourceOutline;
 import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.junit.TestJar;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,6 +18,8 @@ import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
 /**
  * Compiles submissions, one at a time, in a process of its own that can be killed. The process is started with the
@@ -100,11 +108,50 @@ public final class Compiler implements AutoCloseable {
      * @param studentPackage the package that all sources must be in, sub-packages included
      * @param entry fully qualified name of the class that must be there
      * @param solution fully qualified name of the interface that it must implement
+     * @param testedClasses for a JUnit lab, the fully qualified names of the classes that students write; the three
+     *     names above are then empty
+     * @param given for a JUnit lab, sources that are added to a submission which lacks their classes
      */
-    public record Contract(List<Path> classPath, String studentPackage, String entry, String solution) {
-        /** Copies the list. */
+    public record Contract(
+            List<Path> classPath, String studentPackage, String entry, String solution, List<String> testedClasses,
+            List<SourceFile> given) {
+        /** Copies the lists. */
         public Contract {
             classPath = List.copyOf(classPath);
+            testedClasses = List.copyOf(testedClasses);
+            given = List.copyOf(given);
+        }
+
+        /** The contract of a lab whose tests reach a solution through an entry class. */
+        public Contract(List<Path> classPath, String studentPackage, String entry, String solution) {
+            this(classPath, studentPackage, entry, solution, List.of(), List.of());
+        }
+
+        /** The contract of a JUnit lab. */
+        public static Contract ofJUnit(List<String> testedClasses, List<SourceFile> given) {
+            return new Contract(List.of(), "", "", "", testedClasses, given);
+        }
+
+        /** The contract of a built lab of either kind. */
+        public static Contract of(Lab lab, Installation installation) {
+            LabManifest manifest = lab.manifest();
+            return manifest.junit()
+                    .map(junit -> ofJUnit(junit.classes(), TestJar.read(lab.contractJar()).sourceFiles()))
+                    .orElseGet(() -> new Contract(
+                            List.of(lab.contractJar(), installation.kitJar()), manifest.studentPackage(),
+                            manifest.entry(), manifest.solution()));
+        }
+
+        private List<SourceFile> completed(List<SourceFile> submitted) {
+            if (given.isEmpty()) {
+                return submitted;
+            }
+            Set<String> declared = new HashSet<>();
+            submitted.forEach(file -> declared.addAll(SourceOutline.of(file.text()).qualifiedTypes()));
+            Stream<SourceFile> missing = given.stream()
+                    .filter(file -> submitted.stream().noneMatch(own -> own.path().equals(file.path())))
+                    .filter(file -> Collections.disjoint(SourceOutline.of(file.text()).qualifiedTypes(), declared));
+            return Stream.concat(submitted.stream(), missing).toList();
         }
     }
 
@@ -131,8 +178,13 @@ public final class Compiler implements AutoCloseable {
 
     /** Compiles a lab's own sources as javac would, without the rules for submissions. */
     public Compiled compileLab(List<SourceFile> files, List<Path> classPath) {
+        return compileLab(files, classPath, Map.of());
+    }
+
+    /** The same for the tests of a JUnit lab, which also see these class files, by binary name. */
+    public Compiled compileLab(List<SourceFile> files, List<Path> classPath, Map<String, byte[]> compiled) {
         List<String> jars = classPath.stream().map(jar -> jar.toAbsolutePath().toString()).toList();
-        return compile(new CompilerProtocol.Order(jars, "", "", "", files, Map.of(), true), List.of());
+        return compile(new CompilerProtocol.Order(jars, "", "", "", files, compiled, true, List.of()), List.of());
     }
 
     /** Compiles some files of a program whose other classes are compiled already: these, by binary name. */
@@ -142,8 +194,10 @@ public final class Compiler implements AutoCloseable {
                 contract.studentPackage(),
                 contract.entry(),
                 contract.solution(),
-                submission.files(),
-                compiled);
+                compiled.isEmpty() ? contract.completed(submission.files()) : submission.files(),
+                compiled,
+                false,
+                contract.testedClasses());
         return compile(order, submission.notes());
     }
 

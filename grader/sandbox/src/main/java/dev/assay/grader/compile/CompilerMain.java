@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
@@ -47,6 +48,9 @@ final class CompilerMain {
     private static final int MOST_CLASS_BYTES = 4 << 20;
 
     private static final int MOST_DIAGNOSTICS = 100;
+
+    private static final Pattern RESERVED_PACKAGE =
+            Pattern.compile("(java|javax|jdk|sun|com\\.sun|dev\\.assay|org\\.junit)(\\..*)?");
 
     private static final List<String> OPTIONS = List.of(
             // No annotation processors, and no sources or classes but those that are handed over.
@@ -116,7 +120,9 @@ final class CompilerMain {
             return errors(found);
         }
         Attempt all = attempt(order);
-        Set<String> leftOut = new TreeSet<>(order.studentPackage().isEmpty() ? Set.of() : all.spare());
+        boolean mayLeaveOut =
+                order.isOfJUnitLab() ? all.spare().size() < order.files().size() : !order.studentPackage().isEmpty();
+        Set<String> leftOut = new TreeSet<>(mayLeaveOut ? all.spare() : Set.of());
         boolean areToBlame = all.answer().diagnostics().stream()
                 .anyMatch(one -> one.severity() == Diagnostic.Severity.ERROR && leftOut.contains(one.file()));
         return areToBlame
@@ -169,15 +175,15 @@ final class CompilerMain {
                 }
                 SourcePositions positions = Trees.instance(task).getSourcePositions();
                 for (CompilationUnitTree unit : units) {
-                    found.addAll(flaws(unit, positions, order.studentPackage()));
+                    found.addAll(flaws(unit, positions, order));
                 }
                 if (!found.isEmpty()) {
                     boolean isTooDeep = units.stream()
                             .anyMatch(unit -> Nesting.lineOfTooManyTrees(unit, positions).isPresent());
-                    return new Attempt(errors(found), isTooDeep ? Set.of() : SpareSources.in(units, order.entry()));
+                    return new Attempt(errors(found), isTooDeep ? Set.of() : SpareSources.in(units, order));
                 }
                 task.analyze();
-                if (hasNoErrors(said) && order.compiled().isEmpty()) {
+                if (hasNoErrors(said) && order.compiled().isEmpty() && !order.isOfJUnitLab()) {
                     found.addAll(EntryRule.flaws(task, units, order));
                 }
                 if (found.isEmpty() && hasNoErrors(said)) {
@@ -203,7 +209,7 @@ final class CompilerMain {
             }
             found.addAll(messages.ofMeaning(said.getDiagnostics(), isClass));
             if (found.stream().anyMatch(one -> one.severity() == Diagnostic.Severity.ERROR)) {
-                return new Attempt(errors(found), SpareSources.in(units, order.entry()));
+                return new Attempt(errors(found), SpareSources.in(units, order));
             }
             return new Attempt(new CompilerProtocol.Answer(CompilerProtocol.End.CLASSES, sorted(found), classes), Set.of());
         }
@@ -223,7 +229,9 @@ final class CompilerMain {
     }
 
     /** What may not be in a source, seen before the compiler gets confused by it. */
-    private static List<Diagnostic> flaws(CompilationUnitTree unit, SourcePositions positions, String studentPackage) {
+    private static List<Diagnostic> flaws(
+            CompilationUnitTree unit, SourcePositions positions, CompilerProtocol.Order order) {
+        String studentPackage = order.studentPackage();
         String path = unit.getSourceFile().getName();
         List<Diagnostic> flaws = new ArrayList<>();
         OptionalInt tooDeep = Nesting.lineOfTooManyTrees(unit, positions);
@@ -232,7 +240,7 @@ final class CompilerMain {
                     "an expression or statement is nested more than %d deep; split it into smaller pieces"
                             .formatted(Nesting.MOST_TREES)));
         }
-        if (studentPackage.isEmpty()) {
+        if (studentPackage.isEmpty() && !order.isOfJUnitLab()) {
             return flaws; // a student's own tests may be in any package
         }
         ModuleTree module = unit.getModule();
@@ -242,6 +250,14 @@ final class CompilerMain {
         }
         PackageTree declared = unit.getPackage();
         String name = declared == null ? "" : declared.getPackageName().toString();
+        if (order.isOfJUnitLab()) {
+            if (RESERVED_PACKAGE.matcher(name).matches()) {
+                flaws.add(Diagnostic.error(path, line(unit, positions, declared),
+                        "the package %s is reserved; move this file to another package"
+                                .formatted(PrintableText.line(name, 100))));
+            }
+            return flaws;
+        }
         boolean isAtHome = name.equals(studentPackage) || name.startsWith(studentPackage + ".");
         if (declared != null && !isAtHome) {
             flaws.add(Diagnostic.error(path, line(unit, positions, declared),

@@ -32,22 +32,27 @@ final class CompilerProtocol {
      *
      * @param compiled class files of the program's other sources, by binary name; empty if the files are all of it
      * @param isLab whether the files are a lab's own sources rather than a submission
+     * @param testedClasses for a submission to a JUnit lab, the classes that students write; otherwise empty
      */
     record Order(
             List<String> classPath, String studentPackage, String entry, String solution, List<SourceFile> files,
-            Map<String, byte[]> compiled, boolean isLab) {
+            Map<String, byte[]> compiled, boolean isLab, List<String> testedClasses) {
         /** An order to compile a submission. */
         Order(
                 List<String> classPath, String studentPackage, String entry, String solution, List<SourceFile> files,
                 Map<String, byte[]> compiled) {
-            this(classPath, studentPackage, entry, solution, files, compiled, false);
+            this(classPath, studentPackage, entry, solution, files, compiled, false, List.of());
+        }
+
+        boolean isOfJUnitLab() {
+            return !testedClasses.isEmpty();
         }
 
         /** The same without these paths. */
         Order without(Set<String> paths) {
             List<SourceFile> others =
                     files.stream().filter(file -> !paths.contains(file.path())).toList();
-            return new Order(classPath, studentPackage, entry, solution, others, compiled);
+            return new Order(classPath, studentPackage, entry, solution, others, compiled, isLab, testedClasses);
         }
     }
 
@@ -94,6 +99,10 @@ final class CompilerProtocol {
             data.write(one.getValue());
         }
         data.writeBoolean(order.isLab());
+        data.writeInt(order.testedClasses().size());
+        for (String name : order.testedClasses()) {
+            writeText(data, name);
+        }
         send(out, frame);
     }
 
@@ -118,7 +127,13 @@ final class CompilerProtocol {
         for (int left = data.readInt(); left > 0; left--) {
             compiled.put(readText(data), readBytes(data));
         }
-        return Optional.of(new Order(classPath, studentPackage, entry, solution, files, compiled, data.readBoolean()));
+        boolean isLab = data.readBoolean();
+        List<String> testedClasses = new ArrayList<>();
+        for (int left = data.readInt(); left > 0; left--) {
+            testedClasses.add(readText(data));
+        }
+        return Optional.of(
+                new Order(classPath, studentPackage, entry, solution, files, compiled, isLab, testedClasses));
     }
 
     static void write(OutputStream out, Answer answer) throws IOException {

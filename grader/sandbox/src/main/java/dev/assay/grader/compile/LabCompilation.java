@@ -3,6 +3,7 @@ package dev.assay.grader.compile;
 import dev.assay.grader.intake.Diagnostic;
 import java.io.IOException;
 import java.io.Writer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import javax.tools.DiagnosticCollector;
@@ -26,7 +27,12 @@ final class LabCompilation {
                 MemoryFiles files = new MemoryFiles(standard, order.classPath(), order.compiled())) {
             List<MemoryFiles.Source> sources =
                     order.files().stream().map(MemoryFiles.Source::new).toList();
-            if (javac.getTask(Writer.nullWriter(), files, messages, OPTIONS, null, sources)
+            List<String> options = new ArrayList<>(OPTIONS);
+            if (!order.compiled().isEmpty()) {
+                // The tests of a JUnit lab are metered, and only this form of concatenation can be counted.
+                options.add("-XDstringConcat=inline");
+            }
+            if (javac.getTask(Writer.nullWriter(), files, messages, options, null, sources)
                     .call()) {
                 return new CompilerProtocol.Answer(CompilerProtocol.End.CLASSES, List.of(), files.classes());
             }

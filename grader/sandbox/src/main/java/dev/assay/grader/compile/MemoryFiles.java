@@ -71,7 +71,8 @@ final class MemoryFiles extends ForwardingJavaFileManager<StandardJavaFileManage
         super.list(location, packageName, Set.of(JavaFileObject.Kind.CLASS), recurse).forEach(found::add);
         if (location == StandardLocation.CLASS_PATH) {
             compiled.forEach((name, bytes) -> {
-                if (name.startsWith(packageName + ".") && (recurse || name.lastIndexOf('.') == packageName.length())) {
+                String prefix = packageName.isEmpty() ? "" : packageName + ".";
+                if (name.startsWith(prefix) && (recurse || name.indexOf('.', prefix.length()) < 0)) {
                     found.add(new Input(name, bytes));
                 }
             });

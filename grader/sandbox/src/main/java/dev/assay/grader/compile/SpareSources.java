@@ -29,14 +29,17 @@ final class SpareSources {
      * Finds them.
      *
      * @param units all sources, without syntax errors
-     * @param entry fully qualified name of the class that is needed in any case
+     * @param order names the classes that are needed in any case; in a JUnit lab, all that these do not use is spare
      * @return their paths
      */
-    static Set<String> in(List<CompilationUnitTree> units, String entry) {
+    static Set<String> in(List<CompilationUnitTree> units, CompilerProtocol.Order order) {
         List<CompilationUnitTree> spare = new ArrayList<>();
-        Set<String> mentioned = new HashSet<>(Set.of(entry.substring(entry.lastIndexOf('.') + 1)));
+        Set<String> mentioned = new HashSet<>();
+        for (String name : order.isOfJUnitLab() ? order.testedClasses() : List.of(order.entry())) {
+            mentioned.add(name.substring(name.lastIndexOf('.') + 1));
+        }
         for (CompilationUnitTree unit : units) {
-            if (isForTrying(unit)) {
+            if (order.isOfJUnitLab() || isForTrying(unit)) {
                 spare.add(unit);
             } else {
                 mention(unit, mentioned);

@@ -60,11 +60,16 @@ final class ChildFactory implements ChildProcess.Source {
             return CacheUse.none("-D%s is set".formatted(FLAGS_PROPERTY));
         }
         try {
-            if (sharesCache) {
+            if (sharesCache && !lab.manifest().isJUnit()) {
                 // A JVM accepts a cache that was made for the beginning of its class path.
                 JvmStart whole = start(lab);
                 List<Path> shared = whole.classPath().subList(0, installation.childJars().size() + 1);
                 return caches.use("child", new JvmStart(whole.flags(), shared, MAIN), new WarmUpTraining());
+            }
+            if (lab.manifest().isJUnit()) {
+                // All JUnit labs share a cache. Student projects share a folder of caches, but not their libraries.
+                String name = "junit-%08x".formatted(installation.home().toString().hashCode());
+                return caches.use(name, start(lab), new JUnitTraining(installation));
             }
             return caches.use("child-" + lab.manifest().id(), start(lab), new ChildTraining(installation, lab));
         } catch (IOException e) {
@@ -84,8 +89,18 @@ final class ChildFactory implements ChildProcess.Source {
         Library copies = library();
         List<Path> classPath = new ArrayList<>(installation.childJars());
         classPath.add(copies.jar());
-        Stream.of(lab.contractJar(), lab.publicJar(), lab.hiddenJar()).filter(Files::exists).forEach(classPath::add);
         List<String> flags = new ArrayList<>(JvmChildProcess.FLAGS);
+        if (lab.manifest().isJUnit()) {
+            // Its tests come with the order, so the lab's jars need not be readable.
+            classPath.addAll(installation.testLibraries());
+            // JUnit 4 runs a test with a Timeout rule on a thread of its own, which needs a deep stack too.
+            flags.add("-Xss64m");
+            if (!System.lineSeparator().equals("\n")) {
+                flags.add("-Dline.separator=\n");
+            }
+        } else {
+            Stream.of(lab.contractJar(), lab.publicJar(), lab.hiddenJar()).filter(Files::exists).forEach(classPath::add);
+        }
         flags.addAll(copies.flags());
         flags.addAll(tuning);
         flags.addAll(moreFlags());
@@ -105,6 +120,7 @@ final class ChildFactory implements ChildProcess.Source {
     /** All that children of this installation may be given, whatever their lab. */
     private List<Path> files() {
         List<Path> files = new ArrayList<>(installation.childJars());
+        files.addAll(installation.testLibraries());
         try {
             files.add(library().jar());
             for (Path labs : installation.allLabs()) {

@@ -1,10 +1,12 @@
 package dev.assay.grader.examine;
 
 import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.grader.lab.JUnitSettings;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -82,7 +84,7 @@ public record ExaminationRequest(
                 rootSeed,
                 seedFactor,
                 Math.multiplyExact(manifest.fuelPerTest(), (long) seedFactor), // as many times the work
-                tests.stream().map(ExaminationRequest::orderOf).toList(),
+                tests.stream().map(this::orderOf).toList(),
                 "",
                 "",
                 submission,
@@ -91,12 +93,15 @@ public record ExaminationRequest(
         return withTraces ? order.tracing() : order;
     }
 
-    private static ExaminationOrder.Test orderOf(LabManifest.Test test) {
+    private ExaminationOrder.Test orderOf(LabManifest.Test test) {
+        Optional<JUnitSettings> junit = lab.manifest().junit();
         return new ExaminationOrder.Test(
                 test.id(),
                 test.title(),
                 test.method(),
                 test.visibility() == LabManifest.Visibility.HIDDEN,
-                test.needs());
+                test.needs(),
+                junit.map(settings -> settings.fuel().get(test.id())).orElse(0L),
+                junit.filter(settings -> settings.runWithClass().contains(test.id())).isPresent());
     }
 }

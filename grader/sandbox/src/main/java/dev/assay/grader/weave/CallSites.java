@@ -24,6 +24,7 @@ final class CallSites {
     private final ClassOwnership ownership;
     private final BulkCalls bulk;
     private final LabCalls labCalls;
+    private final LibraryCalls libraryCalls;
     private final LabBorder border;
 
     CallSites(MethodPlan plan) {
@@ -31,6 +32,7 @@ final class CallSites {
         ownership = plan.ownership();
         bulk = new BulkCalls(plan);
         labCalls = new LabCalls(plan);
+        libraryCalls = new LibraryCalls(plan);
         border = new LabBorder(ownership);
     }
 
@@ -46,7 +48,10 @@ final class CallSites {
                 && call.owner().asInternalName().equals("java/lang/Object")) {
             BulkCalls.payForClone(code);
             writePlain(code, call, ownership);
-        } else if (!substituted(code, call) && !copied(code, call) && !priced(code, call)) {
+        } else if (ownership.isOfJUnitLab() && ImplicitArguments.write(code, call)) {
+            return;
+        } else if (!substituted(code, call) && !copied(code, call) && !libraryCalls.write(code, call)
+                && !priced(code, call)) {
             labCalls.write(code, call);
             border.returned(code, call);
         }

@@ -16,6 +16,7 @@ import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.constant.ClassDesc;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The attributes of a class that the JVM looks at, by the names of the copies. All others are left out. */
 record ClassAttributes(ClassOwnership ownership) {
@@ -37,10 +38,10 @@ record ClassAttributes(ClassOwnership ownership) {
                         .toList()));
                 case InnerClassesAttribute inner when ownership.isStudent() ->
                     builder.with(InnerClassesAttribute.of(inner.classes().stream().map(this::inner).toList()));
-                case SourceFileAttribute source when ownership.isStudent() -> builder.with(source);
                 default -> {}
             }
         }
+        writeSourceFile(builder, model);
         guests.forEach(guest -> members.add(ownership.desc(guest)));
         if (!members.isEmpty()) {
             builder.with(NestMembersAttribute.ofSymbols(members));
@@ -49,10 +50,19 @@ record ClassAttributes(ClassOwnership ownership) {
 
     /** For a class that was made of a lambda. */
     void writeForLambda(ClassBuilder builder, ClassModel host) {
-        if (ownership.isStudent()) {
-            host.findAttribute(Attributes.sourceFile()).ifPresent(builder::with);
-        }
+        writeSourceFile(builder, host);
         joinNest(builder, nestHost(host));
+    }
+
+    /** The test process tells a test's stack frames from the submission's by the folder before the file name. */
+    private void writeSourceFile(ClassBuilder builder, ClassModel model) {
+        Optional<SourceFileAttribute> source = model.findAttribute(Attributes.sourceFile());
+        if (ownership.isTest()) {
+            builder.with(SourceFileAttribute.of(
+                    "tests/" + source.map(file -> file.sourceFile().stringValue()).orElse("")));
+        } else if (ownership.isStudent()) {
+            source.ifPresent(builder::with);
+        }
     }
 
     /** A staying interface's nest is the JDK's, which nobody can join. */

@@ -17,8 +17,17 @@ record ClassOwnership(
     private static final Set<String> POLYMORPHIC =
             Set.of("java/lang/invoke/VarHandle", "java/lang/invoke/MethodHandle");
 
+    /** Whether the code is rewritten as a submission is, which is true of the tests of a JUnit lab too. */
     boolean isStudent() {
-        return role == CodeOwner.STUDENT;
+        return role != CodeOwner.LIBRARY;
+    }
+
+    boolean isOfJUnitLab() {
+        return role == CodeOwner.JUNIT_STUDENT || isTest();
+    }
+
+    boolean isTest() {
+        return role == CodeOwner.JUNIT_TEST;
     }
 
     /** A class by the name that is written. */
@@ -46,7 +55,7 @@ record ClassOwnership(
         return !Hierarchy.isJdk(owner) && !isRewritten(owner) && !owner.startsWith(RUNTIME);
     }
 
-    private boolean isRewritten(String owner) {
+    boolean isRewritten(String owner) {
         return relocation.moves(owner) || own.contains(owner) || owner.contains(Lambdas.SUFFIX)
                 || POLYMORPHIC.contains(owner);
     }

@@ -54,7 +54,8 @@ final class Hierarchy {
     }
 
     byte[] bytes(String name) {
-        return isJdk(name) ? jdkBytes(name) : more.apply(name);
+        byte[] ofBaseModule = isJdk(name) ? jdkBytes(name) : null;
+        return ofBaseModule != null ? ofBaseModule : more.apply(name);
     }
 
     static boolean isJdk(String name) {

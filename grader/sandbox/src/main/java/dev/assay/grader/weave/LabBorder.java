@@ -23,7 +23,8 @@ record LabBorder(ClassOwnership ownership) {
 
     /** A method begins that the lab may have called. */
     void receive(CodeBuilder code, MethodPlan plan) {
-        if (!ownership.isStudent() || !plan.method().isVirtual() || !plan.type().isCalledByLab(plan.method())) {
+        if (!ownership.isStudent() || ownership.isTest() || !plan.method().isVirtual()
+                || !plan.type().isCalledByLab(plan.method())) {
             return;
         }
         MethodTypeDesc type = MethodTypeDesc.ofDescriptor(plan.method().descriptor());
@@ -50,7 +51,8 @@ record LabBorder(ClassOwnership ownership) {
 
     /** A field has been read. */
     void read(CodeBuilder code, FieldInstruction field, ClassDesc type) {
-        if (field.opcode() == Opcode.GETSTATIC && ownership.isLab(field.owner().asInternalName()) && crosses(type)) {
+        if (field.opcode() == Opcode.GETSTATIC && !ownership.isTest()
+                && ownership.isLab(field.owner().asInternalName()) && crosses(type)) {
             view(code, type);
         }
     }

@@ -69,6 +69,11 @@ record MethodPlan(
         return firstSlot + 1;
     }
 
+    /** Where {@link GuardedEquals} keeps the argument. Student code never pauses, so it can use the same slot. */
+    int equalsArgumentSlot() {
+        return pauseSlot();
+    }
+
     /** From here on, slots hold values for the length of one instruction. */
     int scratchSlot() {
         return firstSlot + 2;

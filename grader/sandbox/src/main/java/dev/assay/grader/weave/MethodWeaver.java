@@ -39,6 +39,7 @@ final class MethodWeaver {
     private final Allocations allocations;
     private final CallSites calls;
     private final LabBorder border;
+    private final GuardedEquals equality;
 
     MethodWeaver(MethodPlan plan) {
         this.plan = plan;
@@ -48,6 +49,7 @@ final class MethodWeaver {
         allocations = new Allocations(ownership);
         calls = new CallSites(plan);
         border = new LabBorder(ownership);
+        equality = new GuardedEquals(plan);
     }
 
     /** Writes the method's code. Can be asked twice, for long jumps may turn out to be needed. */
@@ -58,6 +60,7 @@ final class MethodWeaver {
         int paid = frame.enter(code);
         monitors.enter(code);
         border.receive(code, plan);
+        equality.enter(code);
         for (int i = 0; i < elements.size(); i++) {
             switch (elements.get(i)) {
                 case ExceptionCatch handler -> handlers.write(code, handler);
@@ -98,6 +101,7 @@ final class MethodWeaver {
             case TypeCheckInstruction check -> code.instanceOf(ownership.desc(check.type().asInternalName()));
             case MonitorInstruction monitor -> monitors.write(code, monitor);
             case ReturnInstruction back -> {
+                equality.leave(code);
                 monitors.leave(code);
                 frame.leave(code);
                 code.with(back);

@@ -36,6 +36,15 @@ final class Substitutes {
         joining.forEach(this::add);
     }
 
+    /** These substitutes and those of more classes. */
+    Substitutes with(List<ClassModel> more) {
+        Substitutes all = new Substitutes(more);
+        ofStatic.forEach(all.ofStatic::putIfAbsent);
+        ofInstance.forEach((method, byReceiver) ->
+                byReceiver.forEach(all.ofInstance.computeIfAbsent(method, unused -> new TreeMap<>())::putIfAbsent));
+        return all;
+    }
+
     private void add(ClassModel model) {
         List<String> owners = model.findAttribute(Attributes.runtimeInvisibleAnnotations()).stream()
                 .flatMap(attribute -> attribute.annotations().stream())

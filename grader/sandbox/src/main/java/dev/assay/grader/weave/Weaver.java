@@ -4,10 +4,13 @@ import dev.assay.grader.weave.Lambdas.Lambda;
 import dev.assay.grader.weave.Type.Method;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassBuilder;
+import java.lang.classfile.ClassElement;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeElement;
+import java.lang.classfile.FieldElement;
 import java.lang.classfile.FieldModel;
+import java.lang.classfile.MethodElement;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.attribute.CodeAttribute;
 import java.lang.constant.ClassDesc;
@@ -33,6 +36,7 @@ final class Weaver {
     private final IdentityNumbers numbers;
     private final InheritedDefaults defaults;
     private final ClassAttributes attributes;
+    private final Declarations declarations;
     private final ClassFile classFile;
 
     Weaver(ClassOwnership ownership) {
@@ -41,6 +45,7 @@ final class Weaver {
         numbers = new IdentityNumbers(ownership);
         defaults = new InheritedDefaults(ownership);
         attributes = new ClassAttributes(ownership);
+        declarations = new Declarations(ownership);
         classFile = ClassFile.of(
                 ClassFile.ClassHierarchyResolverOption.of(ownership::ancestry),
                 ClassFile.StackMapsOption.GENERATE_STACK_MAPS,
@@ -123,7 +128,7 @@ final class Weaver {
         Type type = Type.of(model);
         ClassDraft draft = ClassDraft.of(ownership, model, source.lambdas(), leaves);
         return classFile.build(draft.self(), builder -> {
-            builder.withVersion(model.majorVersion(), model.minorVersion()).withFlags(model.flags().flagsMask());
+            builder.withVersion(version(model), model.minorVersion()).withFlags(model.flags().flagsMask());
             model.superclass().ifPresent(parent -> builder.withSuperclass(ownership.desc(parent.asInternalName())));
             List<ClassDesc> interfaces = new ArrayList<>(interfaces(model));
             boolean numbered = numbers.appliesTo(type);
@@ -143,6 +148,7 @@ final class Weaver {
             defaults.write(builder, type);
             draft.writeWrappers(builder);
             attributes.write(builder, model, guests);
+            declarations.of(model).forEach(attribute -> builder.with((ClassElement) attribute));
         });
     }
 
@@ -166,7 +172,7 @@ final class Weaver {
         ClassModel model = classFile.parse(lambda.bytes());
         ClassDraft draft = ClassDraft.of(ownership, model, lambda, leaves);
         return classFile.build(draft.self(), builder -> {
-            builder.withVersion(host.majorVersion(), host.minorVersion()).withFlags(model.flags().flagsMask());
+            builder.withVersion(version(host), host.minorVersion()).withFlags(model.flags().flagsMask());
             builder.withInterfaceSymbols(interfaces(model));
             model.fields().forEach(field -> field(builder, field));
             for (MethodModel method : model.methods()) {
@@ -180,6 +186,11 @@ final class Weaver {
 
     // ------------------------------------------------------------------ its parts
 
+    /** A course's library may be older than nests, which the classes of lambdas need. */
+    private static int version(ClassModel model) {
+        return Math.max(model.majorVersion(), ClassFile.JAVA_11_VERSION);
+    }
+
     private List<ClassDesc> interfaces(ClassModel model) {
         return model.interfaces().stream().map(each -> ownership.desc(each.asInternalName())).toList();
     }
@@ -189,6 +200,7 @@ final class Weaver {
         builder.withField(field.fieldName().stringValue(), type, made -> {
             made.withFlags(field.flags().flagsMask());
             field.findAttribute(Attributes.constantValue()).ifPresent(made::with);
+            declarations.of(field).forEach(attribute -> made.with((FieldElement) attribute));
         });
     }
 
@@ -198,13 +210,16 @@ final class Weaver {
         Method known = new Method(draft.name(), method.methodName().stringValue(), method.methodType().stringValue(),
                 method.flags().flagsMask());
         MethodTypeDesc type = MethodTypeDesc.ofDescriptor(relocation.descriptor(known.descriptor()));
-        int flags = known.flags() & ~(ClassFile.ACC_SYNCHRONIZED | ClassFile.ACC_NATIVE);
+        // A JUnit lab has one thread, so the flag does no harm there, and tests may look for it.
+        int dropped = ClassFile.ACC_NATIVE | (ownership.isOfJUnitLab() ? 0 : ClassFile.ACC_SYNCHRONIZED);
+        int flags = known.flags() & ~dropped;
         if (ofCompanion) {
             type = known.has(ClassFile.ACC_STATIC)
                     ? type : type.insertParameterTypes(0, ClassDesc.ofInternalName(draft.name()));
             flags = ClassFile.ACC_PUBLIC | ClassFile.ACC_STATIC;
         }
         builder.withMethod(known.name(), type, flags, made -> {
+            declarations.of(method).forEach(attribute -> made.with((MethodElement) attribute));
             if (elements != null) {
                 CodeAttribute code = (CodeAttribute) method.code().orElseThrow();
                 made.withCode(new MethodWeaver(MethodPlan.of(draft, known, code, elements))::write);

@@ -23,6 +23,14 @@ class AllowedPageTest {
     }
 
     @Test
+    void the_page_for_junit_labs_is_what_their_tables_say() throws IOException {
+        assertEquals(
+                AllowedPage.markdownForJUnitLabs(),
+                Files.readString(PAGE.resolveSibling("what-you-may-use-junit.md")).replace("\r\n", "\n"),
+                "regenerate it: ./assay allowed --junit > docs/reference/what-you-may-use-junit.md");
+    }
+
+    @Test
     void every_line_of_a_table_has_as_many_cells_as_its_head() {
         int cells = 0;
         for (String line : AllowedPage.markdown().lines().toList()) {

@@ -22,6 +22,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.junit.platform.commons.annotation.Testable;
 import org.junit.platform.commons.support.AnnotationSupport;
 
@@ -45,7 +46,7 @@ final class Examination {
     }
 
     void run() throws IOException {
-        SubmissionClassLoader parent = new SubmissionClassLoader(solutionType());
+        Function<ExaminationOrder.Test, TestResult> runner = runner();
         Set<String> passed = new HashSet<>();
         for (ExaminationOrder.Test test : order.tests()) {
             Optional<String> unmet =
@@ -56,7 +57,7 @@ final class Examination {
                 continue;
             }
             channel.send(new Started(test.id()));
-            TestResult result = run(test, parent);
+            TestResult result = runner.apply(test);
             if (result.finished().status() == Finished.Status.PASSED) {
                 passed.add(test.id());
             }
@@ -74,6 +75,15 @@ final class Examination {
      * @param traced the recording that belongs to it, if there is one
      */
     private record TestResult(Finished finished, Optional<Traced> traced) {}
+
+    private Function<ExaminationOrder.Test, TestResult> runner() {
+        if (order.isJUnit()) {
+            JUnitTests plain = new JUnitTests(order);
+            return test -> new TestResult(plain.run(test), Optional.empty());
+        }
+        SubmissionClassLoader parent = new SubmissionClassLoader(solutionType());
+        return test -> run(test, parent);
+    }
 
     private Class<?> solutionType() {
         Class<?> type;
@@ -226,7 +236,7 @@ final class Examination {
                 + " regenerate it with `assay verify --write-manifest`").formatted(test.method(), test.id()));
     }
 
-    private static Finished.Status status(Verdict.Kind kind) {
+    static Finished.Status status(Verdict.Kind kind) {
         return switch (kind) {
             case FAILED -> Finished.Status.FAILED;
             case SPENT -> Finished.Status.SPENT;

@@ -10,6 +10,7 @@ import dev.assay.simulator.Blame;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.Names;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -149,11 +150,11 @@ final class FaultAttribution implements Judge {
     }
 
     static boolean isStudents(StackTraceElement frame) {
-        return SolutionLoader.SUBMISSION.equals(frame.getClassLoaderName());
+        return SolutionLoader.SUBMISSION.equals(frame.getClassLoaderName()) && !Names.isTestFile(frame.getFileName());
     }
 
     /** The innermost frame of student code. */
-    private static Optional<StackTraceElement> studentFrame(Throwable thrown) {
+    static Optional<StackTraceElement> studentFrame(Throwable thrown) {
         for (StackTraceElement frame : thrown.getStackTrace()) {
             if (isStudents(frame)) {
                 return Optional.of(frame);

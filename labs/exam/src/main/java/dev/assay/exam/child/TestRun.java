@@ -56,6 +56,11 @@ final class TestRun {
             case JUPITER -> new JupiterTestEngine();
             case JQWIK -> new JqwikTestEngine();
         };
+        return launcher(tests);
+    }
+
+    /** A launcher with one engine, which finds nothing on the class path by itself. */
+    static Launcher launcher(TestEngine tests) {
         return LauncherFactory.create(LauncherConfig.builder()
                 .enableTestEngineAutoRegistration(false)
                 .enableTestExecutionListenerAutoRegistration(false)

@@ -53,6 +53,15 @@ public record ExaminationOrder(
     /** Marks the classes of a student's own tests among those of the submission; no class name has a colon. */
     public static final String OWN_CLASS = "own:";
 
+    /** In a JUnit lab, marks the rewritten classes of the lab's tests among those of the submission. */
+    public static final String TEST_CLASS = "test:";
+
+    /** In a JUnit lab, marks a resource of the tests, by its path. */
+    public static final String RESOURCE = "resource:";
+
+    /** In a JUnit lab, marks a test class that cannot be used with this submission. Its bytes say why, in UTF-8. */
+    public static final String UNUSABLE_CLASS = "unusable:";
+
     /** Copies the collections, not the class files. */
     public ExaminationOrder {
         tests = List.copyOf(tests);
@@ -100,6 +109,11 @@ public record ExaminationOrder(
         return classes;
     }
 
+    /** Whether the tests are ordinary JUnit tests, which call the submission directly and travel with it. */
+    public boolean isJUnit() {
+        return solutionType.isEmpty();
+    }
+
     /** What all randomness of a test is derived from. */
     public long rootSeedOf(Test test) {
         return test.isHidden() ? hiddenRootSeed : rootSeed;
@@ -137,8 +151,17 @@ public record ExaminationOrder(
      * @param method where it is: {@code fully.qualified.Type#method}
      * @param isHidden whether students do not have its source
      * @param needs ids of tests that must have passed, or this one is skipped
+     * @param minFuel in a JUnit lab, the instructions that this test may spend whatever earlier tests have spent
+     * @param runsWithClass in a JUnit lab, whether it relies on the tests that JUnit runs before it in its class
      */
-    public record Test(String id, String title, String method, boolean isHidden, List<String> needs) {
+    public record Test(
+            String id, String title, String method, boolean isHidden, List<String> needs, long minFuel,
+            boolean runsWithClass) {
+        /** A test that is not one of a JUnit lab. */
+        public Test(String id, String title, String method, boolean isHidden, List<String> needs) {
+            this(id, title, method, isHidden, needs, 0, false);
+        }
+
         /** Copies the list. */
         public Test {
             needs = List.copyOf(needs);

@@ -101,7 +101,9 @@ public final class FrameCodec {
                         .text(test.title(), MOST_TITLE_CHARS)
                         .text(test.method(), MOST_NAME_CHARS)
                         .flag(test.isHidden())
-                        .texts(test.needs(), MOST_TESTS, MOST_NAME_CHARS))
+                        .texts(test.needs(), MOST_TESTS, MOST_NAME_CHARS)
+                        .number(test.minFuel())
+                        .flag(test.runsWithClass()))
                 .text(order.publicJar(), MOST_PATH_CHARS)
                 .text(order.hiddenJar(), MOST_PATH_CHARS)
                 .classes(order.submission())
@@ -212,7 +214,9 @@ public final class FrameCodec {
                         source.text(MOST_TITLE_CHARS),
                         source.text(MOST_NAME_CHARS),
                         source.flag(),
-                        source.texts(MOST_TESTS, MOST_NAME_CHARS))),
+                        source.texts(MOST_TESTS, MOST_NAME_CHARS),
+                        source.number(),
+                        source.flag())),
                 source.text(MOST_PATH_CHARS),
                 source.text(MOST_PATH_CHARS),
                 source.classes(),

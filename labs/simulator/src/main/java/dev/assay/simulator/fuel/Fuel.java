@@ -281,17 +281,16 @@ public final class Fuel {
     /** Suspends counting, for work that may happen once or never, such as a class's initialisation. */
     public static long[] pause() {
         long[] kept = {left, bytesLeft, depth};
-        if (tripped == null) {
-            left = ALLOWANCE; // not without limit: an error could leave the pause open
-            bytesLeft = ALLOWANCE;
-            depth = 0;
-        }
+        // Also after a budget was exceeded: a class that fails to initialise would fail in all later tests.
+        left = ALLOWANCE; // not without limit: an error could leave the pause open
+        bytesLeft = ALLOWANCE;
+        depth = 0;
         return kept;
     }
 
     /** Ends a {@link #pause}. */
     public static void resume(long[] kept) {
-        if (tripped == null) {
+        if (tripped == null || kept[0] < 0) {
             left = kept[0];
             bytesLeft = kept[1];
             depth = (int) kept[2];

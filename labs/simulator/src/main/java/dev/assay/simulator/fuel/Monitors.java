@@ -81,6 +81,11 @@ public final class Monitors {
         }
     }
 
+    /** Called by trusted code: a single thread has not waited yet. */
+    public static void restartClock() {
+        waitedNanos = 0;
+    }
+
     /** The clock by which the library measures how long it has waited. */
     public static long nanoTime() {
         return locks == null ? waitedNanos : locks.nanoTime();

@@ -21,6 +21,14 @@ public final class Names {
 
     private Names() {}
 
+    /**
+     * Whether a stack frame with this source file belongs to a test of a JUnit lab. Such tests share a class loader with
+     * the submission, so the grader puts a folder before their file names. A compiler never does that.
+     */
+    public static boolean isTestFile(String sourceFile) {
+        return sourceFile != null && sourceFile.indexOf('/') >= 0;
+    }
+
     static boolean isCopy(Class<?> type) {
         return type.getName().startsWith(COPIES);
     }
@@ -62,7 +70,7 @@ public final class Names {
     }
 
     /** A text in which no copy is called a copy, and no lambda has an address, which differs between runs. */
-    static String plain(String text) {
+    public static String plain(String text) {
         String named = withoutAddresses(text);
         if (named == null || !named.contains(COPIES)) {
             return named;

@@ -17,7 +17,7 @@ final class StudentLine {
     }
 
     private static boolean isStudents(StackFrame frame) {
-        return isStudents(frame.getDeclaringClass());
+        return isStudents(frame.getDeclaringClass()) && !Names.isTestFile(frame.getFileName());
     }
 
     static boolean isStudents(Class<?> type) {

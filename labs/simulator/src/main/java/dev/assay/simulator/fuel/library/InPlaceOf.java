@@ -11,7 +11,7 @@ import java.lang.annotation.Target;
  */
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.TYPE)
-@interface InPlaceOf {
+public @interface InPlaceOf {
     /** The classes' internal names, {@code java/lang/String}. */
     String[] value();
 }

@@ -23,6 +23,10 @@ public class InputStreamReader extends Reader {
         this.charset = charset;
     }
 
+    public InputStreamReader(InputStream in, String charset) {
+        this(in, Charset.forName(charset));
+    }
+
     private StringReader text() {
         if (text == null) {
             try {

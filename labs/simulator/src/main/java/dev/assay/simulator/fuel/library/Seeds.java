@@ -5,9 +5,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.random.RandomGenerator;
 
 /** Random numbers without a seed are the simulation's. */
-@InPlaceOf({"java/util/Random", "java/util/Collections", "java/util/UUID", "java/lang/Math", "java/lang/StrictMath"})
+@InPlaceOf({"java/util/Random", "java/util/Collections", "java/util/UUID", "java/lang/Math", "java/lang/StrictMath",
+    "java/util/random/RandomGenerator"})
 public final class Seeds {
     private static final long VERSION_4 = 0x4000L;
     private static final long VARIANT = 0x8000000000000000L;
@@ -22,6 +24,11 @@ public final class Seeds {
     /** The JDK's own keeps its dice for the next caller, who may be another node. */
     public static void shuffle(List<?> list) {
         Collections.shuffle(list, new Random());
+    }
+
+    /** Only JUnit labs allow it. */
+    public static RandomGenerator getDefault() {
+        return new Random();
     }
 
     public static double random() {

@@ -1,0 +1,100 @@
+package dev.assay.grader.pack;
+
+import dev.assay.grader.junit.ClassReferences;
+import dev.assay.grader.junit.TestJar;
+import dev.assay.grader.junit.TestLibraries;
+import dev.assay.grader.lab.InvalidLab;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/**
+ * A course's own test libraries. They call student code and wrap the console, so the classes that the tests use become
+ * part of the tests and are rewritten with them. Copies of the libraries that come with Assay are ignored.
+ */
+final class CourseLibraries implements AutoCloseable {
+    private static final String CLASS = ".class";
+    private static final int MAX_RESOURCE_BYTES = 256 << 10;
+
+    private final Map<Path, ZipFile> jars = new LinkedHashMap<>();
+
+    /** Opens the files. Throws {@link InvalidLab} if one is not a jar. */
+    CourseLibraries(List<Path> files) throws IOException {
+        for (Path file : files) {
+            try {
+                jars.put(file, new ZipFile(file.toFile()));
+            } catch (IOException e) {
+                close();
+                throw new InvalidLab(List.of("%s: is not a jar (%s); replace it".formatted(file, e.getMessage())));
+            }
+        }
+    }
+
+    /** The classes of these libraries that the tests need, and the small resources in their packages. */
+    TestJar neededBy(Map<String, byte[]> tests, TestLibraries bundled) {
+        SortedMap<String, byte[]> classes = ClassReferences.closure(
+                tests.keySet(), name -> tests.containsKey(name) ? tests.get(name) : classFile(name, bundled));
+        classes.keySet().removeAll(tests.keySet());
+        Set<String> folders =
+                classes.keySet().stream().map(CourseLibraries::folder).collect(Collectors.toSet());
+        SortedMap<String, byte[]> resources = new TreeMap<>();
+        for (Path used : providing(classes.keySet())) {
+            for (ZipEntry entry : Collections.list(jars.get(used).entries())) {
+                String name = entry.getName();
+                boolean isResource = !entry.isDirectory() && !name.endsWith(CLASS) && !name.endsWith(".java");
+                if (isResource && folders.contains(folder(name)) && entry.getSize() <= MAX_RESOURCE_BYTES) {
+                    resources.putIfAbsent(name, read(jars.get(used), entry));
+                }
+            }
+        }
+        return new TestJar(classes, new TreeMap<>(), resources);
+    }
+
+    /** The jars that have any of these classes. */
+    List<Path> providing(Set<String> classes) {
+        return jars.keySet().stream()
+                .filter(file -> classes.stream().anyMatch(name -> jars.get(file).getEntry(name + CLASS) != null))
+                .toList();
+    }
+
+    private byte[] classFile(String name, TestLibraries bundled) {
+        if (jars.isEmpty() || bundled.classFile(name) != null) {
+            return null;
+        }
+        return jars.values().stream()
+                .filter(jar -> jar.getEntry(name + CLASS) != null)
+                .findFirst()
+                .map(jar -> read(jar, jar.getEntry(name + CLASS)))
+                .orElse(null);
+    }
+
+    private static byte[] read(ZipFile jar, ZipEntry entry) {
+        try (InputStream in = jar.getInputStream(entry)) {
+            return in.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException("%s in %s cannot be read".formatted(entry, jar.getName()), e);
+        }
+    }
+
+    private static String folder(String path) {
+        return path.substring(0, path.lastIndexOf('/') + 1);
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (ZipFile jar : jars.values()) {
+            jar.close();
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package dev.assay.grader.junit;
+
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.Lab;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** JUnit and the assertion libraries that come with Assay. Safe for use by several threads. */
+public final class TestLibraries {
+    /** The resource of a lab's contract jar that lists the file names of the libraries that its tests need. */
+    public static final String LIST = "libraries.txt";
+
+    private static final Pattern JUNIT_5 = Pattern.compile("(junit-|opentest4j-|apiguardian-).*");
+
+    /** For each kind of class that a test may name, the artifacts that it then needs besides JUnit 5. */
+    private static final Map<Pattern, List<String>> NEEDS = Map.of(
+            Pattern.compile("(junit|org/junit(?!/jupiter/|/platform/))/.*"),
+            List.of("junit", "junit-vintage-engine", "hamcrest"),
+            Pattern.compile("org/hamcrest/.*"),
+            List.of("hamcrest"),
+            Pattern.compile("org/assertj/.*"),
+            List.of("assertj-core"),
+            Pattern.compile("org/assertj/.*(Soft|Assumptions).*"),
+            List.of("byte-buddy"),
+            Pattern.compile("com/google/common/.*"),
+            List.of("truth", "guava", "failureaccess", "junit", "hamcrest"));
+
+    private final List<Path> optional;
+    private final List<Path> classPath;
+    private final ClassLoader finder;
+    private final Map<String, Optional<byte[]>> known = new ConcurrentHashMap<>();
+
+    /** The libraries of an installation. */
+    public TestLibraries(Installation installation) {
+        optional = installation.testLibraries();
+        classPath = Stream.concat(
+                        installation.childJars().stream()
+                                .filter(jar -> JUNIT_5.matcher(fileName(jar)).matches()),
+                        optional.stream())
+                .toList();
+        finder = new URLClassLoader(
+                classPath.stream().map(TestLibraries::url).toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+    }
+
+    /** The jars that tests are compiled against. */
+    public List<Path> classPath() {
+        return classPath;
+    }
+
+    /** The class file of a class of these libraries or of the JDK, by internal name; null if there is none. */
+    public byte[] classFile(String name) {
+        return known.computeIfAbsent(name, this::read).orElse(null);
+    }
+
+    private Optional<byte[]> read(String name) {
+        try (InputStream in = finder.getResourceAsStream(name + ".class")) {
+            return in == null ? Optional.empty() : Optional.of(in.readAllBytes());
+        } catch (IOException e) {
+            throw new UncheckedIOException("the test libraries cannot be read; rebuild Assay", e);
+        }
+    }
+
+    /** The text of the {@link #LIST} for tests with these class files. */
+    public String listFor(Collection<byte[]> tests) {
+        Set<String> named = new TreeSet<>();
+        tests.forEach(bytes -> named.addAll(ClassReferences.of(bytes)));
+        Set<String> artifacts = NEEDS.entrySet().stream()
+                .filter(need -> named.stream().anyMatch(need.getKey().asMatchPredicate()))
+                .flatMap(need -> need.getValue().stream())
+                .collect(Collectors.toSet());
+        return optional.stream()
+                .map(TestLibraries::fileName)
+                .filter(name -> artifacts.contains(artifact(name)))
+                .map(name -> name + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /**
+     * The jars that a lab's tests need besides JUnit 5; none unless it is a JUnit lab.
+     *
+     * @throws InvalidLab if the installation lacks one of them
+     */
+    public static List<Path> neededBy(Lab lab, Installation installation) {
+        if (!lab.manifest().isJUnit()) {
+            return List.of();
+        }
+        byte[] list = TestJar.read(lab.contractJar()).resources().getOrDefault(LIST, new byte[0]);
+        return new String(list, StandardCharsets.UTF_8)
+                .lines()
+                .map(needed -> installation.testLibraries().stream()
+                        .filter(jar -> artifact(fileName(jar)).equals(artifact(needed)))
+                        .findFirst()
+                        .orElseThrow(() -> new InvalidLab(
+                                List.of("%s needs %s, which is missing in %s; use a complete installation of Assay"
+                                        .formatted(
+                                                lab.manifest().id(),
+                                                needed,
+                                                installation.home().resolve(Installation.TEST_LIBRARIES))))))
+                .toList();
+    }
+
+    private static String artifact(String fileName) {
+        return fileName.replaceFirst("-\\d.*", "");
+    }
+
+    private static String fileName(Path jar) {
+        return jar.getFileName().toString();
+    }
+
+    private static URL url(Path jar) {
+        try {
+            return jar.toUri().toURL();
+        } catch (MalformedURLException e) {
+            throw new UncheckedIOException(jar + " cannot be opened", e);
+        }
+    }
+}

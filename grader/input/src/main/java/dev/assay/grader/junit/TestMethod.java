@@ -1,0 +1,22 @@
+package dev.assay.grader.junit;
+
+import java.util.OptionalDouble;
+
+/**
+ * A test that JUnit would run. A parameterized test with all its cases is one test.
+ *
+ * @param method {@code pkg.Type#name}. For an inherited {@code @Nested} class, the type is preceded by the enclosing
+ *     class that it runs in and a slash.
+ * @param title its display name, or else its name
+ * @param testClass the binary name of the top-level class that it runs in
+ * @param classTitle the display name of that class, or else its simple name
+ * @param isDisabled whether it or its class has {@code @Disabled} or {@code @Ignore}
+ * @param points the {@code max_score} of its {@code @GradedTest}, if it has that annotation
+ */
+public record TestMethod(
+        String method, String title, String testClass, String classTitle, boolean isDisabled, OptionalDouble points) {
+    /** The name of the method. */
+    public String name() {
+        return method.substring(method.indexOf('#') + 1);
+    }
+}

@@ -1,0 +1,166 @@
+package dev.assay.grader.lab;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import dev.assay.grader.io.JsonValue;
+import dev.assay.grader.lab.LabManifest.Feedback;
+import dev.assay.grader.lab.LabManifest.Part;
+import dev.assay.grader.lab.LabManifest.Test;
+import dev.assay.grader.lab.LabManifest.Visibility;
+import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Reads and writes the lab.json of a JUnit lab. Instructors edit it, so it has no field that follows from others. */
+final class JUnitManifestJson {
+    private static final BigDecimal MAX_POINTS = BigDecimal.valueOf(10_000);
+
+    /** Keeps the memory budget that follows from it within a long. */
+    private static final long MAX_FUEL = 1_000_000_000_000L;
+
+    private JUnitManifestJson() {}
+
+    static LabManifest read(JsonValue lab) {
+        lab.only(
+                "schema",
+                "kind",
+                "id",
+                "title",
+                "version",
+                "classes",
+                "fuelPerTest",
+                "closed",
+                "skipped",
+                "parts",
+                "tests");
+        lab.get("schema").oneOf(LabManifest.SCHEMA);
+        lab.get("kind").oneOf(JUnitSettings.KIND);
+        Map<String, Long> fuel = new HashMap<>();
+        Set<String> runWithClass = new HashSet<>();
+        List<Test> tests = lab.get("tests").list(json -> {
+            Test test = test(json);
+            json.get("fuel").ifPresent().ifPresent(value -> fuel.put(test.id(), value.longValue(1, MAX_FUEL)));
+            if (json.get("runsWithClass").ifPresent().map(JsonValue::bool).orElse(false)) {
+                runWithClass.add(test.id());
+            }
+            return test;
+        });
+        return LabManifest.ofJUnit(
+                lab.get("id").string(),
+                lab.get("title").string(),
+                lab.get("version").string(),
+                lab.get("fuelPerTest").longValue(1, MAX_FUEL),
+                lab.get("parts").list(JUnitManifestJson::part),
+                tests,
+                strings(lab.get("closed")),
+                new JUnitSettings(
+                        lab.get("classes").list(JsonValue::string), fuel, runWithClass, strings(lab.get("skipped"))));
+    }
+
+    private static Part part(JsonValue part) {
+        part.only("id", "title");
+        return new Part(part.get("id").string(), part.get("title").string(), 0);
+    }
+
+    private static Test test(JsonValue test) {
+        test.only(
+                "id",
+                "part",
+                "title",
+                "visibility",
+                "points",
+                "hint",
+                "feedback",
+                "needs",
+                "fuel",
+                "runsWithClass",
+                "method");
+        return new Test(
+                test.get("id").string(),
+                test.get("part").string(),
+                test.get("title").string(),
+                test.get("visibility").oneOf(Visibility.values(), Visibility::word),
+                hundredths(test.get("points")),
+                1,
+                test.get("hint").ifPresent().map(JsonValue::string).orElse(""),
+                test.get("feedback")
+                        .ifPresent()
+                        .map(level -> level.oneOf(Feedback.values(), Feedback::word))
+                        .orElse(Feedback.HINT),
+                strings(test.get("needs")),
+                test.get("method").string());
+    }
+
+    private static int hundredths(JsonValue value) {
+        BigDecimal points = value.decimal();
+        if (points.signum() < 0
+                || points.compareTo(MAX_POINTS) > 0
+                || points.stripTrailingZeros().scale() > 2) {
+            value.expected("a number from 0 to %s with at most two decimals".formatted(MAX_POINTS));
+            return 0;
+        }
+        return points.movePointRight(2).intValue();
+    }
+
+    private static List<String> strings(JsonValue value) {
+        return ManifestReader.optionalList(value, JsonValue::string);
+    }
+
+    static String write(LabManifest lab) {
+        JUnitSettings settings = lab.junit().orElseThrow();
+        JsonObject json = new JsonObject();
+        json.addProperty("schema", LabManifest.SCHEMA);
+        json.addProperty("kind", JUnitSettings.KIND);
+        json.addProperty("id", lab.id());
+        json.addProperty("title", lab.title());
+        json.addProperty("version", lab.version());
+        addUnlessEmpty(json, "classes", settings.classes());
+        json.addProperty("fuelPerTest", lab.fuelPerTest());
+        addUnlessEmpty(json, "closed", lab.guidance().closed());
+        addUnlessEmpty(json, "skipped", settings.skipped());
+        JsonArray parts = new JsonArray();
+        for (Part part : lab.parts()) {
+            JsonObject one = new JsonObject();
+            one.addProperty("id", part.id());
+            one.addProperty("title", part.title());
+            parts.add(one);
+        }
+        json.add("parts", parts);
+        JsonArray tests = new JsonArray();
+        lab.tests().forEach(test -> tests.add(json(test, settings)));
+        json.add("tests", tests);
+        return ManifestWriter.PRETTY.toJson(json) + "\n";
+    }
+
+    private static JsonObject json(Test test, JUnitSettings settings) {
+        JsonObject json = new JsonObject();
+        json.addProperty("id", test.id());
+        json.addProperty("part", test.part());
+        json.addProperty("title", test.title());
+        json.addProperty("visibility", test.visibility().word());
+        BigDecimal points = BigDecimal.valueOf(test.points(), 2).stripTrailingZeros();
+        json.addProperty("points", new BigDecimal(points.toPlainString()));
+        json.addProperty("hint", test.hint());
+        if (test.isHidden() || test.feedback() != Feedback.HINT) {
+            json.addProperty("feedback", test.feedback().word());
+        }
+        addUnlessEmpty(json, "needs", test.needs());
+        if (settings.fuel().containsKey(test.id())) {
+            json.addProperty("fuel", settings.fuel().get(test.id()));
+        }
+        if (settings.runWithClass().contains(test.id())) {
+            json.addProperty("runsWithClass", true);
+        }
+        json.addProperty("method", test.method());
+        return json;
+    }
+
+    private static void addUnlessEmpty(JsonObject json, String name, List<String> texts) {
+        if (!texts.isEmpty()) {
+            json.add(name, ManifestWriter.PRETTY.toJsonTree(texts));
+        }
+    }
+}

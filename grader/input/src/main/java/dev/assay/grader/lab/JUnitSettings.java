@@ -1,0 +1,38 @@
+package dev.assay.grader.lab;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What only the manifest of a JUnit lab states. The tests of such a lab are ordinary JUnit tests that call the
+ * submission's classes directly.
+ *
+ * @param classes the fully qualified names of the top-level classes that students write; at least one
+ * @param fuel by test id, the instruction budget of each test that is expensive for the reference solution
+ * @param runWithClass ids of the tests that rely on what earlier tests of their class have done
+ * @param skipped test methods that are not part of the lab, each as {@code Type#method}
+ */
+public record JUnitSettings(
+        List<String> classes, Map<String, Long> fuel, Set<String> runWithClass, List<String> skipped) {
+    /** The value of {@code kind} in lab.json. */
+    public static final String KIND = "junit";
+
+    /** Copies the collections. */
+    public JUnitSettings {
+        classes = List.copyOf(classes);
+        fuel = Map.copyOf(fuel);
+        runWithClass = Set.copyOf(runWithClass);
+        skipped = List.copyOf(skipped);
+    }
+
+    /** The same settings with other budgets, and with other tests that run with their class. */
+    public JUnitSettings with(Map<String, Long> otherFuel, Set<String> otherRunWithClass) {
+        return new JUnitSettings(classes, otherFuel, otherRunWithClass, skipped);
+    }
+
+    /** The same settings without the names of skipped methods, which may be those of hidden tests. */
+    JUnitSettings forStudents() {
+        return new JUnitSettings(classes, fuel, runWithClass, List.of());
+    }
+}

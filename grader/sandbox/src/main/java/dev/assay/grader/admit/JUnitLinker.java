@@ -1,0 +1,210 @@
+package dev.assay.grader.admit;
+
+import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.grader.compile.Compiled;
+import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.intake.Diagnostic;
+import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.junit.ClassReferences;
+import dev.assay.grader.junit.TestJar;
+import dev.assay.grader.junit.TestLibraries;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.weave.ClassPath;
+import dev.assay.grader.weave.JUnitMetering;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.classfile.ClassFile;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Joins the tests of a JUnit lab with a submission. The tests were compiled against the reference solution. Each of
+ * their instructions that does not fit the submission becomes a trap, so only the tests that reach it fail. Safe for use
+ * by several threads.
+ */
+public final class JUnitLinker {
+    private final TestJar tests;
+    private final TestLibraries libraries;
+    private final Compiler compiler;
+    private final JUnitMetering metering;
+    private final AllowList allowed = AllowList.forJUnitLabs();
+
+    /**
+     * Prepares for a lab with these tests.
+     *
+     * @throws UncheckedIOException if the installation cannot be read
+     */
+    public JUnitLinker(TestJar tests, Installation installation, Compiler compiler) {
+        this.tests = tests;
+        this.libraries = new TestLibraries(installation);
+        this.compiler = compiler;
+        try {
+            this.metering = new JUnitMetering(ClassPath.of(List.of(installation.simulatorJar())), libraries::classFile);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the simulator's jar cannot be read; rebuild Assay", e);
+        }
+    }
+
+    /** Prepares for the public and hidden tests of a built lab. */
+    public static JUnitLinker of(Lab lab, Installation installation, Compiler compiler) {
+        return new JUnitLinker(
+                TestJar.read(lab.publicJar()).with(TestJar.read(lab.hiddenJar())), installation, compiler);
+    }
+
+    /** The places in the tests' sources that cannot run with any submission, such as the start of a thread. */
+    public List<Diagnostic> unsupportedPlaces(Compiled.Classes reference) {
+        TestLinkage linkage = linkage(byInternalName(reference.bytes()), tests.classes());
+        return tests.classes().keySet().stream()
+                .filter(name -> tests.sources().containsKey(tests.sourceOf(name)))
+                .flatMap(name -> linkage.obstacles(name).stream()
+                        .map(found -> Diagnostic.error(
+                                tests.sourceOf(name),
+                                found.line(),
+                                found.obstacle().reason())))
+                .distinct()
+                .toList();
+    }
+
+    /** Compiles a student's own tests against the student's program and the lab's public tests. */
+    public Compiled compileOwnTests(List<SourceFile> sources, Compiled.Classes program) {
+        SortedMap<String, byte[]> visible = AdmissionCheck.byBinaryName(tests.classes());
+        visible.putAll(program.bytes());
+        return compiler.compileLab(sources, libraries.classPath(), visible);
+    }
+
+    /** The entries that compiled own tests add to an examination. */
+    public SortedMap<String, byte[]> linkOwnTests(Compiled.Classes own, Compiled.Classes program) {
+        Map<String, byte[]> all = new HashMap<>(tests.classes());
+        all.putAll(byInternalName(own.bytes()));
+        return link(
+                byInternalName(program.bytes()),
+                all,
+                byInternalName(own.bytes()).keySet(),
+                ExaminationOrder.OWN_CLASS);
+    }
+
+    AdmissionCheck.Rewriting rewriting() {
+        return new AdmissionCheck.Rewriting() {
+            @Override
+            public Compiled.Classes select(Compiled.Classes compiled, RefusalCollector findings) {
+                Compiled.Classes selected = withoutCopiesOfTests(compiled);
+                selected.bytes().keySet().stream()
+                        .filter(name -> libraries.classFile(ClassNameForms.internal(name)) != null)
+                        .forEach(name -> findings.add(
+                                name,
+                                0,
+                                Refusal.Rule.UNLISTED,
+                                "the class %s may not be declared: it belongs to the JDK or to a test library"
+                                        .formatted(ClassNameForms.shown(name)),
+                                "another name or package"));
+                return selected;
+            }
+
+            @Override
+            public Admission.Admitted rewrite(
+                    Compiled.Classes compiled,
+                    Map<String, byte[]> trapped,
+                    ClassFile writer,
+                    RefusalCollector findings) {
+                SortedMap<String, byte[]> entries =
+                        AdmissionCheck.byBinaryName(metering.weaveSubmission(trapped, findings.unlistedTypes()));
+                Map<String, byte[]> submission = byInternalName(compiled.bytes());
+                Map<String, byte[]> fitted = fitted(submission);
+                entries.putAll(link(submission, fitted, fitted.keySet(), ExaminationOrder.TEST_CLASS));
+                tests.resources().forEach((path, bytes) -> entries.put(ExaminationOrder.RESOURCE + path, bytes));
+                return new Admission.Admitted(entries, entries, findings.sorted());
+            }
+        };
+    }
+
+    /** Students submit the tests' helper classes along with their own. Those that they do not use are left out. */
+    private Compiled.Classes withoutCopiesOfTests(Compiled.Classes compiled) {
+        Set<String> clashing = compiled.bytes().keySet().stream()
+                .filter(name -> tests.classes().containsKey(ClassNameForms.internal(name)))
+                .map(compiled.sources()::get)
+                .collect(Collectors.toSet());
+        if (clashing.isEmpty()) {
+            return compiled;
+        }
+        Map<String, byte[]> all = byInternalName(compiled.bytes());
+        List<String> others = all.keySet().stream()
+                .filter(name -> !clashing.contains(compiled.sources().get(ClassNameForms.binary(name))))
+                .toList();
+        return new Compiled.Classes(
+                AdmissionCheck.byBinaryName(ClassReferences.closure(others, all::get)),
+                compiled.sources(),
+                compiled.warnings());
+    }
+
+    /** The tests, with those sources compiled again that may fit the submission then, as with long in place of int. */
+    private Map<String, byte[]> fitted(Map<String, byte[]> submission) {
+        TestLinkage linkage = linkage(submission, tests.classes());
+        Set<String> unfit = tests.classes().keySet().stream()
+                .filter(linkage::mayFitAfterCompiling)
+                .map(tests::sourceOf)
+                .filter(path -> tests.sources().containsKey(path))
+                .collect(Collectors.toCollection(TreeSet::new));
+        Map<String, byte[]> fitted = new TreeMap<>(tests.classes());
+        for (String path : unfit) {
+            Map<String, byte[]> before = new TreeMap<>(tests.classes());
+            before.keySet().removeIf(name -> !tests.sourceOf(name).equals(path));
+            Map<String, byte[]> visible = new HashMap<>(tests.classes());
+            visible.keySet().removeAll(before.keySet());
+            visible.putAll(submission);
+            SourceFile source = SourceFile.of(path, tests.sources().get(path));
+            if (compiler.compileLab(List.of(source), libraries.classPath(), AdmissionCheck.byBinaryName(visible))
+                            instanceof Compiled.Classes made
+                    && Collections.disjoint(before.keySet(), submission.keySet())) {
+                Map<String, byte[]> after = byInternalName(made.bytes());
+                if (new Recompilation(source.text(), before, after).meansTheSame(submission.keySet())) {
+                    fitted.keySet().removeAll(before.keySet());
+                    fitted.putAll(after);
+                }
+            }
+        }
+        return fitted;
+    }
+
+    private SortedMap<String, byte[]> link(
+            Map<String, byte[]> submission, Map<String, byte[]> allTests, Set<String> wanted, String prefix) {
+        TestLinkage linkage = linkage(submission, allTests);
+        SortedMap<String, byte[]> entries = new TreeMap<>();
+        Map<String, byte[]> trapped = new HashMap<>();
+        Set<String> unlisted = new TreeSet<>();
+        for (String name : wanted) {
+            linkage.unusableParts(name)
+                    .forEach((part, reason) -> entries.put(
+                            ExaminationOrder.UNUSABLE_CLASS + ClassNameForms.binary(part),
+                            reason.getBytes(StandardCharsets.UTF_8)));
+            if (linkage.isUsable(name)) {
+                trapped.put(name, TestTraps.write(name, linkage));
+                unlisted.addAll(ClassReferences.of(trapped.get(name)));
+            }
+        }
+        unlisted.removeIf(name -> !name.startsWith("java/") || allowed.admits(ClassNameForms.binary(name)));
+        Map<String, byte[]> others = new HashMap<>(allTests);
+        others.putAll(submission);
+        metering.weaveTests(trapped, others, unlisted)
+                .forEach((name, bytes) -> entries.put(prefix + ClassNameForms.binary(name), bytes));
+        return entries;
+    }
+
+    private TestLinkage linkage(Map<String, byte[]> submission, Map<String, byte[]> testClasses) {
+        return new TestLinkage(submission, testClasses, libraries, new UnsupportedCalls(allowed, metering));
+    }
+
+    private static Map<String, byte[]> byInternalName(Map<String, byte[]> classes) {
+        Map<String, byte[]> renamed = new TreeMap<>();
+        classes.forEach((name, bytes) -> renamed.put(ClassNameForms.internal(name), bytes));
+        return renamed;
+    }
+}

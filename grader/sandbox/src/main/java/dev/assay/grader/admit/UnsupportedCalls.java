@@ -1,0 +1,75 @@
+package dev.assay.grader.admit;
+
+import dev.assay.grader.junit.ClassReferences;
+import dev.assay.grader.weave.JUnitMetering;
+import java.lang.constant.MethodTypeDesc;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * What the tests of a JUnit lab cannot call. Tests are trusted, so unlike submissions they may use all of the JDK except
+ * what would make a grade irreproducible or cannot work in the sandbox.
+ */
+record UnsupportedCalls(AllowList allowed, JUnitMetering metering) {
+    private static final List<Rule> RULES = List.of(
+            new Rule(
+                    "java/lang/Thread#(?!.*ContextClassLoader|getStackTrace).*|java/util/Timer#.*",
+                    "cannot use threads"),
+            new Rule("java/util/concurrent/(?!atomic/|locks/|\\w+Exception#).*", "cannot use threads"),
+            new Rule(
+                    "java/io/(File|FileReader|FileWriter|File\\w+Stream|RandomAccessFile)#.*|java/nio/file/Files#.*"
+                            + "|java/nio/channels/.*",
+                    "cannot use files; put test data into src/test/resources and read it with getResourceAsStream"),
+            new Rule("java/net/(\\w*Socket|Inet|http/).*|java/sql/DriverManager#.*", "cannot use the network"),
+            new Rule("javax/swing/.*|javax/imageio/.*|java/awt/(?!geom/|Color#).*", "cannot use windows or graphics"),
+            new Rule(
+                    "java/lang/(Process\\w*|Runtime)#.*|java/lang/System#(exit|console|setSecurityManager)"
+                            + "|java/lang/management/.*",
+                    "cannot inspect or control the machine"),
+            new Rule("java/security/SecureRandom#.*", "must be reproducible; use Random"));
+
+    private record Rule(Pattern member, String limit) {
+        Rule(String member, String limit) {
+            this(Pattern.compile(member), limit);
+        }
+    }
+
+    /**
+     * Why a test cannot call a method of the JDK or of a test library; empty if it can.
+     *
+     * @param owner the internal name of the class that declares the method
+     */
+    Optional<String> reason(String owner, String name, MethodTypeDesc type) {
+        String binary = ClassNameForms.binary(owner);
+        List<String> parameters = ClassReferences.inDescriptor(
+                type.descriptorString().substring(0, type.descriptorString().indexOf(')')));
+        List<String> result = ClassReferences.inDescriptor(type.returnType().descriptorString());
+        if (allowed.admits(binary, name, type)) {
+            return Optional.empty();
+        }
+        String called = name.equals("<init>")
+                ? "new " + ClassNameForms.shown(binary)
+                : ClassNameForms.shown(binary) + "." + name;
+        Optional<String> limit = RULES.stream()
+                .filter(rule -> rule.member().matcher(owner + "#" + name).matches())
+                .map(rule -> "tests " + rule.limit())
+                .findFirst();
+        if (limit.isEmpty() && isCopied(owner)) {
+            limit = Optional.of("Assay supports only part of this class");
+        }
+        return limit.or(() -> parameters.stream()
+                        .filter(each -> isCopied(each) && !JUnitMetering.canPass(each))
+                        .findFirst()
+                        .or(() -> result.stream()
+                                .filter(each -> isCopied(each) && !JUnitMetering.canReceive(each))
+                                .findFirst())
+                        .map(each -> "Assay cannot pass a %s between a test and this method"
+                                .formatted(ClassNameForms.shown(ClassNameForms.binary(each)))))
+                .map(why -> "The test uses %s, but %s.".formatted(called, why));
+    }
+
+    private boolean isCopied(String name) {
+        return allowed.admits(ClassNameForms.binary(name)) && metering.hasCopy(name);
+    }
+}

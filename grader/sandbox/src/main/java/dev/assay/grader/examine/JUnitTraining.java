@@ -1,0 +1,88 @@
+package dev.assay.grader.examine;
+
+import dev.assay.grader.admit.Admission;
+import dev.assay.grader.admit.AdmissionCheck;
+import dev.assay.grader.admit.JUnitLinker;
+import dev.assay.grader.aot.TrainingRun;
+import dev.assay.grader.compile.Compiled;
+import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.junit.TestJar;
+import dev.assay.grader.junit.TestLibraries;
+import dev.assay.grader.junit.TestMethods;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.JUnitSettings;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What the test process for JUnit labs does while its start-up cache is made. It runs built-in tests, a few for each
+ * library that is installed, so the cache serves every lab and no lab's code runs outside the sandbox.
+ */
+record JUnitTraining(Installation installation) implements TrainingRun {
+    private static final long FUEL = 100_000_000;
+
+    @Override
+    public void with(Process process) throws IOException {
+        TestLibraries libraries = new TestLibraries(installation);
+        SortedMap<String, byte[]> classes = new TreeMap<>();
+        try (Compiler compiler = new Compiler()) {
+            List<SourceFile> sources = sources().stream()
+                    .filter(source -> libraries.classFile(source.path()) != null)
+                    .map(source -> SourceFile.of(
+                            source.text().replaceFirst("(?s).*?class (\\w+).*", "$1.java"), source.text()))
+                    .toList();
+            if (!(compiler.compileLab(sources, libraries.classPath()) instanceof Compiled.Classes compiled)) {
+                throw new IOException("the built-in tests do not compile");
+            }
+            classes.putAll(compiled.bytes());
+            TestJar tests = new TestJar(classes, new TreeMap<>(), new TreeMap<>());
+            Admission admission = AdmissionCheck.of(new JUnitLinker(tests, installation, compiler))
+                    .admit(new Compiled.Classes(new TreeMap<>(), Map.of(), List.of()));
+            ChildTraining.run(
+                    process,
+                    ExaminationRequest.of(lab(classes), ((Admission.Admitted) admission).classes())
+                            .order());
+        }
+    }
+
+    /** The sections of the resource. The path of each is a class of the library that it needs. */
+    private static List<SourceFile> sources() throws IOException {
+        try (InputStream in = JUnitTraining.class.getResourceAsStream("junit-training.txt")) {
+            return Stream.of(new String(in.readAllBytes(), StandardCharsets.UTF_8).split("(?m)^// needs "))
+                    .skip(1)
+                    .map(section -> section.split("\\R", 2))
+                    .map(nameAndText -> SourceFile.of(nameAndText[0], nameAndText[1]))
+                    .toList();
+        }
+    }
+
+    private Lab lab(Map<String, byte[]> classes) {
+        List<LabManifest.Test> tests = TestMethods.in(classes.keySet(), classes).stream()
+                .map(test -> new LabManifest.Test(
+                        test.method(),
+                        "A",
+                        test.title(),
+                        LabManifest.Visibility.PUBLIC,
+                        1,
+                        1,
+                        "",
+                        LabManifest.Feedback.HINT,
+                        List.of(),
+                        test.method()))
+                .toList();
+        JUnitSettings settings = new JUnitSettings(List.of(), Map.of(), Set.of(), List.of());
+        return new Lab(
+                LabManifest.ofJUnit("training", "Training", "1", FUEL, List.of(), tests, List.of(), settings),
+                installation.home());
+    }
+}

@@ -1,0 +1,33 @@
+package dev.assay.grader.weave;
+
+import java.lang.classfile.CodeBuilder;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.MethodTypeDesc;
+
+/** In a JUnit lab, passes the result of each of the submission's {@code equals} methods through a guard. */
+record GuardedEquals(MethodPlan plan) {
+    private static final ClassDesc GUARD = ClassDesc.ofInternalName(JUnitMetering.RUNTIME + "EqualsGuard");
+    private static final MethodTypeDesc CONFIRM = MethodTypeDesc.of(
+            ConstantDescs.CD_boolean, ConstantDescs.CD_boolean, ConstantDescs.CD_Object, ConstantDescs.CD_Object);
+
+    /** Saves the argument, because the method could assign another value to its parameter. */
+    void enter(CodeBuilder code) {
+        if (applies()) {
+            code.aload(1).astore(plan.equalsArgumentSlot());
+        }
+    }
+
+    /** The result is on the stack, and the method is about to return. */
+    void leave(CodeBuilder code) {
+        if (applies()) {
+            code.aload(0).aload(plan.equalsArgumentSlot()).invokestatic(GUARD, "confirm", CONFIRM);
+        }
+    }
+
+    private boolean applies() {
+        return plan.ownership().role() == CodeOwner.JUNIT_STUDENT
+                && plan.method().isVirtual()
+                && plan.method().key().equals("equals(Ljava/lang/Object;)Z");
+    }
+}

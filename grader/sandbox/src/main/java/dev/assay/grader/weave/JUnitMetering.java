@@ -1,0 +1,95 @@
+package dev.assay.grader.weave;
+
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.constant.ConstantDescs;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Rewrites the submissions and the tests of a JUnit lab, as {@link Metering} does for other labs. All names are
+ * internal names. Safe for use by several threads.
+ */
+public final class JUnitMetering {
+    /** The package of what the rewritten code calls. */
+    public static final String RUNTIME = "dev/assay/simulator/fuel/junit/";
+
+    private final Hierarchy shared;
+    private final Substitutes forSubmissions;
+    private final Substitutes forTests;
+
+    /**
+     * Prepares for one lab.
+     *
+     * @param runtime the simulator's classes
+     * @param libraries the class file of a class of a test library or of the JDK, or null if there is none
+     */
+    public JUnitMetering(ClassPath runtime, Function<String, byte[]> libraries) {
+        ConstantDescs.CD_Object.descriptorString(); // on 25.0.3, MethodTypeDesc fails when it is the first to be used
+        shared = new Hierarchy(name -> runtime.bytes(name) != null ? runtime.bytes(name) : libraries.apply(name));
+        Substitutes common = LibraryRelocator.substitutes(runtime).with(parse(runtime, "VirtualClock"));
+        forSubmissions = common.with(parse(runtime, "StudentSystem"));
+        forTests = common.with(parse(runtime, "TestReflection"));
+    }
+
+    private static List<ClassModel> parse(ClassPath runtime, String simpleName) {
+        return Stream.of(runtime.bytes(RUNTIME + simpleName))
+                .map(ClassFile.of()::parse)
+                .toList();
+    }
+
+    /**
+     * Rewrites a submission that has passed the allow-list check.
+     *
+     * @param unlisted the forbidden types that its declarations name
+     */
+    public Map<String, byte[]> weaveSubmission(Map<String, byte[]> classes, Set<String> unlisted) {
+        return weave(classes, classes, unlisted, forSubmissions, CodeOwner.JUNIT_STUDENT);
+    }
+
+    /**
+     * Rewrites tests.
+     *
+     * @param others the submission's classes and those of other tests, as they were compiled
+     * @param unlisted the classes of the JDK that the tests name and submissions may not
+     */
+    public Map<String, byte[]> weaveTests(Map<String, byte[]> tests, Map<String, byte[]> others, Set<String> unlisted) {
+        Map<String, byte[]> all = new HashMap<>(others);
+        all.putAll(tests);
+        return weave(tests, all, unlisted, forTests, CodeOwner.JUNIT_TEST);
+    }
+
+    private Map<String, byte[]> weave(
+            Map<String, byte[]> classes,
+            Map<String, byte[]> all,
+            Set<String> unlisted,
+            Substitutes substitutes,
+            CodeOwner owner) {
+        Hierarchy hierarchy = shared.with(all);
+        Relocation relocation = new Relocation(hierarchy);
+        unlisted.forEach(relocation::keepOriginal);
+        List<ClassModel> models = new TreeMap<>(classes)
+                .values().stream().map(ClassFile.of()::parse).toList();
+        return new Weaver(new ClassOwnership(hierarchy, relocation, substitutes, owner, all.keySet())).weave(models);
+    }
+
+    /** Whether rewritten code uses a metered copy in place of this class, provided that it is on the allow-list. */
+    public boolean hasCopy(String name) {
+        return Hierarchy.isJdk(name) && new Relocation(shared).moves(name);
+    }
+
+    /** Whether a test can pass a copy of this class to code that is not rewritten. */
+    public static boolean canPass(String name) {
+        return LibraryCalls.canPass(name);
+    }
+
+    /** Whether a test can receive an instance of this class, which has a copy, from code that is not rewritten. */
+    public static boolean canReceive(String name) {
+        return LibraryCalls.canReceive(name);
+    }
+}

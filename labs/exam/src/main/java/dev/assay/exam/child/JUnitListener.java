@@ -1,0 +1,115 @@
+package dev.assay.exam.child;
+
+import dev.assay.exam.Verdict;
+import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.junit.RunningTest;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+
+/**
+ * Follows JUnit through one test of a JUnit lab, which may have many invocations, and keeps its first failure. If the
+ * whole class runs for the sake of one test, the results of the other tests are ignored.
+ */
+final class JUnitListener implements TestExecutionListener {
+    private final boolean runsWithClass;
+    private final String methodName;
+    private final JUnitVerdicts verdicts;
+    private final Runnable refill;
+
+    /** While the whole class runs: the test method that is running, if any. */
+    private TestIdentifier running;
+
+    private boolean hasPassed;
+    private boolean isDecided;
+    private long fuelSpent;
+    private Optional<Verdict> verdict = Optional.empty();
+
+    /** The listener runs {@code refill} to give a test method its budgets. */
+    JUnitListener(ExaminationOrder.Test test, JUnitVerdicts verdicts, Runnable refill) {
+        this.runsWithClass = test.runsWithClass();
+        this.methodName = test.method().substring(test.method().indexOf('#') + 1);
+        this.verdicts = verdicts;
+        this.refill = refill;
+    }
+
+    void refill() {
+        RunningTest.takeObstacle();
+        refill.run();
+    }
+
+    @Override
+    public void executionStarted(TestIdentifier node) {
+        // An exception that JUnit has caught leaves the depth of its calls behind.
+        Fuel.restore(0);
+        if (runsWithClass && !isDecided && running == null && method(node).isPresent()) {
+            running = node;
+        }
+    }
+
+    @Override
+    public void executionFinished(TestIdentifier node, TestExecutionResult result) {
+        boolean isOtherTest = running != null && !method(running).orElseThrow().equals(methodName);
+        if (!isOtherTest) {
+            hasPassed |= node.isTest() && result.getStatus() == TestExecutionResult.Status.SUCCESSFUL;
+            result.getThrowable().ifPresent(thrown -> failed(thrown, invocation(node)));
+        }
+        if (node.equals(running)) {
+            running = null;
+            if (isOtherTest) {
+                refill();
+            } else {
+                decide(Optional::empty);
+            }
+        }
+    }
+
+    /** Notes a failure, unless the test is already decided. */
+    void failed(Throwable thrown, String invocation) {
+        decide(() -> Optional.of(verdicts.of(thrown, invocation)));
+    }
+
+    /** The verdict, after JUnit has finished; empty if the test has passed. */
+    Optional<Verdict> verdict() {
+        decide(Optional::empty);
+        return verdict;
+    }
+
+    /** The instructions that the test has spent, once there is a verdict. */
+    long fuelSpent() {
+        return fuelSpent;
+    }
+
+    private void decide(Supplier<Optional<Verdict>> failure) {
+        if (isDecided) {
+            return;
+        }
+        isDecided = true;
+        fuelSpent = Fuel.spent();
+        // A library may have caught the error that stopped the test, so the counter is asked first.
+        verdict = Fuel.tripped()
+                ? Optional.of(verdicts.stopped())
+                : failure.get().or(() -> hasPassed ? Optional.empty() : Optional.of(JUnitVerdicts.notRun()));
+        // Whatever JUnit still runs can no longer change the verdict, so it may as well stop at once.
+        Fuel.refill(1);
+    }
+
+    private static Optional<String> method(TestIdentifier node) {
+        return node.getSource()
+                .filter(MethodSource.class::isInstance)
+                .map(source -> ((MethodSource) source).getMethodName());
+    }
+
+    /** The name of one case of a parameterized, repeated or dynamic test; empty for other tests. */
+    private static String invocation(TestIdentifier node) {
+        String kind = node.getUniqueIdObject().getLastSegment().getType();
+        boolean isCase = kind.equals("test-template-invocation")
+                || kind.equals("dynamic-test")
+                || (kind.equals("test") && node.getDisplayName().endsWith("]"));
+        return isCase ? node.getDisplayName() : "";
+    }
+}

@@ -1,0 +1,113 @@
+package dev.assay.exam.child;
+
+import dev.assay.exam.protocol.ExaminationOrder;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.net.MalformedURLException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLConnection;
+import java.net.URLStreamHandler;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * Defines the tests of a JUnit lab together with the submission, because tests use package-private members. Each test
+ * gets a new loader, and with it fresh static fields.
+ */
+final class JUnitLoader extends ClassLoader {
+    /** A submission cannot declare classes in these packages, so those that come with it are the grader's probes. */
+    private static final String GRADER = "dev.assay.";
+
+    private static final String TEST_PROCESS = "dev.assay.exam.";
+    private static final String CLASS = ".class";
+
+    private final SortedMap<String, byte[]> entries;
+    private final List<String> prefixes;
+
+    /**
+     * Creates a loader.
+     *
+     * @param entries the classes and resources of an order
+     * @param withOwnTests whether the student's own tests are visible
+     */
+    JUnitLoader(SortedMap<String, byte[]> entries, boolean withOwnTests) {
+        super(SolutionLoader.SUBMISSION, JUnitLoader.class.getClassLoader());
+        this.entries = entries;
+        this.prefixes = withOwnTests
+                ? List.of("", ExaminationOrder.OWN_CLASS, ExaminationOrder.TEST_CLASS)
+                : List.of("", ExaminationOrder.TEST_CLASS);
+        // Maven and Gradle run tests with assertions enabled.
+        setDefaultAssertionStatus(true);
+    }
+
+    /** Lets probes take {@code System.out} before a test can replace it. */
+    void initializeProbes() throws ClassNotFoundException {
+        for (String name : entries.subMap(GRADER, GRADER + Character.MAX_VALUE).keySet()) {
+            Class.forName(name, true, this);
+        }
+    }
+
+    /** Looks at its own classes first: a name that the allow-list check took for the student's must mean that class. */
+    @Override
+    protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        Class<?> loaded = findLoadedClass(name);
+        if (loaded != null) {
+            return loaded;
+        }
+        Optional<byte[]> bytes = classFile(name);
+        if (bytes.isPresent()) {
+            return defineClass(name, bytes.get(), 0, bytes.get().length);
+        }
+        if (name.startsWith(TEST_PROCESS)) {
+            throw new ClassNotFoundException(name);
+        }
+        return getParent().loadClass(name);
+    }
+
+    private Optional<byte[]> classFile(String name) {
+        return prefixes.stream()
+                .filter(prefix -> entries.containsKey(prefix + name))
+                .findFirst()
+                .map(prefix -> entries.get(prefix + name));
+    }
+
+    @Override
+    protected URL findResource(String name) {
+        Optional<byte[]> contents = name.endsWith(CLASS)
+                ? classFile(name.substring(0, name.length() - CLASS.length()).replace('/', '.'))
+                : Optional.ofNullable(entries.get(ExaminationOrder.RESOURCE + name));
+        return contents.map(bytes -> url(name, bytes)).orElse(null);
+    }
+
+    @Override
+    protected Enumeration<URL> findResources(String name) {
+        return Collections.enumeration(
+                Optional.ofNullable(findResource(name)).stream().toList());
+    }
+
+    private static URL url(String name, byte[] bytes) {
+        try {
+            return URL.of(new URI("resource", null, "/" + name, null), new URLStreamHandler() {
+                @Override
+                protected URLConnection openConnection(URL url) {
+                    return new URLConnection(url) {
+                        @Override
+                        public void connect() {}
+
+                        @Override
+                        public InputStream getInputStream() {
+                            return new ByteArrayInputStream(bytes);
+                        }
+                    };
+                }
+            });
+        } catch (URISyntaxException | MalformedURLException e) {
+            throw new IllegalArgumentException("the resource name " + name + " cannot be part of a URL", e);
+        }
+    }
+}

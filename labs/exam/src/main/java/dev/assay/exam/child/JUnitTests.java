@@ -1,0 +1,161 @@
+package dev.assay.exam.child;
+
+import dev.assay.exam.Verdict;
+import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.exam.protocol.Finished;
+import dev.assay.simulator.fuel.Chance;
+import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.junit.RunningTest;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.TimeZone;
+import org.junit.jupiter.engine.JupiterTestEngine;
+import org.junit.platform.commons.annotation.Testable;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ReflectionSupport;
+import org.junit.platform.engine.DiscoverySelector;
+import org.junit.platform.engine.TestEngine;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.Launcher;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+
+/** Runs the tests of a JUnit lab, one at a time, each with fresh classes, a fresh console and a fresh clock. */
+final class JUnitTests {
+    /** Only the labs that need this engine have it on the class path. */
+    private static final String VINTAGE = "org.junit.vintage.engine.VintageTestEngine";
+
+    /** A test with a budget of its own may allocate this many bytes for each instruction of it. */
+    private static final int BYTES_PER_INSTRUCTION = 16;
+
+    private final ExaminationOrder order;
+    private final FuelBudget shared;
+    private Launcher jupiter;
+    private Launcher vintage;
+
+    JUnitTests(ExaminationOrder order) {
+        this.order = order;
+        this.shared = new FuelBudget(order.fuelPerTest());
+    }
+
+    Finished run(ExaminationOrder.Test test) {
+        long fuel = Math.max(shared.next(), test.minFuel());
+        long bytes = Math.max(Fuel.DEFAULT_BYTES, BYTES_PER_INSTRUCTION * test.minFuel());
+        JUnitListener listener = new JUnitListener(test, new JUnitVerdicts(bytes), () -> {
+            Fuel.refill(fuel, bytes);
+            Chance.restart(order.rootSeedOf(test));
+        });
+        PrintStream out = System.out;
+        PrintStream err = System.err;
+
+        Properties properties = (Properties) System.getProperties().clone();
+        try {
+            launch(test, listener);
+        } catch (Throwable thrown) {
+            listener.failed(thrown, "");
+        } finally {
+            System.setIn(InputStream.nullInputStream());
+            System.setOut(out);
+            System.setErr(err);
+            System.setProperties(properties);
+            Locale.setDefault(Locale.US); // as the test process was started
+            TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
+        }
+        Optional<Verdict> verdict = listener.verdict();
+        // Where the heap runs out is not exactly reproducible, and must not change the budgets of later tests.
+        boolean isSpent = verdict.filter(one -> one.kind() == Verdict.Kind.SPENT && one.line() == 0)
+                .isPresent();
+        shared.spent(isSpent ? fuel : listener.fuelSpent());
+        return verdict.map(one -> new Finished(
+                        test.id(),
+                        Examination.status(one.kind()),
+                        one.rule(),
+                        one.message(),
+                        one.file(),
+                        one.line(),
+                        -1,
+                        1,
+                        listener.fuelSpent(),
+                        one.statement(),
+                        one.hint()))
+                .orElseGet(() ->
+                        new Finished(test.id(), Finished.Status.PASSED, "", "", "", 0, -1, 1, listener.fuelSpent()));
+    }
+
+    private void launch(ExaminationOrder.Test test, JUnitListener listener) throws ReflectiveOperationException {
+        JUnitLoader loader = new JUnitLoader(order.submission(), test.isOwn());
+        Thread.currentThread().setContextClassLoader(loader);
+        listener.refill();
+        RunningTest.begin(loader);
+        loader.initializeProbes();
+        String[] typesAndName = test.method().split("#", 2);
+        List<Class<?>> types = new ArrayList<>();
+        for (String name : typesAndName[0].split("/", -1)) {
+            byte[] reason = order.submission().get(ExaminationOrder.UNUSABLE_CLASS + name);
+            if (reason != null) {
+                throw RunningTest.stop(new String(reason, StandardCharsets.UTF_8));
+            }
+            types.add(Class.forName(name, false, loader));
+        }
+        while (types.getFirst().isMemberClass()
+                && !Modifier.isStatic(types.getFirst().getModifiers())) {
+            types.addFirst(types.getFirst().getEnclosingClass());
+        }
+        Class<?> type = types.removeLast();
+        List<Method> methods = ReflectionSupport.findMethods(
+                type,
+                method -> method.getName().equals(typesAndName[1])
+                        && AnnotationSupport.isAnnotated(method, Testable.class),
+                HierarchyTraversalMode.TOP_DOWN);
+        LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request()
+                .selectors(selectors(test, types, type, methods, typesAndName[1]))
+                .enableImplicitConfigurationParameters(false)
+                // Neither @Disabled nor the machine decides which tests count, and the budget replaces timeouts.
+                .configurationParameter("junit.jupiter.conditions.deactivate", "*")
+                .configurationParameter("junit.jupiter.execution.timeout.mode", "disabled")
+                .configurationParameter("junit.jupiter.execution.order.random.seed", "0")
+                .configurationParameter("junit.platform.stacktrace.pruning.enabled", "false");
+        (methods.isEmpty() ? vintage() : jupiter()).execute(request.build(), listener);
+    }
+
+    /** Methods of JUnit 4 and 3 are not {@link Testable}, so for them {@code methods} is empty. */
+    private static List<? extends DiscoverySelector> selectors(
+            ExaminationOrder.Test test, List<Class<?>> enclosing, Class<?> type, List<Method> methods, String name) {
+        if (test.runsWithClass()) {
+            return List.of(DiscoverySelectors.selectClass(enclosing.isEmpty() ? type : enclosing.getFirst()));
+        }
+        if (methods.isEmpty()) {
+            return List.of(DiscoverySelectors.selectMethod(type, name));
+        }
+        return methods.stream()
+                .map(method -> enclosing.isEmpty()
+                        ? DiscoverySelectors.selectMethod(type, method)
+                        : DiscoverySelectors.selectNestedMethod(enclosing, type, method))
+                .toList();
+    }
+
+    private Launcher jupiter() {
+        if (jupiter == null) {
+            jupiter = TestRun.launcher(new JupiterTestEngine());
+        }
+        return jupiter;
+    }
+
+    private Launcher vintage() throws ReflectiveOperationException {
+        if (vintage == null) {
+            vintage = TestRun.launcher(Class.forName(VINTAGE)
+                    .asSubclass(TestEngine.class)
+                    .getConstructor()
+                    .newInstance());
+        }
+        return vintage;
+    }
+}

@@ -1,0 +1,206 @@
+package dev.assay.exam.child;
+
+import dev.assay.exam.Verdict;
+import dev.assay.simulator.Blame;
+import dev.assay.simulator.fuel.Exhausted;
+import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.Names;
+import dev.assay.simulator.fuel.junit.RunningTest;
+import java.lang.reflect.InvocationTargetException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.junit.platform.commons.JUnitException;
+
+/**
+ * Explains why a test of a JUnit lab has failed. A verdict's message has the values of the test. Its statement, which
+ * is all that students read of a hidden test, depends on neither the test's values nor the submission's text.
+ */
+final class JUnitVerdicts {
+    private static final int MAX_CAUSES = 16;
+    private static final int MAX_MESSAGE_CHARS = 1_500;
+    private static final int MAX_INVOCATION_CHARS = 200;
+
+    /** Reading an exception can call student code, such as an overridden {@code getMessage}. */
+    private static final long FUEL_TO_EXPLAIN = 10_000_000;
+
+    /** Libraries quote stack traces in their messages. Frames of the JDK differ between runs. */
+    private static final Pattern STACK_FRAME =
+            Pattern.compile("(?m)^[ \t]*(at \\S+\\(.*\\)|\\.\\.\\. ?\\(?\\d+ .*)(\\n|$)");
+
+    private static final Pattern ADDRESS = Pattern.compile("/0x\\p{XDigit}+| \\([^()]* loader .*\\)");
+
+    private final long byteBudget;
+
+    JUnitVerdicts(long byteBudget) {
+        this.byteBudget = byteBudget;
+    }
+
+    /** The verdict on a test in which JUnit ran nothing. */
+    static Verdict notRun() {
+        return fixed("JUnit did not run this test. A test method must not be private or static, and must have a case.");
+    }
+
+    /** The verdict on a test that exceeded a budget or reached a trap. */
+    Verdict stopped() {
+        Optional<String> obstacle = RunningTest.takeObstacle();
+        if (obstacle.isPresent()) {
+            return fixed(obstacle.get());
+        }
+        Verdict usual = FaultAttribution.spent();
+        return switch (Fuel.cause()) {
+            case FUEL, FORBIDDEN, DEPTH -> usual;
+            // The line at which the heap itself runs out can differ between runs.
+            case MEMORY -> Fuel.allocated() > byteBudget ? outOfMemory(usual.file(), usual.line()) : outOfMemory("", 0);
+            case DEADLOCK -> {
+                String text = "Your code waits%s, but there is no other thread that could end the wait.";
+                yield usual.saying(text.formatted(at(usual.file(), usual.line())))
+                        .stating(text.formatted(""), "");
+            }
+        };
+    }
+
+    /**
+     * The verdict on what a test has thrown.
+     *
+     * @param invocation the name of the failing case of a parameterized test, or empty
+     */
+    Verdict of(Throwable thrown, String invocation) {
+        Fuel.refill(FUEL_TO_EXPLAIN);
+        try {
+            Verdict verdict = explain(causes(thrown));
+            return invocation.isEmpty() || verdict.kind() == Verdict.Kind.SPENT
+                    ? verdict
+                    : verdict.saying(
+                            "Case %s: %s".formatted(clean(invocation, MAX_INVOCATION_CHARS), verdict.message()));
+        } catch (Throwable unreadable) {
+            return fixed("Your code threw an exception whose message cannot be read.");
+        }
+    }
+
+    private static List<Throwable> causes(Throwable thrown) {
+        List<Throwable> causes = new ArrayList<>();
+        for (Throwable cause = thrown; cause != null && causes.size() < MAX_CAUSES; cause = cause.getCause()) {
+            causes.add(cause);
+        }
+        return causes;
+    }
+
+    private static Verdict explain(List<Throwable> causes) {
+        if (causes.stream().anyMatch(OutOfMemoryError.class::isInstance)) {
+            return outOfMemory("", 0);
+        }
+        if (causes.stream().anyMatch(StackOverflowError.class::isInstance)) {
+            String text =
+                    "Your code recursed too deeply. Look for infinite recursion, or an object that contains itself.";
+            return new Verdict(Verdict.Kind.SPENT, Exhausted.Kind.DEPTH.name(), text, "", 0, text, "");
+        }
+        Throwable thrown =
+                causes.stream().filter(cause -> !isWrapper(cause)).findFirst().orElse(causes.getLast());
+        Optional<StackTraceElement> frame = FaultAttribution.studentFrame(thrown);
+        if (thrown instanceof AssertionError && !startsInSubmission(thrown)) {
+            String message = text(thrown).isEmpty() ? "An assertion failed." : text(thrown);
+            return failure(
+                    FaultAttribution.ASSERTION,
+                    message + inTest(thrown),
+                    causes.stream()
+                            .skip(1)
+                            .flatMap(cause -> FaultAttribution.studentFrame(cause).stream())
+                            .findFirst(),
+                    "An assertion failed in this test.");
+        }
+        String what = thrown.getClass().getName();
+        String detail = text(thrown).isEmpty() ? "." : ": " + text(thrown);
+        if (frame.isPresent()) {
+            String place = at(FaultAttribution.file(frame.get()), frame.get().getLineNumber());
+            return failure(
+                    FaultAttribution.API,
+                    // Unwritten code fails every test in the same way, which reports then say only once.
+                    "Your code threw " + what + place + detail
+                            + (thrown instanceof UnsupportedOperationException ? "" : inTest(thrown)),
+                    frame,
+                    "Your code threw " + Blame.kind(thrown) + ".");
+        }
+        if (thrown instanceof VerifyError) {
+            return fixed("Your classes do not extend the classes that the tests expect. Compare their `extends` clauses"
+                    + " with the assignment.");
+        }
+        return failure(
+                FaultAttribution.API,
+                "The test stopped with " + what + detail + inTest(thrown),
+                Optional.empty(),
+                "The test stopped with " + Blame.kind(thrown) + ". Check the values that your code returns.");
+    }
+
+    private static boolean isWrapper(Throwable thrown) {
+        return thrown instanceof InvocationTargetException
+                || thrown instanceof ExceptionInInitializerError
+                || thrown.getClass() == JUnitException.class;
+    }
+
+    /** Whether the submission threw it, for example with an {@code assert} statement, and not a test. */
+    private static boolean startsInSubmission(Throwable thrown) {
+        return Arrays.stream(thrown.getStackTrace())
+                .filter(frame -> SolutionLoader.SUBMISSION.equals(frame.getClassLoaderName()))
+                .findFirst()
+                .filter(FaultAttribution::isStudents)
+                .isPresent();
+    }
+
+    /** The innermost line of a test's source on the stack, as a line of its own; empty if there is none. */
+    private static String inTest(Throwable thrown) {
+        return Arrays.stream(thrown.getStackTrace())
+                .filter(frame -> Names.isTestFile(frame.getFileName()) && frame.getLineNumber() > 0)
+                .findFirst()
+                .map(frame -> "\n(test line: %s:%d)"
+                        .formatted(frame.getFileName().replaceFirst(".*/", ""), frame.getLineNumber()))
+                .orElse("");
+    }
+
+    private static String text(Throwable thrown) {
+        String message = thrown.getMessage();
+        return message == null ? "" : clean(message, MAX_MESSAGE_CHARS);
+    }
+
+    private static String clean(String text, int maxChars) {
+        String start = text.substring(0, Math.min(text.length(), 10 * maxChars));
+        String withoutFrames = STACK_FRAME.matcher(start).replaceAll("");
+        String plain =
+                Names.plain(ADDRESS.matcher(withoutFrames).replaceAll("")).strip();
+        return plain.length() <= maxChars ? plain : plain.substring(0, maxChars) + "...";
+    }
+
+    private static Verdict outOfMemory(String file, int line) {
+        String text = "Your code used up its memory%s. Every allocation counts, even if it later becomes garbage. Look"
+                + " for a collection or string that keeps growing, and for objects or strings that are created in a loop.";
+        return new Verdict(
+                Verdict.Kind.SPENT,
+                Exhausted.Kind.MEMORY.name(),
+                text.formatted(at(file, line)),
+                file,
+                line,
+                text.formatted(""),
+                "");
+    }
+
+    private static Verdict failure(String rule, String message, Optional<StackTraceElement> frame, String statement) {
+        return new Verdict(
+                Verdict.Kind.FAILED,
+                rule,
+                message,
+                frame.map(FaultAttribution::file).orElse(""),
+                frame.map(found -> Math.max(0, found.getLineNumber())).orElse(0),
+                statement,
+                "");
+    }
+
+    private static Verdict fixed(String message) {
+        return failure(FaultAttribution.API, message, Optional.empty(), message);
+    }
+
+    private static String at(String file, int line) {
+        return file.isEmpty() || line <= 0 ? "" : " at " + file + ":" + line;
+    }
+}

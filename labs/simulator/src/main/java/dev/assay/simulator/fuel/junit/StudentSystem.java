@@ -1,0 +1,47 @@
+package dev.assay.simulator.fuel.junit;
+
+import dev.assay.simulator.fuel.Bulk;
+import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.library.InPlaceOf;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+
+/** The console input and the system properties that a submission to a JUnit lab sees. */
+@InPlaceOf({"java/lang/System", "java/lang/IO"})
+public final class StudentSystem {
+    private static final int STEPS_PER_BYTE = 10;
+    private static final int BYTES_PER_BYTE = 4;
+
+    private StudentSystem() {}
+
+    /** Only the line separator is set. */
+    public static String getProperty(String key) {
+        return getProperty(key, null);
+    }
+
+    public static String getProperty(String key, String fallback) {
+        return key.equals("line.separator") ? "\n" : fallback;
+    }
+
+    public static String readln(String prompt) throws IOException {
+        Bulk.text(prompt);
+        System.out.print(prompt);
+        return readln();
+    }
+
+    /** Unlike the JDK's method, this one keeps no reader, so it notices when a test replaces {@code System.in}. */
+    public static String readln() throws IOException {
+        ByteArrayOutputStream line = new ByteArrayOutputStream();
+        int next = System.in.read();
+        for (; next >= 0 && next != '\n'; next = System.in.read()) {
+            Fuel.charge(STEPS_PER_BYTE, BYTES_PER_BYTE);
+            line.write(next);
+        }
+        String text = Bulk.made(line.toString(StandardCharsets.UTF_8));
+        if (next < 0 && text.isEmpty()) {
+            return null;
+        }
+        return text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;
+    }
+}

@@ -1,0 +1,157 @@
+package dev.assay.simulator.fuel.junit;
+
+import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.Monitors;
+import dev.assay.simulator.fuel.library.InPlaceOf;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.Calendar;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.TimeZone;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The clock of a JUnit lab. Every test starts at the same instant. Time advances by a nanosecond for each instruction,
+ * by a microsecond for each reading, and by the length of each sleep, which returns at once.
+ */
+@InPlaceOf({
+    "java/lang/System",
+    "java/lang/Thread",
+    "java/util/concurrent/TimeUnit",
+    "java/time/Clock",
+    "java/time/InstantSource",
+    "java/util/Calendar"
+})
+public final class VirtualClock {
+    private static final Instant START = Instant.parse("2026-01-05T12:00:00Z");
+
+    /** Lets a loop that polls the clock wait for seconds within its instruction budget. */
+    private static final long READING_NANOS = 1_000;
+
+    /** A real sleep always lasts a little longer than requested, and tests rely on that. */
+    private static final long OVERSLEEP_NANOS = 1_000_000;
+
+    /** About 70 years, which keeps the sum of all parts of the time within a long. */
+    private static final long MAX_SKIPPED_NANOS = Long.MAX_VALUE / 4;
+
+    private static final int CALENDAR_STEPS = 2_000;
+    private static final int CALENDAR_BYTES = 500;
+
+    private static long instructionsAtStart;
+    private static long skippedNanos;
+
+    private VirtualClock() {}
+
+    /** Called before each test. */
+    static void restart() {
+        instructionsAtStart = Fuel.spentInAll();
+        skippedNanos = 0;
+        Monitors.restartClock();
+    }
+
+    public static long nanoTime() {
+        skip(READING_NANOS);
+        return Fuel.spentInAll() - instructionsAtStart + skippedNanos + Monitors.nanoTime();
+    }
+
+    public static long currentTimeMillis() {
+        return now().toEpochMilli();
+    }
+
+    public static void sleep(long millis) {
+        sleep(millis, 0);
+    }
+
+    public static void sleep(long millis, int nanos) {
+        if (millis < 0 || nanos < 0) {
+            throw new IllegalArgumentException("timeout value is negative");
+        }
+        skip(nanos);
+        sleep(TimeUnit.MILLISECONDS, millis);
+    }
+
+    public static void sleep(Duration duration) {
+        sleep(TimeUnit.NANOSECONDS, TimeUnit.NANOSECONDS.convert(duration));
+    }
+
+    public static void sleep(TimeUnit unit, long amount) {
+        if (amount > 0) {
+            skip(unit.toNanos(amount));
+            skip(OVERSLEEP_NANOS);
+        }
+    }
+
+    public static Clock systemUTC() {
+        return system(ZoneOffset.UTC);
+    }
+
+    public static Clock systemDefaultZone() {
+        return systemUTC();
+    }
+
+    public static InstantSource system() {
+        return systemUTC();
+    }
+
+    public static Clock system(ZoneId zone) {
+        return new ZonedClock(Objects.requireNonNull(zone, "zone"));
+    }
+
+    public static Calendar getInstance() {
+        Fuel.charge(CALENDAR_STEPS, CALENDAR_BYTES);
+        Calendar calendar = Calendar.getInstance(TimeZone.getTimeZone(ZoneOffset.UTC), Locale.US);
+        calendar.setTimeInMillis(currentTimeMillis());
+        return calendar;
+    }
+
+    private static Instant now() {
+        return START.plusNanos(nanoTime());
+    }
+
+    private static void skip(long nanos) {
+        skippedNanos += Math.min(nanos, MAX_SKIPPED_NANOS - skippedNanos);
+    }
+
+    private static final class ZonedClock extends Clock {
+        private final ZoneId zone;
+
+        ZonedClock(ZoneId zone) {
+            this.zone = zone;
+        }
+
+        @Override
+        public ZoneId getZone() {
+            return zone;
+        }
+
+        @Override
+        public Clock withZone(ZoneId other) {
+            return system(other);
+        }
+
+        @Override
+        public Instant instant() {
+            return now();
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof ZonedClock clock && zone.equals(clock.zone);
+        }
+
+        @Override
+        public int hashCode() {
+            return zone.hashCode();
+        }
+
+        @Override
+        public String toString() {
+            return "SystemClock[" + zone + "]";
+        }
+    }
+}
