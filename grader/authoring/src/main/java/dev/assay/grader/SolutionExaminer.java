@@ -16,7 +16,6 @@ import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -47,10 +46,8 @@ public final class SolutionExaminer {
             ExaminationResult> examine) {
         this.lab = lab;
         this.examine = examine;
-        List<Path> classPath = List.of(lab.contractJar(), installation.kitJar());
-        this.contract = new Compiler.Contract(
-                classPath, lab.manifest().studentPackage(), lab.manifest().entry(), lab.manifest().solution());
-        this.admissionCheck = new AdmissionCheck(classPath, installation.simulatorJar(), lab.manifest().entry());
+        this.contract = Compiler.Contract.of(lab, installation);
+        this.admissionCheck = AdmissionCheck.of(lab, installation, compiler);
         this.refusesTraps = false;
         this.process = compiler;
         this.compiler = new IncrementalCompiler(compiler, contract);

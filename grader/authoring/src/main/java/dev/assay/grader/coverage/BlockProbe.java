@@ -1,5 +1,6 @@
 package dev.assay.grader.coverage;
 
+import java.io.PrintStream;
 import java.util.BitSet;
 
 /**
@@ -11,13 +12,16 @@ public final class BlockProbe {
 
     private static final BitSet REACHED = new BitSet();
 
+    /** Taken when the class is initialized, before a test of a JUnit lab can replace {@code System.out}. */
+    private static final PrintStream OUT = System.out;
+
     private BlockProbe() {}
 
     /** Called by instrumented code at the start of each block, with its number, from 0. */
     public static void reach(int block) {
         if (!REACHED.get(block)) {
             REACHED.set(block);
-            System.out.println(MARK.concat(Integer.toString(block)));
+            OUT.println(MARK.concat(Integer.toString(block)));
         }
     }
 }

@@ -11,6 +11,7 @@ import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeModel;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
+import java.lang.classfile.MethodTransform;
 import java.lang.classfile.attribute.StackMapTableAttribute;
 import java.lang.classfile.instruction.NewObjectInstruction;
 import java.lang.constant.ClassDesc;
@@ -34,6 +35,8 @@ final class ProgramBlocks {
     private static final String INITIALISER = "<clinit>()V";
 
     private final SortedMap<String, byte[]> classes;
+    /** In a JUnit lab, the tests and resources that travel with the program; otherwise empty. */
+    private final SortedMap<String, byte[]> tests;
     private final Map<String, Map<String, NumberedMethod>> methods = new HashMap<>();
     /** By the name of a class that of its source file, without folders; empty where the class file does not say. */
     private final Map<String, String> sourceFiles = new HashMap<>();
@@ -41,9 +44,10 @@ final class ProgramBlocks {
     /** A block's number is {@code first} plus the index of its first instruction. */
     private record NumberedMethod(int first, MethodFlow flow) {}
 
-    /** @param classes rewritten class files by binary name */
-    ProgramBlocks(SortedMap<String, byte[]> classes) {
-        this.classes = classes;
+    /** @param program rewritten class files by binary name */
+    ProgramBlocks(SortedMap<String, byte[]> program) {
+        this.classes = part(program, false);
+        this.tests = part(program, true);
         int first = 0;
         for (Map.Entry<String, byte[]> type : classes.entrySet()) {
             Map<String, NumberedMethod> numbered = new HashMap<>();
@@ -77,7 +81,11 @@ final class ProgramBlocks {
      *
      * @return empty if any run may go differently
      */
-    Optional<BitSet> departures(SortedMap<String, byte[]> changed) {
+    Optional<BitSet> departures(SortedMap<String, byte[]> program) {
+        SortedMap<String, byte[]> changed = part(program, false);
+        if (!tests.isEmpty() && !looksTheSameToTests(part(program, true), changed)) {
+            return Optional.empty();
+        }
         BitSet found = new BitSet();
         for (Map.Entry<String, byte[]> type : changed.entrySet()) {
             if (!Arrays.equals(classes.get(type.getKey()), type.getValue())
@@ -91,6 +99,33 @@ final class ProgramBlocks {
             }
         });
         return Optional.of(found);
+    }
+
+    /** No class name has a colon, but the names of all other entries of a program do. */
+    private static SortedMap<String, byte[]> part(SortedMap<String, byte[]> program, boolean ofTests) {
+        SortedMap<String, byte[]> part = new TreeMap<>(program);
+        part.keySet().removeIf(name -> name.contains(":") != ofTests);
+        return part;
+    }
+
+    /** The tests of a JUnit lab can read constants and reflect on declarations without running any block. */
+    private boolean looksTheSameToTests(SortedMap<String, byte[]> changedTests, SortedMap<String, byte[]> changed) {
+        return tests.keySet().equals(changedTests.keySet())
+                && tests.keySet().stream().allMatch(name -> Arrays.equals(tests.get(name), changedTests.get(name)))
+                && classes.keySet().equals(changed.keySet())
+                && classes.keySet().stream().allMatch(name -> Arrays.equals(classes.get(name), changed.get(name))
+                        || Arrays.equals(declarations(classes.get(name)), declarations(changed.get(name))));
+    }
+
+    private static byte[] declarations(byte[] classFile) {
+        ClassFile files = ClassFile.of(ClassFile.ConstantPoolSharingOption.NEW_POOL);
+        return files.transformClass(files.parse(classFile), (type, element) -> {
+            if (!(element instanceof MethodModel method)) {
+                type.with(element);
+            } else if (!method.flags().has(AccessFlag.SYNTHETIC)) {
+                type.transformMethod(method, MethodTransform.dropping(CodeModel.class::isInstance));
+            }
+        });
     }
 
     /** @return false if what has changed in this class cannot be tied to blocks */
@@ -155,6 +190,7 @@ final class ProgramBlocks {
                 type.with(element);
             }
         })));
+        probed.putAll(tests);
         return probed;
     }
 

@@ -80,7 +80,7 @@ public final class NewLab {
             throw new Unfit(("\"%s\" is not a valid lab id. Use lower-case letters, digits and single hyphens, like"
                     + " \"raft-election\". Without its hyphens, the id must be a valid Java package name").formatted(id));
         }
-        String called = title.orElse(Character.toUpperCase(id.charAt(0)) + id.substring(1).replace('-', ' '));
+        String called = title.orElse(defaultTitle(id));
         if (!TITLE.matcher(called).matches()) {
             throw new Unfit(("the title \"%s\" is too long or has unsupported characters. Use at most 80 letters,"
                     + " digits, spaces and , . : ' ( ) + / - for now; you can change the title in lab.json later")
@@ -94,15 +94,38 @@ public final class NewLab {
                     .formatted(id.replace("-", "")));
         }
         Path project = pack.orElseGet(program::checkout).toAbsolutePath().normalize();
-        for (String place : List.of("labs/" + id, "solutions/" + id, "skeletons/" + id, "handouts/%s.md".formatted(id))) {
-            if (Files.exists(project.resolve(place))) {
-                throw new Unfit("%s already exists; choose a different id".formatted(project.resolve(place)));
-            }
-        }
+        requireFree(project, id);
         // Somebody who names the checkout means the checkout.
         boolean isOurs = program.root().equals(Optional.of(project));
         refuseTaken(project, contract(id, isOurs));
         return new NewLab(program, id, called, project, isOurs);
+    }
+
+    /**
+     * The title of a lab that is to be imported. Its id need not be the name of a package.
+     *
+     * @throws Unfit if the id cannot be one, or the pack has something of that name already
+     */
+    public static String titleOfImported(String id, Optional<String> title, Path pack) throws Unfit {
+        if (!LabManifest.isId(id)) {
+            throw new Unfit(("\"%s\" is not a valid lab id. Use lower-case letters, digits and single hyphens, like"
+                    + " \"linked-list\"").formatted(id));
+        }
+        requireFree(pack, id);
+        return title.filter(text -> !text.isBlank()).orElse(defaultTitle(id));
+    }
+
+    private static String defaultTitle(String id) {
+        return Character.toUpperCase(id.charAt(0)) + id.substring(1).replace('-', ' ');
+    }
+
+    private static void requireFree(Path project, String id) throws Unfit {
+        for (String place : List.of("labs/" + id, "solutions/" + id, "skeletons/" + id,
+                "handouts/%s.md".formatted(id))) {
+            if (Files.exists(project.resolve(place))) {
+                throw new Unfit("%s already exists; choose a different id".formatted(project.resolve(place)));
+            }
+        }
     }
 
     /** Two labs with one package would hide each other's types, in builds and in the API reference. */

@@ -22,13 +22,7 @@ public final class NewPack {
         if (LabPack.in(folder).flatMap(LabPack::sources).isPresent()) {
             return List.of();
         }
-        for (String name : List.of("pom.xml", "build.gradle", "build.gradle.kts", "src")) {
-            if (Files.exists(folder.resolve(name))) {
-                throw new IOException(("%s contains %s, so it is another project and not a lab pack; choose a new"
-                                + " folder for --dir")
-                        .formatted(folder, name));
-            }
-        }
+        check(folder);
         Files.createDirectories(folder.resolve("labs"));
         LabTemplate template = new LabTemplate(Map.of());
         List<String> written = new ArrayList<>();
@@ -39,5 +33,21 @@ public final class NewPack {
             }
         }
         return written;
+    }
+
+    /**
+     * Checks that a folder is a lab pack or can become one.
+     *
+     * @throws IOException if it holds a project of another kind
+     */
+    public static void check(Path folder) throws IOException {
+        for (String name : List.of("pom.xml", "build.gradle", "build.gradle.kts", "src")) {
+            if (Files.exists(folder.resolve(name))
+                    && LabPack.in(folder).flatMap(LabPack::sources).isEmpty()) {
+                throw new IOException(("%s contains %s, so it is another project and not a lab pack; choose a new"
+                                + " folder for --dir")
+                        .formatted(folder, name));
+            }
+        }
     }
 }

@@ -1,8 +1,12 @@
 package dev.assay.grader.skeleton;
 
+import dev.assay.grader.junit.TestJar;
+import dev.assay.grader.junit.TestLibraries;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.pack.JUnitSources;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -110,12 +114,24 @@ public final class Skeleton {
         for (Map.Entry<String, String> template : TEMPLATES.entrySet()) {
             files.put(template.getKey(), filled(template.getValue(), manifest, layout));
         }
+        if (manifest.isJUnit()) {
+            TestJar compiled = TestJar.read(installation.labFolders().lab(labId).publicJar());
+            files.put("pom.xml", junitPom(
+                    JUnitSources.librariesOf(compiled, labFolder()),
+                    "../../labs/%s/%s".formatted(labId, JUnitSources.LIBRARIES)));
+            files.put("README.md", filled("junit-README.md.template", manifest, layout));
+        }
         return files;
     }
 
     /** What students complete: made of the reference, or, in an installed program, as it was made before. */
     private SortedMap<String, String> sources() throws IOException {
         SortedMap<String, String> files = new TreeMap<>();
+        Path starter = labFolder().resolve("src/starter/java");
+        if (Files.isDirectory(starter)) {
+            read(starter).forEach((path, text) -> files.put(SOURCES + "/" + path, text));
+            return files;
+        }
         Path reference = installation.checkout(labId).resolve("solutions/" + labId + "/reference").resolve(SOURCES);
         if (!Files.isDirectory(reference)) {
             Path made = folder().resolve(SOURCES);
@@ -140,6 +156,20 @@ public final class Skeleton {
             throw new InvalidLab(problems);
         }
         return files;
+    }
+
+    /**
+     * The pom.xml of a JUnit lab's project.
+     *
+     * @param courseLibraries the course's jars that the project's tests use
+     * @param folder where the project finds these jars, with slashes
+     */
+    public String junitPom(List<Path> courseLibraries, String folder) throws IOException {
+        Lab lab = installation.labFolders().lab(labId);
+        String end = "  </dependencies>\n\n  <build>";
+        String dependencies = TestDependencies.xml(TestLibraries.neededBy(lab, installation), courseLibraries, folder);
+        return filled("junit-pom.xml.template", lab.manifest(), Layout.below("", labId, "", TESTS))
+                .replace(end, dependencies + end);
     }
 
     private boolean isInAssaysCheckout() {

@@ -71,11 +71,16 @@ final class OutcomeCheck {
     private static String line(Outcome outcome) {
         return outcome.status() == Outcome.Status.SKIPPED
                 ? "%s: skipped, because it needs %s".formatted(outcome.testId(), outcome.unmetNeed())
+                : outcome.schedule() < 0
+                ? "%s: %s %s".formatted(outcome.testId(), outcome.rule(), outcome.message())
                 : "%s (schedule %d): %s %s".formatted(
                         outcome.testId(), outcome.schedule(), outcome.rule(), outcome.message());
     }
 
     private boolean scores(KnownSolution candidate, int score) {
+        if (manifest.isJUnit()) {
+            return true; // the report shows the score; in an exercise on refactoring, the starter code passes every test
+        }
         if (lab.overrides().isPresent() && manifest.skeletonFloor() > 0) {
             return true; // the floor is stated in the lab's own points
         }

@@ -104,6 +104,12 @@ final class SolutionCheck {
         }
         switch (examined) {
             case SolutionResult.Unfit unfit -> results.computeIfAbsent(candidate, one -> {
+                if (one.role() == Role.SKELETON && lab.manifest().isJUnit()) {
+                    // Starter code may be left incomplete on purpose.
+                    findings.advice.add("%s: %s\nIf that is not intended, edit labs/%s/src/starter."
+                            .formatted(one.place(), unfit.why(), lab.manifest().id()));
+                    return new VerifyReport.Result(one.role(), one.name(), Optional.of(0), true);
+                }
                 if (!repeatsReference(one, unfit)) {
                     findings.problems.add(one.place() + ": " + unfit.why() + remedy(one));
                 }

@@ -8,6 +8,8 @@ import dev.assay.grader.examine.ExaminationProgress;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Examiner;
+import dev.assay.grader.importer.ManifestUpdate;
+import dev.assay.grader.importer.TestList;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
@@ -75,7 +77,12 @@ public final class Verifier {
 
     /** As {@link ManifestCheck#write}. */
     public Optional<Path> writeManifest(String labId) throws DiscoveryFailed, IOException {
-        return ManifestCheck.write(installation, exam, labId);
+        Path folder = installation.labFolders().compiled(labId);
+        Path file = installation.checkout(labId).resolve("labs").resolve(labId).resolve(Lab.MANIFEST);
+        LabManifest head = LabManifest.readHead(file);
+        return head.isJUnit()
+                ? ManifestUpdate.write(installation, new Lab(head, folder), compiler, exam::examine)
+                : ManifestCheck.write(installation, exam, labId);
     }
 
     /**
@@ -89,7 +96,12 @@ public final class Verifier {
         LabManifest manifest = lab.manifest();
         Path checkout = installation.checkout(manifest.id());
         VerifyFindings findings = new VerifyFindings();
-        Optional<DiscoveredTests> discovery = discover(lab, findings);
+        if (manifest.isJUnit() && !TestList.of(lab).isListedIn(lab.stated())) {
+            return VerifyReport.notRun(manifest.id(), manifest.title(), List.of(
+                    "labs/%s/lab.json does not list the tests that the lab has; run `assay verify %s` without --check"
+                            .formatted(manifest.id(), manifest.id())));
+        }
+        Optional<DiscoveredTests> discovery = manifest.isJUnit() ? Optional.empty() : discover(lab, findings);
         if (discovery.filter(found -> ManifestCheck.listsMissingTest(manifest, found)).isPresent()) {
             return VerifyReport.notRun(manifest.id(), manifest.title(), findings.problems);
         }
@@ -98,7 +110,9 @@ public final class Verifier {
             return VerifyReport.notRun(manifest.id(), manifest.title(), List.of(noInterface.get()));
         }
         Solutions solutions = read(checkout, lab, options, findings);
-        SolutionExaminer examiner = new SolutionExaminer(installation, lab, compiler, exam::examine).refusingTraps();
+        // An imported solution may have forbidden places that no test reaches, such as a main method that reads files.
+        SolutionExaminer lenient = new SolutionExaminer(installation, lab, compiler, exam::examine);
+        SolutionExaminer examiner = manifest.isJUnit() ? lenient : lenient.refusingTraps();
         if (options.stressRuns() > 0) {
             Optional<String> line =
                     new StressCheck(lab, examiner, exam, options).check(solutions.chosen(), findings, progress);
@@ -122,12 +136,17 @@ public final class Verifier {
         }
         // What a test is good for shows only against all flawed solutions. And which tests a lab has is its author's
         // business, not that of an instructor who switches some off.
-        if (options.seedFactor() == 1 && options.only().isEmpty() && lab.overrides().isEmpty()) {
+        if (manifest.isJUnit() && options.only().isEmpty() && isProven(results)) {
+            solutions.reference().flatMap(sources -> EqualsCheck.advice(lab, sources, examiner))
+                    .ifPresent(findings.advice::add);
+        } else if (!manifest.isJUnit() && options.seedFactor() == 1 && options.only().isEmpty()
+                && lab.overrides().isEmpty()) {
             // Assay's own labs must justify every test. The author of a pack chooses that standard with --strict.
             (installation.packOf(manifest.id()).isPresent() ? findings.advice : findings.problems)
                     .addAll(tests.idleTests(discovery.map(DiscoveredTests::keeps).orElse(Map.of()), matrix));
         }
-        if (options.seedFactor() == 1 && (options.only().isEmpty() || options.only().contains(Role.SKELETON.word()))) {
+        if (!manifest.isJUnit() && options.seedFactor() == 1
+                && (options.only().isEmpty() || options.only().contains(Role.SKELETON.word()))) {
             findings.advice.addAll(UntestedClasses.find(lab, solutions, examiner, options.atOnce()));
         }
         Optional<VerifyReport.MutantCounts> mutants = options.isMutants() && isProven(results)

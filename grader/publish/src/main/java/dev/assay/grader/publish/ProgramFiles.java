@@ -1,5 +1,6 @@
 package dev.assay.grader.publish;
 
+import dev.assay.grader.junit.TestLibraries;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -42,8 +44,23 @@ public record ProgramFiles(Bundle bundle, String prefix) {
     }
 
     /** The same for a place that only ever has folders and zips, and takes no large program. */
-    public void addJarsForFolders(Installation installation) throws IOException {
-        addJars(installation, named(installation, GRADES));
+    public void addJarsForFolders(Installation installation, Lab lab) throws IOException {
+        // A JUnit lab has neither design rules nor property tests, and its own test libraries need the room.
+        Predicate<Path> isNeeded =
+                jar -> !lab.manifest().isJUnit() || !jar.getFileName().toString().matches("(archunit|jqwik)-.*");
+        addJars(named(installation, GRADES).stream().filter(isNeeded).toList(),
+                installation.childJars().stream().filter(isNeeded).toList());
+    }
+
+    /** Adds the test libraries that JUnit labs among these need. Call it before the jars are added, for the notices. */
+    public void addTestLibraries(Installation installation, List<Lab> labs) throws IOException {
+        addTestLibraries(labs.stream().flatMap(lab -> TestLibraries.neededBy(lab, installation).stream()).distinct().toList());
+    }
+
+    private void addTestLibraries(List<Path> jars) throws IOException {
+        for (Path jar : jars) {
+            bundle.add(prefix + Installation.TEST_LIBRARIES + "/" + jar.getFileName(), Files.readAllBytes(jar));
+        }
     }
 
     private static List<Path> named(Installation installation, List<String> names) {
@@ -61,6 +78,7 @@ public record ProgramFiles(Bundle bundle, String prefix) {
     /** Adds every jar of the program, those that publish and that grade a class included. */
     public void addAllJars(Installation installation) throws IOException {
         addRunnerJars(installation);
+        addTestLibraries(installation.testLibraries());
         addJars(installation, installation.lib());
     }
 
@@ -79,10 +97,14 @@ public record ProgramFiles(Bundle bundle, String prefix) {
     }
 
     private void addJars(Installation installation, List<Path> lib) throws IOException {
+        addJars(lib, installation.childJars());
+    }
+
+    private void addJars(List<Path> lib, List<Path> box) throws IOException {
         for (Path jar : lib) {
             bundle.add(prefix + "lib/" + jar.getFileName(), Files.readAllBytes(jar));
         }
-        for (Path jar : installation.childJars()) {
+        for (Path jar : box) {
             bundle.add(prefix + "box/" + jar.getFileName(), Files.readAllBytes(jar));
         }
         ThirdPartyNotices.addTo(bundle, prefix + "THIRD-PARTY.txt");

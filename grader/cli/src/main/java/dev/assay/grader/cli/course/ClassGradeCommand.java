@@ -204,7 +204,7 @@ final class ClassGradeCommand extends LabCommand {
         return new DownloadOptions(
                 labId,
                 zone(grades),
-                new Intake().forPackage(lab.manifest().studentPackage()),
+                new Intake().forLab(lab.manifest()),
                 sheet,
                 Optional.ofNullable(repositoryPrefix).or(() -> store.lab(labId).flatMap(CourseFile.LabSettings::repositoryPrefix)),
                 grades.history().setting(labId, PREFIX_SETTING),

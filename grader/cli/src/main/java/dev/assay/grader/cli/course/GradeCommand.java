@@ -263,7 +263,7 @@ public final class GradeCommand extends LabCommand {
 
     /** From the checkout that a platform works in, for there its paths begin; elsewhere from where we were started. */
     private String sourceRoot(Lab lab) {
-        String below = new Intake().forPackage(lab.manifest().studentPackage()).sourceRoot(path);
+        String below = new Intake().forLab(lab.manifest()).sourceRoot(path);
         Path folder = Path.of(path.startsWith("git:") ? "" : path);
         if (!Files.isDirectory(folder)) {
             return below;

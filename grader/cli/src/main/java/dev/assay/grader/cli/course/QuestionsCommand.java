@@ -85,7 +85,7 @@ public final class QuestionsCommand extends LabCommand {
         ProgressLine line = new ProgressLine(terminal, false);
         QuestionSheet sheet;
         try (Questioner questioner = new Questioner(program, lab, line::announce)) {
-            SubmittedSources submission = new Intake().forPackage(lab.manifest().studentPackage()).read(path);
+            SubmittedSources submission = new Intake().forLab(lab.manifest()).read(path);
             line.show("recording the public tests");
             String key = QuestionsOption.secret(lab) + '\n' + student;
             sheet = withAllTests

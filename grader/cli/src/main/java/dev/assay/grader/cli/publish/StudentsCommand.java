@@ -103,7 +103,7 @@ final class StudentsCommand extends LabCommand {
             project.writeZip(zip, id);
             terminal.out().println("%s (%.1f MB) and %s".formatted(zip, Files.size(zip) / MEGABYTE, folder));
         }
-        if (openTests) {
+        if (openTests && meant.stream().anyMatch(id -> !labFolders.lab(id).manifest().isJUnit())) {
             terminal.say("students now have the graded tests; grade with --course-key, or grading will use the same"
                     + " schedules that they practice on");
         }

@@ -3,7 +3,9 @@ package dev.assay.grader.cli.student;
 import dev.assay.grader.admit.AllowedPage;
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.lab.LabFolders;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code assay allowed}: what student code may use. */
 @Command(
@@ -15,9 +17,20 @@ import picocli.CommandLine.Command;
         footer = "  assay allowed",
         exitCodeList = {"0:The list was printed.", ExitCode.USAGE_HELP, ExitCode.ERROR_HELP})
 public final class AllowedCommand extends AssayCommand {
+    @Option(
+            names = "--junit",
+            description = "List what is allowed in labs that were imported from JUnit projects. This is the default in"
+                    + " the student project of such a lab.")
+    private boolean junit;
+
     @Override
     public Integer call() {
-        terminal.out().print(AllowedPage.markdown());
+        terminal.out().print(junit || hasOnlyJUnitLabs() ? AllowedPage.markdownForJUnitLabs() : AllowedPage.markdown());
         return ExitCode.HOLDS;
+    }
+
+    private boolean hasOnlyJUnitLabs() {
+        LabFolders labs = installation.get().labFolders();
+        return labs.ids().size() == 1 && labs.validLabs().stream().anyMatch(lab -> lab.manifest().isJUnit());
     }
 }

@@ -201,7 +201,9 @@ public final class CheckCommand extends LabCommand {
                 .runOn(subject.earlier().map(EarlierSolution::path).orElse(""));
         terminal.out().print(TerminalCard.render(card, style));
         if (card.max() > 0 && card.status() == Scorecard.Status.GRADED) {
-            terminal.out().println("These points are for practice: the real grade uses different random schedules.");
+            terminal.out().println(subject.lab().manifest().isJUnit()
+                    ? "These are the points of the tests that you have. Your course may grade with more tests."
+                    : "These points are for practice: the real grade uses different random schedules.");
         }
         terminal.out().flush();
     }

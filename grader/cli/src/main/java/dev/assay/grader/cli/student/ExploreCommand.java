@@ -135,6 +135,7 @@ public final class ExploreCommand extends LabCommand {
                         file.orElseThrow().lab(),
                         second == null ? new LabGuess(labFolders).wayToProject(Path.of("")) : second)
                 : LabAndPath.named(first, second, labFolders, spec);
+        subject.requireSimulation(spec);
         String labId = subject.lab().manifest().id();
         if (file.isPresent() && !file.get().lab().manifest().id().equals(labId)) {
             throw usage("%s is a session of the lab %s, not of %s"

@@ -1,5 +1,6 @@
 package dev.assay.grader.cli.student;
 
+import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
 import java.io.IOException;
@@ -48,6 +49,15 @@ record LabAndPath(Lab lab, String path) {
                             path.equals(".") ? "this folder" : path,
                             why.replace("assay check", "assay " + command.name())));
         };
+    }
+
+    /** Throws a {@link ParameterException} for a JUnit lab. */
+    void requireSimulation(CommandSpec command) {
+        if (lab.manifest().isJUnit()) {
+            throw new ParameterException(command.commandLine(), ("`%s` does not apply to %s: its tests are ordinary"
+                    + " JUnit tests, which simulate nothing. Run them with `%s check`, or debug them in your IDE")
+                    .formatted(command.name(), lab.manifest().id(), Terminal.program()));
+        }
     }
 
     /** Throws a {@link ParameterException} unless its sources can be saved. */

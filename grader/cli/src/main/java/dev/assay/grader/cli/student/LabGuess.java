@@ -1,6 +1,7 @@
 package dev.assay.grader.cli.student;
 
 import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.lab.JUnitSettings;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.lab.LabManifest;
@@ -109,7 +110,9 @@ final class LabGuess {
     }
 
     private static boolean hasEntry(Path folder, LabManifest lab) {
-        String entry = lab.entry().replace('.', '/') + ".java";
-        return Files.exists(folder.resolve("src/main/java").resolve(entry)) || Files.exists(folder.resolve(entry));
+        List<String> roots = lab.isJUnit() ? List.of("src/main/java", "src", "") : List.of("src/main/java", "");
+        return lab.junit().map(JUnitSettings::classes).orElse(List.of(lab.entry())).stream()
+                .map(name -> name.replace('.', '/') + ".java")
+                .anyMatch(file -> roots.stream().anyMatch(root -> Files.exists(folder.resolve(root).resolve(file))));
     }
 }

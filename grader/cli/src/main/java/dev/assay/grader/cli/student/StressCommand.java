@@ -95,6 +95,7 @@ public final class StressCommand extends LabCommand {
         }
         Installation program = program();
         LabAndPath named = LabAndPath.named(first, second, program.labFolders(), spec);
+        named.requireSimulation(spec);
         Lab lab = named.lab().withStressTests();
         if (lab.manifest().tests().isEmpty()) {
             throw usage("this copy of %s has no stress tests; `%s check` runs its public tests"

@@ -1,6 +1,7 @@
 package dev.assay.grader.publish.platform;
 
 import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.Lab;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.ProgramFiles;
 import java.io.IOException;
@@ -21,17 +22,19 @@ final class BuiltProgram {
         this.installation = installation;
     }
 
-    /** Adds everything but labs, for which there is what it gives back. */
-    ProgramFiles addTo(Bundle bundle, String prefix) throws IOException {
+    /** Adds all that these labs need, but not the labs themselves, for which there is what it gives back. */
+    ProgramFiles addTo(Bundle bundle, String prefix, List<Lab> labs) throws IOException {
         ProgramFiles program = new ProgramFiles(bundle, prefix);
+        program.addTestLibraries(installation, labs);
         program.addJars(installation);
         return withLauncher(program);
     }
 
     /** The same without what only archives need, for a platform that grades folders and takes no large program. */
-    ProgramFiles addForFoldersTo(Bundle bundle, String prefix) throws IOException {
+    ProgramFiles addForFoldersTo(Bundle bundle, String prefix, Lab lab) throws IOException {
         ProgramFiles program = new ProgramFiles(bundle, prefix);
-        program.addJarsForFolders(installation);
+        program.addTestLibraries(installation, List.of(lab));
+        program.addJarsForFolders(installation, lab);
         return withLauncher(program);
     }
 
@@ -47,7 +50,7 @@ final class BuiltProgram {
      * @param program where the program lay, if it did
      */
     static void forget(Path program) throws IOException {
-        for (String jars : List.of("lib", "box")) {
+        for (String jars : List.of("lib", "box", Installation.TEST_LIBRARIES)) {
             if (Files.isDirectory(program.resolve(jars))) {
                 try (DirectoryStream<Path> old = Files.newDirectoryStream(program.resolve(jars), "*.jar")) {
                     for (Path jar : old) {

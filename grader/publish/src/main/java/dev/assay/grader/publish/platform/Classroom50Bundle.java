@@ -38,7 +38,7 @@ public final class Classroom50Bundle {
 
     private Bundle of(Lab lab) throws IOException {
         Bundle bundle = new Bundle();
-        new BuiltProgram(installation).addForFoldersTo(bundle, BuiltProgram.FOLDER).addPublic(lab);
+        new BuiltProgram(installation).addForFoldersTo(bundle, BuiltProgram.FOLDER, lab).addPublic(lab);
         bundle.add("autograder.py", PackageTemplate.text("classroom50-autograder.py", lab.manifest()));
         long bytes = packedBytes(bundle);
         if (bytes > MOST_BYTES) {

@@ -35,13 +35,18 @@ public final class GradescopePackage {
      */
     public Bundle of(Lab lab, List<String> gradeOptions) throws IOException {
         Bundle bundle = new Bundle();
-        new BuiltProgram(installation).addTo(bundle, BuiltProgram.FOLDER).addWhole(lab);
-        java.addTo(bundle, BuiltProgram.FOLDER + "jdk/");
-        new Skeleton(installation, lab.manifest().id()).files().forEach((path, text) -> {
-            if (path.startsWith(SOURCES)) {
-                bundle.add("skeleton/" + path, text);
-            }
-        });
+        new BuiltProgram(installation).addTo(bundle, BuiltProgram.FOLDER, List.of(lab)).addWhole(lab);
+        java.addTo(bundle, BuiltProgram.FOLDER + "jdk/", lab.manifest().isJUnit());
+        if (lab.manifest().isJUnit()) {
+            // Imported starter code need not compile, and any class will do to start the tests.
+            bundle.add("skeleton/" + SOURCES + "Placeholder.java", "final class Placeholder {}\n");
+        } else {
+            new Skeleton(installation, lab.manifest().id()).files().forEach((path, text) -> {
+                if (path.startsWith(SOURCES)) {
+                    bundle.add("skeleton/" + path, text);
+                }
+            });
+        }
         bundle.add("unfinished.json", PackageTemplate.text("gradescope-unfinished.json"));
         for (String script : new String[] {"setup.sh", "run_autograder"}) {
             String text = PackageTemplate.text("gradescope-" + script, lab.manifest());

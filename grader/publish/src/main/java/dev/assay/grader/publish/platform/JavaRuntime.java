@@ -20,6 +20,9 @@ public final class JavaRuntime {
             "java.base", "java.compiler", "java.logging", "java.management", "jdk.compiler", "jdk.management",
             "jdk.unsupported", "jdk.zipfs");
 
+    /** The assertion libraries name classes of these modules, and submissions may use {@code java.awt.Point}. */
+    private static final List<String> FOR_JUNIT_LABS = List.of("java.desktop", "java.sql");
+
     private final Path jdk;
     private final String processor;
 
@@ -66,11 +69,11 @@ public final class JavaRuntime {
     }
 
     /** Links the runtime and adds it. */
-    void addTo(Bundle bundle, String prefix) throws IOException {
+    void addTo(Bundle bundle, String prefix, boolean isForJUnitLab) throws IOException {
         Path scratch = Files.createTempDirectory("assay-runtime");
         try {
             Path image = scratch.resolve("jdk");
-            link(image, scratch.resolve("jlink.log"));
+            link(image, scratch.resolve("jlink.log"), isForJUnitLab ? FOR_JUNIT_LABS : List.of());
             bundle.addAll(prefix, image);
         } finally {
             try (Stream<Path> files = Files.walk(scratch)) {
@@ -79,9 +82,10 @@ public final class JavaRuntime {
         }
     }
 
-    private void link(Path image, Path log) throws IOException {
+    private void link(Path image, Path log, List<String> moreModules) throws IOException {
+        List<String> modules = Stream.concat(MODULES.stream(), moreModules.stream()).toList();
         Process jlink = new ProcessBuilder(
-                        jdk.resolve("bin/jlink").toString(), "--add-modules", String.join(",", MODULES),
+                        jdk.resolve("bin/jlink").toString(), "--add-modules", String.join(",", modules),
                         "--strip-debug", "--no-header-files", "--no-man-pages", "--output", image.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())

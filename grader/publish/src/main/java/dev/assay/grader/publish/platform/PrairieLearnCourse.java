@@ -44,7 +44,7 @@ public final class PrairieLearnCourse {
     /** Hidden tests are among the files; students never see these folders. */
     private Bundle of(List<Lab> labs, List<String> gradeOptions) throws IOException {
         Bundle bundle = new Bundle();
-        ProgramFiles program = new BuiltProgram(installation).addTo(bundle, SHARED);
+        ProgramFiles program = new BuiltProgram(installation).addTo(bundle, SHARED, labs);
         bundle.add(SHARED + "unfinished.json", PackageTemplate.text("prairielearn-unfinished.json"));
         bundle.addProgram(
                 SHARED + "grade.sh", PackageTemplate.script(PackageTemplate.text("prairielearn-grade.sh"), gradeOptions));

@@ -59,7 +59,7 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> with
         }
 
         progress.accept("writing the API reference");
-        ApiReference api = ApiReference.of(tree, shown, problems);
+        ApiReference api = ApiReference.of(tree, shown.stream().filter(lab -> !lab.isJUnit()).toList(), problems);
 
         progress.accept("writing the pages");
         Bundle files = new Bundle();
@@ -70,7 +70,8 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> with
         List<Page> pages = new ArrayList<>();
         for (int i = 0; i < shown.size(); i++) {
             String contract = ApiReference.fileOf(shown.get(i).contract());
-            pages.add(handouts.get(i).page("Lab", map, problems).with("contract", contract));
+            Page page = handouts.get(i).page("Lab", map, problems);
+            pages.add(shown.get(i).isJUnit() ? page : page.with("contract", contract));
         }
         for (MarkdownDocument guide : guides) {
             pages.add(guide.page("Guide", map, problems));

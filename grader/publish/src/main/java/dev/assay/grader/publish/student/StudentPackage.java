@@ -5,6 +5,7 @@ import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.SuppliedTests;
+import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.ProgramFiles;
 import dev.assay.grader.skeleton.Skeleton;
@@ -50,6 +51,11 @@ public final class StudentPackage {
     private static final String OPEN_TESTS = "`./assay check` runs the graded tests and shows a practice score."
             + " A course grades with other random schedules, and may add tests that you do not have.";
 
+    private static final List<String> JUNIT_GUIDES =
+            List.of("docs/reference/submissions.md", "docs/reference/what-you-may-use-junit.md");
+    private static final String SOME_HIDDEN = "Your score comes from the tests here and from hidden tests.";
+    private static final String NONE_HIDDEN = "Your score comes from the tests here.";
+
     private final Installation installation;
     private final Lab lab;
     private final Contents contents;
@@ -87,6 +93,9 @@ public final class StudentPackage {
      * @throws IOException if something cannot be read
      */
     public Bundle bundle() throws IOException {
+        if (lab.manifest().isJUnit()) {
+            return junitBundle();
+        }
         Bundle bundle = new Bundle();
         PublishedTests tests = new PublishedTests(lab, contents);
         for (Map.Entry<String, String> file : new Skeleton(installation, lab.manifest().id()).files(HOME).entrySet()) {
@@ -100,19 +109,54 @@ public final class StudentPackage {
         }
         addOpenSources(bundle, tests);
         bundle.add("README.md", filled(resource("README.md.template")));
+        addProgram(bundle, tests.manifest(), tests.jar());
+        addPages(bundle);
+        return bundle;
+    }
+
+    private Bundle junitBundle() throws IOException {
+        Bundle bundle = new Bundle();
+        PublishedJUnitTests tests = PublishedJUnitTests.of(lab, contents.hasOpenTests());
+        Path labFolder = sources().resolve("labs").resolve(lab.manifest().id());
+        List<Path> libraries = JUnitSources.librariesOf(tests.jar(), labFolder);
+        Skeleton skeleton = new Skeleton(installation, lab.manifest().id());
+        skeleton.files(HOME).forEach((path, text) -> {
+            if (!path.equals("README.md") && !path.equals("pom.xml") && !path.startsWith(TESTS)) {
+                bundle.add(path, text);
+            }
+        });
+        bundle.add("pom.xml", skeleton.junitPom(libraries, JUnitSources.LIBRARIES));
+        tests.jar().sources().forEach((path, text) -> bundle.add(TESTS + path, text));
+        tests.jar().resources().forEach((path, bytes) -> bundle.add("src/test/resources/" + path, bytes));
+        boolean hidesTests = tests.manifest().tests().stream().anyMatch(LabManifest.Test::isHidden);
+        bundle.add("README.md", filled(resource("junit-README.md.template")
+                .replace("@points@", hidesTests ? SOME_HIDDEN : NONE_HIDDEN)));
+        Bundle jar = new Bundle();
+        tests.jar().entries().forEach(jar::add);
+        addProgram(bundle, tests.manifest(), jar.zipped());
+        // After the program, whose notices are about Assay's own libraries.
+        for (Path library : libraries) {
+            bundle.add(JUnitSources.LIBRARIES + "/" + library.getFileName(), Files.readAllBytes(library));
+        }
+        bundle.add(WRITING_TESTS, resource("junit-writing-tests.md.template"));
+        addLinked(bundle, pages(JUNIT_GUIDES, bundle));
+        return bundle;
+    }
+
+    /** Adds Assay with the lab, once the tests' sources are in the bundle. */
+    private void addProgram(Bundle bundle, LabManifest manifest, byte[] tests) throws IOException {
         bundle.add(".gitattributes", resource("gitattributes.template"));
         ProgramFiles program = new ProgramFiles(bundle, HOME + "/");
         program.addRunner(installation, lab);
+        program.addTestLibraries(installation, List.of(lab));
         program.addJars(installation);
         bundle.addProgram("assay", launcher("assay", "\n", bundle));
         bundle.add("assay.cmd", launcher("assay.cmd", "\r\n", bundle));
-        addPages(bundle);
-        program.addPublic(lab, tests.manifest(), tests.jar());
+        program.addPublic(lab, manifest, tests);
         bundle.add(
                 "%s/labs/%s/%s".formatted(HOME, lab.manifest().id(), SuppliedTests.FILE),
                 SuppliedTests.list(below(bundle, TESTS)));
         bundle.add(HOME + "/LICENSE", Files.readString(installation.checkout().resolve("LICENSE")));
-        return bundle;
     }
 
     private void addOpenSources(Bundle bundle, PublishedTests tests) {
@@ -140,21 +184,11 @@ public final class StudentPackage {
     /** What there is to read lies as it does in the checkout, so that its links lead somewhere. */
     private void addPages(Bundle bundle) throws IOException {
         Path checkout = installation.checkout();
-        Map<String, String> pages = new TreeMap<>();
-        for (String page : GUIDES) {
-            pages.put(page, Files.readString(checkout.resolve(page)));
-        }
+        Map<String, String> pages = pages(GUIDES, bundle);
         if (Files.exists(lab.runJar())) {
             pages.put(RUNNING, Files.readString(checkout.resolve(RUNNING)));
         }
         pages.put(WRITING_TESTS, writingTests(Files.readString(checkout.resolve(WRITING_TESTS)), bundle));
-        if (hasHandout()) {
-            pages.put(handout(), Files.readString(sources().resolve(handout())));
-            String figures = "handouts/figures/%s/".formatted(lab.manifest().id());
-            if (Files.isDirectory(sources().resolve(figures))) {
-                bundle.addAll(figures, sources().resolve(figures));
-            }
-        }
         bundle.addAll("contract/", sources().resolve("labs/%s/src/main/java".formatted(lab.manifest().id())));
         List<Bundle.Item> users = bundle.items().entrySet().stream()
                 .filter(item -> item.getKey().startsWith("contract/") || item.getKey().startsWith("src/main/"))
@@ -162,6 +196,26 @@ public final class StudentPackage {
                 .toList();
         Bundle kit = new Bundle().addAll("contract/", checkout.resolve("labs/kit/src/main/java"));
         ContractSources.used(kit.items(), users).forEach((path, source) -> bundle.add(path, source.bytes()));
+        addLinked(bundle, pages);
+    }
+
+    /** The texts of these guides and of the handout, by path. The handout's figures are added to the bundle. */
+    private Map<String, String> pages(List<String> guides, Bundle bundle) throws IOException {
+        Map<String, String> pages = new TreeMap<>();
+        for (String page : guides) {
+            pages.put(page, Files.readString(installation.checkout().resolve(page)));
+        }
+        if (hasHandout()) {
+            pages.put(handout(), Files.readString(sources().resolve(handout())));
+            String figures = "handouts/figures/%s/".formatted(lab.manifest().id());
+            if (Files.isDirectory(sources().resolve(figures))) {
+                bundle.addAll(figures, sources().resolve(figures));
+            }
+        }
+        return pages;
+    }
+
+    private static void addLinked(Bundle bundle, Map<String, String> pages) {
         Set<String> files = new HashSet<>(bundle.items().keySet());
         files.addAll(pages.keySet());
         pages.forEach((path, text) -> bundle.add(path, PackageLinks.within(files, path, text)));

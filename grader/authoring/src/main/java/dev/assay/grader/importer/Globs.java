@@ -1,0 +1,57 @@
+package dev.assay.grader.importer;
+
+import dev.assay.grader.lab.InvalidLab;
+import java.nio.file.FileSystems;
+import java.nio.file.Path;
+import java.nio.file.PathMatcher;
+import java.util.List;
+import java.util.regex.PatternSyntaxException;
+import java.util.stream.IntStream;
+
+/**
+ * The globs of one option. A glob selects a file if it matches its path, or any end of its path, with or without
+ * {@code .java}. So {@code Hidden*}, {@code StackTest} and {@code grading/**} all work.
+ */
+record Globs(String option, List<String> globs) {
+    boolean isEmpty() {
+        return globs.isEmpty();
+    }
+
+    boolean select(JavaFile file) {
+        return select(file.source().place()) || file.types().stream().anyMatch(this::select);
+    }
+
+    boolean select(String path) {
+        return globs.stream().anyMatch(glob -> matches(glob, path));
+    }
+
+    /**
+     * Checks that each glob selects something, because a mistyped one could publish a hidden test.
+     *
+     * @param otherPaths paths of files other than sources that a glob may select
+     * @throws InvalidLab if one does not
+     */
+    void requireEachToSelect(List<JavaFile> tests, List<String> otherPaths) {
+        for (String glob : globs) {
+            Globs one = new Globs(option, List.of(glob));
+            if (tests.stream().noneMatch(one::select) && otherPaths.stream().noneMatch(one::select)) {
+                throw new InvalidLab(List.of("%s %s matches no test file. The test files are: %s"
+                        .formatted(option, glob, Notes.places(tests))));
+            }
+        }
+    }
+
+    private boolean matches(String glob, String path) {
+        Path whole = Path.of("project", path);
+        try {
+            PathMatcher matcher = FileSystems.getDefault()
+                    .getPathMatcher("glob:" + glob.replaceFirst("^\\./", "").replaceFirst("/$", "/**"));
+            return IntStream.range(0, whole.getNameCount())
+                    .mapToObj(start -> whole.subpath(start, whole.getNameCount()))
+                    .anyMatch(end -> matcher.matches(end)
+                            || matcher.matches(Path.of(end.toString().replaceFirst("\\.java$", ""))));
+        } catch (PatternSyntaxException e) {
+            throw new InvalidLab(List.of("%s %s is not a valid glob: %s".formatted(option, glob, e.getDescription())));
+        }
+    }
+}

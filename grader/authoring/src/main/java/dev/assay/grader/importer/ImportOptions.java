@@ -1,0 +1,24 @@
+package dev.assay.grader.importer;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What an instructor says about a project to import.
+ *
+ * @param solution the folder of the solution, if it is not the project's main source folder
+ * @param starter the folder of the starter code
+ * @param hidden globs for the test files that students do not get
+ * @param tests globs for the only test files to import; empty for all
+ * @param libraries jars that the tests use, or folders of such jars
+ * @param skipsFailing whether tests that the solution does not pass are left out, instead of stopping the import
+ */
+public record ImportOptions(
+        Path project,
+        Optional<Path> solution,
+        Optional<Path> starter,
+        List<String> hidden,
+        List<String> tests,
+        List<Path> libraries,
+        boolean skipsFailing) {}

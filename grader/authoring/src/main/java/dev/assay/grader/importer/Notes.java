@@ -1,0 +1,25 @@
+package dev.assay.grader.importer;
+
+import java.util.List;
+
+/** Wording that the importer's messages share. */
+final class Notes {
+    private static final int MAX_LISTED = 8;
+
+    private Notes() {}
+
+    /** Names separated by commas; of many, only the first ones. */
+    static String list(List<String> names) {
+        String first = String.join(", ", names.subList(0, Math.min(names.size(), MAX_LISTED)));
+        return names.size() <= MAX_LISTED ? first : "%s and %d more".formatted(first, names.size() - MAX_LISTED);
+    }
+
+    static String places(List<JavaFile> files) {
+        return list(files.stream().map(file -> file.source().place()).toList());
+    }
+
+    /** For example {@code 1 test} or {@code 2 tests}. */
+    static String count(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+}

@@ -1,0 +1,119 @@
+package dev.assay.grader.importer;
+
+import dev.assay.grader.UserFacingException;
+import dev.assay.grader.examine.ExaminationRequest;
+import dev.assay.grader.examine.ExaminationResult;
+import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.lab.JUnitSettings;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.LabManifest.Test;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Function;
+
+/**
+ * What running the reference solution says about the tests of a JUnit lab.
+ *
+ * @param manifest the manifest with the budgets that the tests need
+ * @param failures the tests that the reference solution does not pass, and how they ended
+ * @param expensive ids of the tests that make grading slow
+ */
+record ReferenceRun(LabManifest manifest, Map<Test, Outcome> failures, List<String> expensive) {
+    /** The budget of a test for which the reference solution needs little. It lasts about a second. */
+    static final long DEFAULT_FUEL = 1_000_000_000;
+
+    /** A correct but naive solution may need this many times the reference's instructions. */
+    private static final int SLACK = 50;
+
+    /** For the most expensive tests the slack shrinks to this, so that an endless loop still ends within seconds. */
+    private static final int MIN_SLACK = 3;
+
+    /** What the reference solution may spend in one test. */
+    static final long MAX_FUEL = 10_000_000_000L;
+
+    /** Up to here, the default budgets of instructions and memory are larger than a test's own would be. */
+    private static final long NEGLIGIBLE_FUEL = 16_000_000;
+
+    /**
+     * Runs some tests of a lab.
+     *
+     * @param reference the admitted reference solution, with the tests
+     * @throws UserFacingException if the test process fails
+     */
+    static ReferenceRun of(
+            LabManifest lab,
+            List<Test> tests,
+            SortedMap<String, byte[]> reference,
+            Function<ExaminationRequest, ExaminationResult> examine) {
+        JUnitSettings settings = lab.junit().orElseThrow();
+        Map<String, Long> fuel = new HashMap<>(settings.fuel());
+        tests.forEach(test -> fuel.put(test.id(), MAX_FUEL));
+        Set<String> withClass = new HashSet<>(settings.runWithClass());
+        tests.forEach(test -> withClass.remove(test.id()));
+        Map<Test, Outcome> outcomes = run(lab.with(settings.with(fuel, withClass)), tests, reference, examine);
+
+        // A test that fails on its own may rely on the tests before it.
+        List<Test> dependent = tests.stream()
+                .filter(test -> outcomes.get(test).status() == Outcome.Status.FAILED)
+                .filter(test ->
+                        !outcomes.get(test).message().equals(outcomes.get(test).statement()))
+                .toList();
+        Set<String> retried = Set.copyOf(dependent.stream().map(Test::id).toList());
+        run(lab.with(settings.with(fuel, retried)), dependent, reference, examine)
+                .forEach((test, outcome) -> {
+                    if (outcome.hasPassed()) {
+                        outcomes.put(test, outcome);
+                        withClass.add(test.id());
+                    }
+                });
+
+        Map<Test, Outcome> failures = new LinkedHashMap<>(outcomes);
+        failures.values().removeIf(Outcome::hasPassed);
+        outcomes.forEach((test, outcome) -> {
+            long budget = outcome.hasPassed() ? budget(outcome.fuelSpent()) : 0;
+            fuel.compute(test.id(), (_, _) -> budget > NEGLIGIBLE_FUEL ? budget : null);
+        });
+        List<String> expensive = tests.stream()
+                .map(Test::id)
+                .filter(id -> fuel.getOrDefault(id, 0L) >= MAX_FUEL)
+                .toList();
+        return new ReferenceRun(lab.with(settings.with(fuel, withClass)), failures, expensive);
+    }
+
+    private static long budget(long spent) {
+        long exact = Math.min(SLACK * spent, Math.max(MIN_SLACK * spent, MAX_FUEL));
+        return BigDecimal.valueOf(exact)
+                .round(new MathContext(2, RoundingMode.UP))
+                .longValue();
+    }
+
+    private static Map<Test, Outcome> run(
+            LabManifest lab,
+            List<Test> tests,
+            SortedMap<String, byte[]> reference,
+            Function<ExaminationRequest, ExaminationResult> examine) {
+        Map<Test, Outcome> outcomes = new LinkedHashMap<>();
+        if (tests.isEmpty()) {
+            return outcomes;
+        }
+        // The test process of a JUnit lab reads no files of the lab, so the lab needs no folder.
+        ExaminationRequest request = ExaminationRequest.of(new Lab(lab, Path.of(lab.id())), reference)
+                .withTests(tests.stream().map(Test::withoutNeeds).toList());
+        switch (examine.apply(request)) {
+            case ExaminationResult.Trouble trouble -> throw new UserFacingException(trouble.message(), null);
+            case ExaminationResult.Outcomes all ->
+                tests.forEach(test -> outcomes.put(test, all.of(test.id()).orElseThrow()));
+        }
+        return outcomes;
+    }
+}

@@ -1,0 +1,57 @@
+package dev.assay.grader.skeleton;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** The Maven dependencies with which an IDE runs the tests of a JUnit lab. */
+final class TestDependencies {
+    /** The groups of the libraries that tests use directly, by artifact. Maven adds what these depend on. */
+    private static final Map<String, String> GROUPS = Map.of(
+            "assertj-core", "org.assertj",
+            "hamcrest", "org.hamcrest",
+            "junit", "junit",
+            "junit-vintage-engine", "org.junit.vintage",
+            "truth", "com.google.truth");
+
+    private static final String DEPENDENCY = """
+                <dependency>
+                  <groupId>%s</groupId>
+                  <artifactId>%s</artifactId>
+                  <version>%s</version>
+                  %s
+                </dependency>
+            """;
+
+    private TestDependencies() {}
+
+    /**
+     * The {@code dependency} elements.
+     *
+     * @param bundled the libraries that come with Assay, named {@code artifact-version.jar}
+     * @param course the course's own jars
+     * @param courseFolder where the project finds those, with slashes
+     */
+    static String xml(List<Path> bundled, List<Path> course, String courseFolder) {
+        StringBuilder xml = new StringBuilder();
+        for (Path jar : bundled) {
+            String[] artifactAndVersion = stem(jar).split("-(?=\\d)", 2);
+            String group = GROUPS.get(artifactAndVersion[0]);
+            if (group != null) {
+                xml.append(DEPENDENCY.formatted(
+                        group, artifactAndVersion[0], artifactAndVersion[1], "<scope>test</scope>"));
+            }
+        }
+        for (Path jar : course) {
+            String file = jar.getFileName().toString().replace("&", "&amp;").replace("<", "&lt;");
+            String scope = "<scope>system</scope>\n      <systemPath>${project.basedir}/%s/%s</systemPath>"
+                    .formatted(courseFolder, file);
+            xml.append(DEPENDENCY.formatted("course", stem(jar).replaceAll("[^\\w.-]", "-"), "1", scope));
+        }
+        return xml.toString();
+    }
+
+    private static String stem(Path jar) {
+        return jar.getFileName().toString().replaceFirst("\\.jar$", "");
+    }
+}

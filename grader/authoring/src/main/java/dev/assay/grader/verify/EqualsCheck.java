@@ -1,0 +1,59 @@
+package dev.assay.grader.verify;
+
+import dev.assay.grader.PreparedSolution;
+import dev.assay.grader.SolutionExaminer;
+import dev.assay.grader.SolutionResult;
+import dev.assay.grader.compile.Compiled;
+import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds the tests of a JUnit lab that trust the student's {@code equals}. When a test compares two objects of a
+ * student's class, no grader can tell whether that method is honest.
+ */
+final class EqualsCheck {
+    private EqualsCheck() {}
+
+    /** Names the tests that a solution which does nothing passes only because its {@code equals} returns true. */
+    static Optional<String> advice(Lab lab, SubmittedSources reference, SolutionExaminer examiner) {
+        if (!(examiner.compile(reference) instanceof Compiled.Classes classes)
+                || !EmptySolution.declaresEquals(classes)) {
+            return Optional.empty();
+        }
+        List<LabManifest.Test> fooled = passed(lab.manifest().tests(), EmptySolution.of(classes, true), examiner);
+        fooled.removeAll(passed(fooled, EmptySolution.of(classes, false), examiner));
+        if (fooled.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(("a solution that does nothing, but whose equals methods always return true, passes %s (%s"
+                        + " points). Make these tests check fields or strings too, or add a test that unequal objects"
+                        + " differ, and list it in their `needs` in lab.json")
+                .formatted(
+                        String.join(
+                                ", ", fooled.stream().map(LabManifest.Test::id).toList()),
+                        VerifyReport.points(fooled.stream()
+                                .mapToInt(LabManifest.Test::points)
+                                .sum())));
+    }
+
+    private static List<LabManifest.Test> passed(
+            List<LabManifest.Test> tests, Compiled.Classes program, SolutionExaminer examiner) {
+        List<LabManifest.Test> passed = new ArrayList<>();
+        if (!tests.isEmpty()
+                && examiner.examine(
+                                new PreparedSolution.Fit(program, examiner.classes(program)),
+                                all -> all.withTests(tests))
+                        instanceof SolutionResult.Examined(List<Outcome> outcomes)) {
+            tests.stream()
+                    .filter(test -> outcomes.stream()
+                            .anyMatch(one -> one.hasPassed() && one.testId().equals(test.id())))
+                    .forEach(passed::add);
+        }
+        return passed;
+    }
+}

@@ -1,0 +1,79 @@
+package dev.assay.grader.cli.author;
+
+import dev.assay.grader.aot.AotCaches;
+import dev.assay.grader.cli.OwnStart;
+import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.terminal.ProgressLine;
+import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.examine.Examiner;
+import dev.assay.grader.importer.ImportOptions;
+import dev.assay.grader.importer.ProjectImport;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.LabPack;
+import dev.assay.grader.pack.PackBuild;
+import dev.assay.grader.skeleton.Skeleton;
+import dev.assay.grader.verify.Verifier;
+import dev.assay.grader.verify.VerifyOptions;
+import dev.assay.grader.verify.VerifyReport;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** {@code assay new-lab --from}: imports a project, then builds and verifies the lab. */
+record ImportRun(Installation program, Terminal terminal, Path pack) {
+    /**
+     * Returns the exit code.
+     *
+     * @param start the lab's manifest so far
+     */
+    int run(ImportOptions options, LabManifest start) throws IOException {
+        ProgressLine line = new ProgressLine(terminal, false);
+        AotCaches caches = AotCaches.in(program.cache(), line::announce);
+        Examiner examiner = Examiner.forEditedLabs(program, caches, line::announce);
+        try (Compiler compiler = new Compiler(caches)) {
+            line.show("running the tests of " + options.project());
+            ProjectImport.Result result;
+            try {
+                result = new ProjectImport(program, compiler, examiner, options).into(pack, start);
+            } catch (InvalidLab e) {
+                line.clear();
+                terminal.err().println(e.getMessage());
+                terminal.say("%s was not imported, and nothing was written".formatted(options.project()));
+                return ExitCode.DOES_NOT_HOLD;
+            }
+            line.clear();
+            result.written().forEach(terminal.out()::println);
+            result.notes().forEach(note -> terminal.out().println("\n" + note.replace("\n", "\n  ")));
+            terminal.out().println();
+            terminal.out().flush();
+            return verify(start.id(), compiler, examiner, line);
+        } finally {
+            line.clear();
+            examiner.endIdleChildren();
+        }
+    }
+
+    private int verify(String id, Compiler compiler, Examiner examiner, ProgressLine line) throws IOException {
+        line.show("verifying " + id);
+        LabPack labs = LabPack.in(pack).orElseThrow();
+        new PackBuild(program, compiler, line::announce).update(labs);
+        Installation withPack = program.with(List.of(labs));
+        new Skeleton(withPack, id).write();
+        // One solution at a time, so that all use the test process that is running already.
+        VerifyOptions options =
+                new VerifyOptions(false, false, List.of(), VerifyOptions.QUICK.rootSeeds(), 1, 1, List.of());
+        VerifyReport report = new Verifier(withPack, compiler, examiner)
+                .verify(withPack.labFolders().lab(id), options, (_, _, _) -> {});
+        line.clear();
+        terminal.out().print(report.text());
+        terminal.out().flush();
+        if (!report.holds()) {
+            return report.problems().isEmpty() ? ExitCode.TROUBLE : ExitCode.DOES_NOT_HOLD;
+        }
+        OwnStart.prepareAfterVerify(withPack, id, line::announce);
+        return ExitCode.HOLDS;
+    }
+}

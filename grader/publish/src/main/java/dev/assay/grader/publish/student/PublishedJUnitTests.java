@@ -1,0 +1,74 @@
+package dev.assay.grader.publish.student;
+
+import dev.assay.grader.junit.ClassReferences;
+import dev.assay.grader.junit.TestJar;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.LabManifest.Test;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The tests of a JUnit lab that go into a student package. They are published as sources, so a hidden test is opened
+ * only if it needs no file that has a closed test.
+ *
+ * @param manifest the lab's manifest, in which the opened tests are marked
+ */
+record PublishedJUnitTests(LabManifest manifest, TestJar jar) {
+    static PublishedJUnitTests of(Lab lab, boolean opensHiddenTests) {
+        TestJar open = TestJar.read(lab.publicJar());
+        LabManifest stated = lab.manifest();
+        if (!opensHiddenTests) {
+            return new PublishedJUnitTests(stated, open);
+        }
+        TestJar all = open.with(TestJar.read(lab.hiddenJar()));
+        Set<String> closed = stated.tests().stream()
+                .filter(stated.guidance()::isClosed)
+                .flatMap(PublishedJUnitTests::classes)
+                .collect(Collectors.toSet());
+        List<Test> opened = stated.tests().stream()
+                .filter(test -> test.isHidden()
+                        && Collections.disjoint(
+                                needs(classes(test).toList(), all).keySet(), closed))
+                .toList();
+        SortedMap<String, byte[]> classes =
+                needs(opened.stream().flatMap(PublishedJUnitTests::classes).toList(), all);
+        SortedMap<String, String> sources = new TreeMap<>(all.sources());
+        sources.keySet().retainAll(classes.keySet().stream().map(all::sourceOf).toList());
+        SortedMap<String, byte[]> resources = new TreeMap<>(all.resources());
+        if (!closed.isEmpty()) {
+            resources
+                    .keySet()
+                    .removeIf(path -> sources.values().stream()
+                            .noneMatch(text -> text.contains(path.substring(path.lastIndexOf('/') + 1) + '"')));
+        }
+        return new PublishedJUnitTests(stated.opening(opened), open.with(new TestJar(classes, sources, resources)));
+    }
+
+    /** The internal names of the classes that a test runs in. */
+    private static Stream<String> classes(Test test) {
+        return Stream.of(test.type().split("/")).map(name -> name.replace('.', '/'));
+    }
+
+    /** The classes that some classes need, with all other classes of their source files. */
+    private static SortedMap<String, byte[]> needs(List<String> roots, TestJar all) {
+        Map<String, byte[]> classes = all.classes();
+        Set<String> names = new HashSet<>(roots);
+        while (true) {
+            SortedMap<String, byte[]> reached = ClassReferences.closure(names, classes::get);
+            Set<String> files = reached.keySet().stream().map(all::sourceOf).collect(Collectors.toSet());
+            if (!names.addAll(all.classes().keySet().stream()
+                    .filter(name -> files.contains(all.sourceOf(name)))
+                    .toList())) {
+                return reached;
+            }
+        }
+    }
+}
