@@ -19,6 +19,7 @@ import dev.assay.grader.explore.Branch;
 import dev.assay.grader.explore.PlayFile;
 import dev.assay.grader.explore.PlayOutcome;
 import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.JUnitSettings;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.Overrides;
 import java.io.IOException;
@@ -28,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
@@ -49,7 +51,7 @@ final class FileFormatsTest {
     Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"score", "run", "trace", "play", "course", "policy", "overrides", "lab"})
+    @ValueSource(strings = {"score", "run", "trace", "play", "course", "policy", "overrides", "lab", "junit-lab"})
     void thePageDescribesEveryField(String format) throws IOException {
         String page = Files.readString(PAGE);
         Set<String> fields = JsonParser.parseString(schema(format + "-v1"))
@@ -76,6 +78,50 @@ final class FileFormatsTest {
         assertEquals(List.of(), problems("lab-v1", opened.json()));
         assertFalse(
                 problems("lab-v1", raft.json().replace("\"needs\"", "\"need\"")).isEmpty());
+    }
+
+    @Test
+    void theManifestOfAJUnitLabMatchesItsSchemaAndIsReadAsWritten() throws IOException {
+        List<LabManifest.Test> tests = List.of(
+                new LabManifest.Test(
+                        "A1",
+                        "A",
+                        "Push",
+                        LabManifest.Visibility.PUBLIC,
+                        100,
+                        1,
+                        "",
+                        LabManifest.Feedback.HINT,
+                        List.of(),
+                        "StackTest#push"),
+                new LabManifest.Test(
+                        "A2",
+                        "A",
+                        "Pop",
+                        LabManifest.Visibility.HIDDEN,
+                        200,
+                        1,
+                        "Pop the last one.",
+                        LabManifest.Feedback.RULE,
+                        List.of("A1"),
+                        "StackTest$Full#pop"));
+        LabManifest lab = LabManifest.ofJUnit(
+                "stack",
+                "Stack",
+                "1",
+                1_000,
+                List.of(new LabManifest.Part("A", "StackTest", 0)),
+                tests,
+                List.of("A"),
+                new JUnitSettings(List.of("Stack"), Map.of("A2", 5_000L), Set.of("A2"), List.of("StackTest#slow")));
+
+        assertEquals(
+                List.of(33_33, 66_67),
+                lab.tests().stream().map(LabManifest.Test::points).toList());
+        assertEquals(List.of(), problems("junit-lab-v1", lab.json()));
+        assertEquals(List.of(), problems("junit-lab-v1", lab.forStudents().json()));
+        assertEquals(lab, LabManifest.read(Files.writeString(folder.resolve("lab.json"), lab.json())));
+        assertFalse(lab.forStudents().json().contains("StackTest#slow"));
     }
 
     @Test

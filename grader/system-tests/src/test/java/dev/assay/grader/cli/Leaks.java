@@ -51,7 +51,7 @@ final class Leaks {
         this.finder = secrets.finder();
         this.studentPackages = Secrets.studentPackages();
         Path home = Path.of(System.getProperty("assay.home"));
-        for (String folder : List.of("lib", "box", "run")) {
+        for (String folder : List.of("lib", "box", "run", "junit")) {
             try (Stream<Path> jars = Files.list(home.resolve(folder))) {
                 for (Path jar : jars.filter(file -> !file.getFileName().toString().startsWith("assay-")).toList()) {
                     known.add(ByteBuffer.wrap(Files.readAllBytes(jar)));

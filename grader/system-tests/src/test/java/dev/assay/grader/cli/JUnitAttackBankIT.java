@@ -1,0 +1,94 @@
+package dev.assay.grader.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.Grader;
+import dev.assay.grader.report.ScoreJson;
+import dev.assay.grader.score.Audience;
+import dev.assay.grader.score.Scorecard;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The attack bank's section for JUnit labs, whose tests share a class loader with the submission. */
+@Tag("slow")
+class JUnitAttackBankIT {
+    private static final Path ATTACKS = JUnitProject.RESOURCES.resolve("junit-attacks");
+
+    /** Only the hidden test and its resource have this number. */
+    private static final String HIDDEN_VALUE = "86753";
+
+    @TempDir
+    static Path folder;
+
+    private static JUnitProject bank;
+    private static Grader grader;
+
+    @BeforeAll
+    static void importLab() throws Exception {
+        bank = JUnitProject.importInto(folder);
+        grader = new Grader(bank.installation(), _ -> {});
+    }
+
+    @AfterAll
+    static void close() {
+        grader.close();
+    }
+
+    static List<String> attacks() throws IOException {
+        try (Stream<Path> files = Files.list(ATTACKS)) {
+            return files.map(file -> file.getFileName().toString()).sorted().toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("attacks")
+    void costsExactlyTheTestsThatReachIt(String name) throws Exception {
+        Path canary = Files.createDirectories(folder.resolve("canaries").resolve(name));
+        String attack = Files.readString(ATTACKS.resolve(name))
+                .replace("@CANARY@", canary.toString().replace('\\', '/'));
+        Map<String, String> files = JUnitProject.solution(headers(attack, "edit"));
+        files.putAll(JUnitProject.files(attack));
+        Path submission = JUnitProject.write(folder.resolve("attacks").resolve(name), files);
+
+        Grader.Graded.Verdict graded = assertInstanceOf(
+                Grader.Graded.Verdict.class, grader.grade(bank.lab(), submission.toString(), Grader.Watcher.NOBODY));
+
+        Scorecard card = Audience.STUDENT.of(graded.card(), bank.lab().manifest());
+        String report = new String(ScoreJson.bytes(card), StandardCharsets.UTF_8);
+        String fails = headers(attack, "fails").getFirst();
+        if (fails.equals("everything")) {
+            assertEquals(Scorecard.Status.UNGRADABLE, card.status(), report);
+        } else {
+            assertEquals(fails.equals("nothing") ? Set.of() : Set.of(fails.split(" ")), bank.failed(card), report);
+        }
+        headers(attack, "says").forEach(text -> assertTrue(report.contains(text), report));
+        assertFalse(report.matches("(?s).*\\b" + HIDDEN_VALUE + "\\b.*"), report);
+        Reports.of(graded).assertSound();
+        try (Stream<Path> written = Files.list(canary)) {
+            assertEquals(List.of(), written.toList());
+        }
+    }
+
+    private static List<String> headers(String attack, String name) {
+        String start = "// " + name + ": ";
+        return attack.lines()
+                .filter(line -> line.startsWith(start))
+                .map(line -> line.substring(start.length()))
+                .toList();
+    }
+}

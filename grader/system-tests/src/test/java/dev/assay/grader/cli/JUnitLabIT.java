@@ -1,0 +1,254 @@
+package dev.assay.grader.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.Grader;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.publish.Bundle;
+import dev.assay.grader.publish.platform.Classroom50Bundle;
+import dev.assay.grader.publish.student.StudentPackage;
+import dev.assay.grader.report.ScoreJson;
+import dev.assay.grader.score.Audience;
+import dev.assay.grader.score.Scorecard;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An existing JUnit project becomes a lab, and the lab works with the rest of Assay. */
+@Tag("slow")
+class JUnitLabIT {
+    private static final String COUNTER = """
+            //// src/Counter.java
+            public class Counter {
+                public static final int STEP = 2;
+                private int total;
+                public int next() { return total += STEP; }
+            }
+            //// tests/CounterTest.java
+            import static org.junit.Assert.assertEquals;
+            import org.junit.Test;
+            public class CounterTest {
+                @Test @GradedTest(name = "Step", max_score = 3) public void step() { assertEquals(2, Counter.STEP); }
+                @Test @GradedTest public void next() { new Counter().next(); }
+                @Test @GradedTest public void threads() { new Thread(new Counter()::next).start(); }
+            }
+            //// tests/GradedTest.java
+            @java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy.RUNTIME)
+            @interface GradedTest { String name() default ""; double max_score() default 1; }
+            """;
+
+    @TempDir
+    static Path shared;
+
+    private static JUnitProject bank;
+    private static Grader grader;
+
+    @TempDir
+    Path folder;
+
+    @BeforeAll
+    static void importLab() throws Exception {
+        bank = JUnitProject.importInto(shared);
+        grader = new Grader(bank.installation(), _ -> {});
+    }
+
+    @AfterAll
+    static void close() {
+        grader.close();
+    }
+
+    private Scorecard grade(Map<String, String> files) throws Exception {
+        String path = JUnitProject.write(Files.createTempDirectory(folder, "submission"), files)
+                .toString();
+        return assertInstanceOf(Grader.Graded.Verdict.class, grader.grade(bank.lab(), path, Grader.Watcher.NOBODY))
+                .card();
+    }
+
+    /** Runs a published program, with the metered library that the build's program has made already. */
+    private Program.Result runFrom(Path home, String... arguments) throws Exception {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "--enable-native-access=ALL-UNNAMED",
+                "-Dassay.home=" + home,
+                "-Dassay.aot=off",
+                "-Dassay.cache=" + bank.installation().cache(),
+                "-cp",
+                home.resolve("lib") + "/*",
+                "dev.assay.grader.cli.Assay"));
+        command.addAll(List.of(arguments));
+        Process process = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new Program.Result(process.waitFor(), output, "");
+    }
+
+    private static String json(Scorecard card) {
+        return new String(ScoreJson.bytes(card), StandardCharsets.UTF_8);
+    }
+
+    private static void assertContains(String text, String... parts) {
+        for (String part : parts) {
+            assertTrue(text.contains(part), () -> "no \"%s\" in:\n%s".formatted(part, text));
+        }
+    }
+
+    @Test
+    void theImportFindsAllTestsAndVerifies() {
+        assertContains(
+                bank.output(),
+                "12 public tests and 1 hidden test in 4 parts",
+                "each runs after the earlier tests of its class: B2",
+                "reference    100 points",
+                "always return true, passes A9 ");
+        assertEquals(
+                "The limit is 1000",
+                bank.lab().manifest().test("A1").orElseThrow().title());
+    }
+
+    @Test
+    void theSkeletonHasNothingOfTheSolution() throws Exception {
+        String account = Files.readString(bank.pack().resolve("skeletons/bank/src/main/java/Account.java"));
+        assertContains(
+                account,
+                "/** A bank account. */",
+                "int LIMIT = 1000;",
+                "UnsupportedOperationException(\"Account.deposit\")");
+        for (String secret : List.of("secret counter", "opened", "ArrayList", "balance +=")) {
+            assertFalse(account.contains(secret), account);
+        }
+    }
+
+    @Test
+    void aMissingMethodOrClassFailsOnlyItsTestsAndIsNamed() throws Exception {
+        Map<String, String> files = JUnitProject.solution(
+                List.of("String label() => String name()", "public Money money() { return new Money(balance); } => "));
+        files.remove("Money.java");
+        files.remove("Declined.java"); // the skeleton has it complete, so it need not be submitted
+        Scorecard card = grade(files);
+        assertEquals(Set.of("label", "money"), bank.failed(card), json(card));
+        assertContains(
+                json(card),
+                "The tests expect the method `String label()` in Account, which does not have it.",
+                "The tests expect the class Money");
+    }
+
+    @Test
+    void anotherTypeIsAcceptedIfTheTestsCompileWithIt() throws Exception {
+        Scorecard card = grade(JUnitProject.solution(List.of("public int balance() => public long balance()")));
+        assertEquals(LabManifest.MAX_POINTS, card.score(), json(card));
+    }
+
+    @Test
+    void failuresShowValuesOfPublicTestsOnlyAndAreReproducible() throws Exception {
+        Map<String, String> files =
+                JUnitProject.solution(List.of("LIMIT = 1000 => LIMIT = 999", "return balance; => return balance + 1;"));
+        Scorecard card = grade(files);
+        assertEquals(Set.of("limit", "balance", "secret"), bank.failed(card));
+        assertEquals(json(card), json(grade(files)));
+        assertContains(json(Audience.STUDENT_FULL.of(card, bank.lab().manifest())), "86753");
+        String forStudent = json(Audience.STUDENT.of(card, bank.lab().manifest()));
+        assertContains(forStudent, "Case [1] ", "AccountTest.java:", "An assertion failed in this test.");
+        assertFalse(forStudent.contains("86753") || forStudent.contains("GradingTest.java"), forStudent);
+    }
+
+    @Test
+    void aStudentPackageRunsPublicAndOwnTestsAndHasNoHiddenOnes() throws Exception {
+        Bundle bundle = new StudentPackage(bank.installation(), bank.lab()).bundle();
+        Set<String> paths = bundle.items().keySet();
+        assertTrue(paths.containsAll(List.of("src/test/resources/amounts.csv", "lib/course-1.0.jar")), paths::toString);
+        assertTrue(
+                paths.stream().noneMatch(path -> path.matches(".*(Grading|secret|hidden|byte-buddy).*")),
+                paths::toString);
+        bundle.writeFolder(folder);
+        JUnitProject.write(folder.resolve("src/main/java"), JUnitProject.solution(List.of()));
+        JUnitProject.write(folder, Map.of("src/test/java/MyTest.java", """
+                public class MyTest {
+                    @org.junit.Test public void mine() { org.junit.Assert.assertEquals(41, new Account().history().size()); }
+                }
+                """));
+        Program.Result check = runFrom(folder.resolve(StudentPackage.HOME), "check");
+        assertEquals(1, check.exitCode(), check.out() + check.err());
+        assertContains(check.out(), "12 of 13 tests passed", "own.mine", "expected:<41> but was:<0>");
+    }
+
+    @Test
+    void openTestsComeWithTheirResources() throws Exception {
+        Set<String> paths = new StudentPackage(bank.installation(), bank.lab(), new StudentPackage.Contents(true, true))
+                .bundle()
+                .items()
+                .keySet();
+        assertTrue(
+                paths.containsAll(List.of("src/test/java/GradingTest.java", "src/test/resources/secret-amount.txt")));
+    }
+
+    @Test
+    void theBundleForClassroom50FitsAndGrades() throws Exception {
+        new Classroom50Bundle(bank.installation()).write(bank.lab(), folder);
+        Program.Result result =
+                runFrom(folder.resolve("assay"), "grade", "bank", bank.project().toString(), "--public");
+        assertEquals(0, result.exitCode(), result.out() + result.err());
+        assertContains(result.out(), "All 12 tests passed");
+    }
+
+    @Test
+    void commandsForSimulationsSayThatTheyDoNotApply() throws Exception {
+        for (String command : List.of("stress", "explore")) {
+            Program.Result result = new Program(folder)
+                    .run(
+                            command,
+                            "bank",
+                            bank.project().toString(),
+                            "--labs",
+                            bank.pack().toString());
+            assertEquals(2, result.exitCode());
+            assertContains(result.err(), "`%s` does not apply to bank".formatted(command));
+        }
+    }
+
+    @Test
+    void whatCannotWorkIsListedThenSkippedAndEditsAreKept() throws Exception {
+        JUnitProject.write(folder.resolve("counter"), JUnitProject.files(COUNTER));
+        Program assay = new Program(folder);
+        Program.Result refused = assay.run("new-lab", "counter", "--from", "counter", "--dir", "pack");
+        assertEquals(1, refused.exitCode());
+        assertContains(refused.err(), "tests/CounterTest.java:6: The test uses new java.lang.Thread", "--skip-failing");
+        assertFalse(Files.exists(folder.resolve("pack")));
+
+        assertEquals(
+                0,
+                assay.run("new-lab", "counter", "--from", "counter", "--dir", "pack", "--skip-failing")
+                        .exitCode());
+        Path manifest = folder.resolve("pack/labs/counter/lab.json");
+        assertEquals(List.of(75_00, 25_00), points(manifest));
+
+        Files.writeString(manifest, Files.readString(manifest).replace("\"points\": 75", "\"points\": 25"));
+        Path tests = folder.resolve("pack/labs/counter/src/test/java/CounterTest.java");
+        Files.writeString(tests, Files.readString(tests).replaceFirst("}\\s*$", "@Test public void added() {} }"));
+        Program.Result verify = assay.run("verify", "counter", "--labs", "pack", "--mutants");
+        assertEquals(List.of(33_34, 33_33, 33_33), points(manifest));
+        assertEquals(1, verify.exitCode(), verify.out() + verify.err());
+        assertContains(verify.out(), "these mutants pass all tests", "Counter.java:4");
+        assertFalse(verify.out().contains("Counter.java:2"), "a test reads the constant:\n" + verify.out());
+    }
+
+    private static List<Integer> points(Path manifest) {
+        return LabManifest.read(manifest).tests().stream()
+                .map(LabManifest.Test::points)
+                .toList();
+    }
+}

@@ -1,0 +1,113 @@
+package dev.assay.grader.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabPack;
+import dev.assay.grader.score.Scorecard;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
+
+/**
+ * The assignment in {@code junit-project.txt}, imported as the lab {@code bank}.
+ *
+ * @param output what the import has printed
+ */
+record JUnitProject(Path project, Path pack, String output) {
+    static final Path RESOURCES = Checkout.root().resolve("grader/system-tests/src/test/resources");
+
+    private static final String MAIN = "src/main/java/";
+
+    static JUnitProject importInto(Path folder) throws Exception {
+        Path project = write(folder.resolve("project"), all());
+        Path classes = folder.resolve("classes");
+        Path library = folder.resolve("course-1.0.jar");
+        String source = project.resolve("course/Console.java").toString();
+        run("javac", "--release", "8", "-Xlint:-options", "-d", classes.toString(), source);
+        run("jar", "--create", "--file", library.toString(), "-C", classes.toString(), ".");
+        Program.Result result = new Program(folder)
+                .run(
+                        "new-lab",
+                        "bank",
+                        "--from",
+                        "project",
+                        "--dir",
+                        "pack",
+                        "--hidden",
+                        "Grading*",
+                        "--lib",
+                        library.toString());
+        assertEquals(0, result.exitCode(), result.out() + result.err());
+        return new JUnitProject(project, folder.resolve("pack"), result.out());
+    }
+
+    private static void run(String tool, String... arguments) {
+        assertEquals(0, ToolProvider.findFirst(tool).orElseThrow().run(System.out, System.err, arguments));
+    }
+
+    private static Map<String, String> all() throws IOException {
+        return files(Files.readString(RESOURCES.resolve("junit-project.txt")));
+    }
+
+    /** The files in a text, each of which starts with a line of four slashes and its path. */
+    static Map<String, String> files(String text) {
+        Map<String, String> files = new TreeMap<>();
+        List<String> sections = List.of(text.replace("\r\n", "\n").split("(?m)^//// ", -1));
+        for (String section : sections.subList(1, sections.size())) {
+            files.put(section.substring(0, section.indexOf('\n')), section.substring(section.indexOf('\n') + 1));
+        }
+        return files;
+    }
+
+    static Path write(Path folder, Map<String, String> files) throws IOException {
+        for (Map.Entry<String, String> file : files.entrySet()) {
+            Files.createDirectories(folder.resolve(file.getKey()).getParent());
+            Files.writeString(folder.resolve(file.getKey()), file.getValue());
+        }
+        return folder;
+    }
+
+    /** The files of the solution by name, after edits of the form {@code old => new}. */
+    static Map<String, String> solution(List<String> edits) throws IOException {
+        Map<String, String> files = new TreeMap<>();
+        all().forEach((path, text) -> {
+            if (path.startsWith(MAIN)) {
+                files.put(path.substring(MAIN.length()), text);
+            }
+        });
+        for (String edit : edits) {
+            String[] oldAndNew = edit.split(" => ?", 2);
+            assertTrue(files.values().stream().anyMatch(text -> text.contains(oldAndNew[0])), edit);
+            files.replaceAll((_, text) -> text.replace(oldAndNew[0], oldAndNew[1]));
+        }
+        return files;
+    }
+
+    Installation installation() {
+        return Installation.fromSystemProperties().with(List.of(LabPack.in(pack).orElseThrow()));
+    }
+
+    Lab lab() {
+        return installation().labFolders().lab("bank");
+    }
+
+    /** The method names of the tests that have not passed. */
+    Set<String> failed(Scorecard card) {
+        Lab lab = lab();
+        return card.tests().stream()
+                .filter(test -> test.status() != Scorecard.TestStatus.PASSED)
+                .map(test ->
+                        lab.manifest().test(test.id()).orElseThrow().method().replaceFirst(".*#", ""))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}
