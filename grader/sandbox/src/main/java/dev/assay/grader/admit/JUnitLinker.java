@@ -128,17 +128,13 @@ public final class JUnitLinker {
 
     /** Students submit the tests' helper classes along with their own. Those that they do not use are left out. */
     private Compiled.Classes withoutCopiesOfTests(Compiled.Classes compiled) {
-        Set<String> clashing = compiled.bytes().keySet().stream()
-                .filter(name -> tests.classes().containsKey(ClassNameForms.internal(name)))
-                .map(compiled.sources()::get)
-                .collect(Collectors.toSet());
-        if (clashing.isEmpty()) {
-            return compiled;
-        }
         Map<String, byte[]> all = byInternalName(compiled.bytes());
         List<String> others = all.keySet().stream()
-                .filter(name -> !clashing.contains(compiled.sources().get(ClassNameForms.binary(name))))
+                .filter(name -> !tests.classes().containsKey(TestLinkage.outermost(name)))
                 .toList();
+        if (others.size() == all.size()) {
+            return compiled;
+        }
         return new Compiled.Classes(
                 AdmissionCheck.byBinaryName(ClassReferences.closure(others, all::get)),
                 compiled.sources(),

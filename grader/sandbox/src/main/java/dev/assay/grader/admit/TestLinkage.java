@@ -201,7 +201,7 @@ final class TestLinkage {
     }
 
     private Optional<Obstacle> findAbsence(String name) {
-        String outermost = name.replaceFirst("(?<=[^/])\\$.*", "");
+        String outermost = outermost(name);
         if (tests.containsKey(name) && tests.containsKey(outermost) && submission.containsKey(outermost)) {
             return Optional.of(new Obstacle(
                     "Your class %s has the same name as a class of the tests. Rename it.".formatted(shown(outermost)),
@@ -231,6 +231,11 @@ final class TestLinkage {
                                 .map(field -> ofTypes(field.fieldType().stringValue())))
                 .flatMap(Optional::stream)
                 .findFirst();
+    }
+
+    /** The top-level class that a class is in, or the class itself. */
+    static String outermost(String name) {
+        return name.replaceFirst("(?<=[^/])\\$.*", "");
     }
 
     private static Stream<String> supertypes(ClassModel type) {

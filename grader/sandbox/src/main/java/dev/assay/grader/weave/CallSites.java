@@ -106,6 +106,11 @@ final class CallSites {
         String owner = call.owner().asInternalName();
         String name = call.name().stringValue();
         String descriptor = call.type().stringValue();
+        if (ownership.isOfJUnitLab() && call.opcode() == Opcode.INVOKESTATIC && ownership.own().contains(owner)) {
+            // Thread.sleep and Clock.systemUTC can also be called through a subclass.
+            Method inherited = ownership.hierarchy().inClass(owner, name + descriptor);
+            owner = inherited == null ? owner : inherited.owner();
+        }
         Substitute substitute = call.opcode() == Opcode.INVOKESPECIAL
                 ? Substitutes.ofSuper(ownership.hierarchy(), owner, name, descriptor)
                 : ownership.substitutes().find(ownership.hierarchy(), owner, name, descriptor,
