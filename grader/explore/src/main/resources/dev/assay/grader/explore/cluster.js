@@ -173,8 +173,8 @@ function logCells(log, former, indexes) {
   return [
     covered > 0 && spanning(html('span', {
       class: `cell snapshot ${former?.snapshotIndex === log.snapshotIndex ? '' : 'fresh'}`,
-      title: `Snapshot up to ${log.snapshotIndex}`,
-    }, covered > 2 ? `snapshot to ${log.snapshotIndex}` : `…${log.snapshotIndex}`), covered),
+      title: `${log.snapshotName} up to ${log.snapshotIndex}`,
+    }, covered > 2 ? `${log.snapshotName} to ${log.snapshotIndex}` : `…${log.snapshotIndex}`), covered),
     indexes.slice(covered, hasNote ? -free : undefined).map(index => {
       const [entry, old] = [entryAt(log, index), entryAt(former, index)];
       if (!entry) return html('span', {class: 'cell free'});
@@ -182,7 +182,7 @@ function logCells(log, former, indexes) {
       return html('span', {
         class: `cell ${termClass(entry.term)} ${entry.isCommitted ? 'committed' : ''} ${isFresh ? 'fresh' : ''}`,
         'data-index': index, title: `Index ${index}, ${log.termName} ${entry.term}: ${entry.command}`,
-      }, html('b', {}, cut(String(entry.term), 3)), html('small', {}, cut(entry.command, 4)));
+      }, html('b', {}, entry.term < 0 ? '–' : cut(String(entry.term), 3)), html('small', {}, cut(entry.command, 4)));
     }),
     hasNote && spanning(html('span', {class: 'replaced'},
       '← was ', html('del', {}, `${cut(removed[0].command, 8)} (${log.termName} ${removed[0].term})`),
@@ -238,6 +238,7 @@ function legend(view) {
     types.some(isReplyType) && sample('swatch reply', 'reply'),
     view.logs.length > 0 && [
       sample('swatch cell term-1 committed', 'committed'), sample('swatch cell term-1', 'not committed'),
+      view.logs.some(log => log.snapshotIndex > 0) && sample('swatch cell snapshot', view.logs[0].snapshotName),
       html('span', {class: 'key'}, `number, colour: ${view.logs[0].termName}`),
     ]);
 }

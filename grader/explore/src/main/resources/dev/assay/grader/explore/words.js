@@ -132,7 +132,7 @@ function smallLog(text) {
   return [cells(committed, 'committed'), cells(open, '')];
 }
 
-export const termClass = term => `term-${Math.abs(term) % 6}`;
+export const termClass = term => `term-${Math.max(0, term) % 6}`;
 
 function changedValue({name, text}, limits) {
   if (name === 'log' && /^[\d .|x!]+$/.test(text)) return smallLog(text);

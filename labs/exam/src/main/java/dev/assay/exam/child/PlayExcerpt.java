@@ -119,7 +119,7 @@ record PlayExcerpt(Play play, PlayOrder order, PlayOutput output) {
                 .map(one -> new PlayView.Entry(
                         one.index(), one.term(), ObjectFields.text(one.command()), one.isCommitted()))
                 .toList();
-        return new PlayView.Log(log.termName(), log.snapshotIndex(), entries);
+        return new PlayView.Log(log.termName(), log.snapshotName(), log.snapshotIndex(), entries);
     }
 
     private static List<PlayView.Choice> choices(List<Situation.Choice> choices) {

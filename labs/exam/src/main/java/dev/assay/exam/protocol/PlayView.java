@@ -67,7 +67,7 @@ public record PlayView(
             long dueInMillis) {}
 
     /** The end of a node's log. */
-    public record Log(String termName, long snapshotIndex, List<Entry> entries) {}
+    public record Log(String termName, String snapshotName, long snapshotIndex, List<Entry> entries) {}
 
     /** An entry of a log. */
     public record Entry(long index, long term, String command, boolean isCommitted) {}

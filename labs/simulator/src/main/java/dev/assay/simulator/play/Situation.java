@@ -58,16 +58,17 @@ public record Situation(
      * A node's replicated log, which explore draws as a row of cells.
      *
      * @param termName what the protocol calls an entry's term, for the legend: {@code term}, {@code ballot}
+     * @param snapshotName what it calls the part before the entries: {@code snapshot}, {@code discarded}
      * @param snapshotIndex the last index that a snapshot replaces; 0 if there is no snapshot
      * @param entries in ascending order of their indexes, which may have gaps
      */
-    public record Log(String termName, long snapshotIndex, List<Entry> entries) {}
+    public record Log(String termName, String snapshotName, long snapshotIndex, List<Entry> entries) {}
 
     /**
      * An entry of a log.
      *
      * @param index its position, from 1
-     * @param term decides the colour of its cell
+     * @param term decides the colour of its cell; negative if this node does not know it
      * @param isCommitted whether this node knows that it is committed
      */
     public record Entry(long index, long term, String command, boolean isCommitted) {}

@@ -2,7 +2,9 @@ package dev.assay.labs.paxos.testbed;
 
 import dev.assay.labs.paxos.Ballot;
 import dev.assay.labs.paxos.Vote;
+import dev.assay.simulator.play.Situation;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -58,5 +60,20 @@ public final class Disk {
     /** The last slot that was discarded, or 0. */
     public long discarded() {
         return discarded;
+    }
+
+    /** The slots as {@code assay explore} draws them: the applied command, or else the vote, with the vote's round. */
+    Situation.Log shownLog() {
+        NavigableMap<Long, Situation.Entry> slots = new TreeMap<>();
+        votes.forEach((slot, vote) ->
+                slots.put(slot, new Situation.Entry(slot, vote.ballot().round(), vote.command(), false)));
+        log.forEach((slot, command) -> {
+            Vote vote = votes.get(slot);
+            long round = vote != null && vote.command().equals(command)
+                    ? vote.ballot().round()
+                    : -1;
+            slots.put(slot, new Situation.Entry(slot, round, command, true));
+        });
+        return new Situation.Log("round", "discarded", discarded, List.copyOf(slots.values()));
     }
 }

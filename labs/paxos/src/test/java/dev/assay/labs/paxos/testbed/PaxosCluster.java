@@ -47,6 +47,7 @@ public final class PaxosCluster {
                 solution.getClass().getPackageName(),
                 schedule));
         world.showDisks(id -> disks[id]);
+        world.showLogs(id -> disks[id].shownLog());
         world.watch(rules);
         world.watch(activity);
         world.watch(new StateDisplay(this));

@@ -31,7 +31,7 @@ final class RaftDisk {
             long index = snapshot.index() + entries.size() + 1;
             entries.add(new Situation.Entry(index, entry.term(), entry.command(), index <= commitIndex));
         }
-        return new Situation.Log("term", snapshot.index(), entries);
+        return new Situation.Log("term", "snapshot", snapshot.index(), entries);
     }
 
     /** The disk as one boot of the server uses it. */

@@ -107,7 +107,7 @@ public final class RaftCluster {
             long index = snapshot.index() + entries.size() + 1;
             entries.add(new Situation.Entry(index, entry.term(), entry.command(), index <= commitIndex));
         }
-        return new Situation.Log("term", snapshot.index(), entries);
+        return new Situation.Log("term", "snapshot", snapshot.index(), entries);
     }
 
     private static boolean isReply(RaftMessage message) {
