@@ -8,12 +8,15 @@ import dev.assay.labs.paxos.testbed.PaxosCluster;
 import dev.assay.labs.paxos.testbed.Steering;
 import dev.assay.labs.paxos.testbed.Workloads;
 import dev.assay.simulator.RandomStream;
+import dev.assay.simulator.Schedule;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Part B: partitions, and messages that are lost or arrive late. No server restarts. */
 @Part(id = "B", title = "Partitions")
 final class NetworkFaultRuns {
+    private static final int MAX_MESSAGE_KINDS = 8;
+
     @Test
     @Check(
             id = "B1",
@@ -95,7 +98,7 @@ final class NetworkFaultRuns {
             schedules = 3,
             keeps = "Random faults rarely bring an old acknowledgement to the right leader.",
             hint = "An acknowledgement must name its ballot and slot. Keep a set of voters, and start a new one in each"
-                    + " ballot.")
+                    + " ballot. A decision confirms your own vote only if the whole ballot is the same.")
     void oldVotesDoNotCount(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             PaxosCluster cluster = new PaxosCluster(solution, 5, schedule);
@@ -105,7 +108,41 @@ final class NetworkFaultRuns {
             steering.campaign(0, 2, 4).reachOnly(2).propose().repeatEarlierBallots();
             steering.repeatAll(0).propose();
             cluster.awaitRecovery("old acknowledgements arrived");
+
+            decisionsMeetLosingVotes(solution, schedule, false);
+            decisionsMeetLosingVotes(solution, schedule, true);
         });
+    }
+
+    /**
+     * S0 and S1 vote for a command, and the others choose another one for that slot. Then only one kind of message from
+     * the deciding ballot arrives, with one run for each kind. That ballot shares its round or its server with the
+     * losing one.
+     */
+    private static void decisionsMeetLosingVotes(
+            PaxosSolution solution, Schedule schedule, boolean firstLeaderReturns) {
+        boolean hasKind = true;
+        for (int kind = 0; hasKind && kind < MAX_MESSAGE_KINDS; kind++) {
+            PaxosCluster cluster = new PaxosCluster(solution, 5, schedule);
+            Steering steering = new Steering(cluster);
+            steering.campaign(0, 1, 2).reachOnly(1).propose();
+            steering.campaign(4, 2, 3).reachOnly(2, 3);
+            if (firstLeaderReturns) {
+                steering.loseAnswers().propose().campaign(0, 2, 3).reachOnly(2, 3);
+            }
+            steering.propose();
+            cluster.world().runFor(300); // some designs announce decisions with the next heartbeat
+            cluster.partition(0, 1);
+            hasKind = false;
+            if (!firstLeaderReturns) {
+                // S0 may learn the decision while it still believes that it leads, and pass it on to S1.
+                hasKind = steering.repeatOneKind(0, kind);
+                Steering.runOnlyTimersOf(cluster, 0);
+                cluster.world().runFor(300);
+            }
+            hasKind |= steering.repeatOneKind(1, kind);
+            cluster.awaitRecovery("a decision reached servers that had voted for another command");
+        }
     }
 
     @Test
@@ -136,7 +173,17 @@ final class NetworkFaultRuns {
             cluster.world().releaseTimers(helper);
             cluster.awaitCatchUp("a server that had missed many slots campaigned", absent, helper);
             cluster.awaitAgreement("a server that had missed many slots campaigned", absent, helper);
+
+            manySlotsAreChosenUnnoticed(new PaxosCluster(solution, 3, schedule));
         });
+    }
+
+    /** No server has applied the missed slots, so the new leader can find them only in the votes of one promise. */
+    private static void manySlotsAreChosenUnnoticed(PaxosCluster cluster) {
+        Steering steering = new Steering(cluster).campaign(0, 1).reachOnly(1).loseAnswers();
+        cluster.newCommands(200).forEach(command -> cluster.submit(0, command));
+        steering.propose().campaign(2, 1).reachOnly(1).propose();
+        cluster.awaitRecovery("a leader left many slots that were chosen but not applied");
     }
 
     @Test

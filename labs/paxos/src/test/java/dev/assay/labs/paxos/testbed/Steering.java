@@ -4,7 +4,10 @@ import dev.assay.labs.paxos.Ballot;
 import dev.assay.simulator.Cluster;
 import dev.assay.simulator.SentMessages;
 import dev.assay.simulator.SentMessages.Sent;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
@@ -134,6 +137,24 @@ public final class Steering {
         }
         world.runFor(HOP_MILLIS);
         return this;
+    }
+
+    /**
+     * Delivers to a server one kind of the messages that were sent to it since the last campaign began, lost ones
+     * included. For example, a server can then hear of a decision without having seen its proposal.
+     *
+     * @param kind counts the record classes of these messages from 0, in the order of their first use
+     * @return whether there is such a kind
+     */
+    public boolean repeatOneKind(int id, int kind) {
+        List<Sent<Record>> messages = sent.to(id);
+        Map<Class<?>, List<Sent<Record>>> byClass = new LinkedHashMap<>();
+        for (Sent<Record> message : messages.subList(sentBeforeCampaign[id], messages.size())) {
+            byClass.computeIfAbsent(message.message().getClass(), type -> new ArrayList<>())
+                    .add(message);
+        }
+        byClass.values().stream().skip(kind).limit(1).flatMap(List::stream).forEach(sent::deliverAgain);
+        return kind < byClass.size();
     }
 
     /** Delivers to a server the recent messages of each record class for which the choice is true. */
