@@ -328,7 +328,10 @@ public final class Grader implements AutoCloseable {
                 ExaminationRequest request) {
             // While the child is at work, we are not.
             Thread.ofPlatform().daemon().name("grader's version").start(Grader.this::version);
-            FutureTask<DesignReview> review = new FutureTask<>(() -> DesignReview.of(manifest, classes, contract(lab)));
+            // A JUnit lab has no design rules, and its package may lack the library that checks them.
+            FutureTask<Optional<DesignReview>> review = new FutureTask<>(() -> manifest.isJUnit()
+                    ? Optional.empty()
+                    : Optional.of(DesignReview.of(manifest, classes, contract(lab))));
             Thread.ofPlatform().daemon().name("review of the design").start(review);
             TestChoice.Chosen chosen = choice.apply(request, classes, compiler, installation);
             ExaminationResult examined = in("examine", () -> examiner.examine(chosen.request(), watcher));
@@ -337,17 +340,18 @@ public final class Grader implements AutoCloseable {
                 case ExaminationResult.Outcomes outcomes -> {
                     Scorer scorer = new Scorer(
                             chosen.request().lab().manifest(), GradeInputs.of(version(), request), SEED_FACTOR);
-                    DesignReview design;
+                    Optional<DesignReview> design;
                     try {
                         design = of(review);
                     } catch (ExecutionException e) {
                         yield new Graded.Trouble(e.getCause().getMessage(), run);
                     }
                     List<Diagnostic> warnings = new ArrayList<>(classes.warnings());
-                    warnings.addAll(design.advice());
+                    design.ifPresent(found -> warnings.addAll(found.advice()));
                     warnings.addAll(chosen.warnings());
                     yield new Graded.Verdict(
-                            scorer.graded(submission, warnings, trapped, design.judged(outcomes)),
+                            scorer.graded(
+                                    submission, warnings, trapped, design.map(found -> found.judged(outcomes)).orElse(outcomes)),
                             submission.files(),
                             scorer.traces(outcomes),
                             run);
@@ -356,7 +360,7 @@ public final class Grader implements AutoCloseable {
             };
         }
 
-        private static DesignReview of(FutureTask<DesignReview> review) throws ExecutionException {
+        private static Optional<DesignReview> of(FutureTask<Optional<DesignReview>> review) throws ExecutionException {
             try {
                 return review.get();
             } catch (InterruptedException e) {
