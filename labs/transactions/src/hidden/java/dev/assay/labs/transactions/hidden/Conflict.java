@@ -6,6 +6,7 @@ import static dev.assay.labs.transactions.testbed.Programs.put;
 import static dev.assay.labs.transactions.testbed.Programs.update;
 
 import dev.assay.labs.transactions.Program;
+import dev.assay.labs.transactions.Program.Swap;
 import dev.assay.labs.transactions.Program.Update;
 import dev.assay.labs.transactions.Shards;
 import dev.assay.labs.transactions.TransactionsSolution;
@@ -29,6 +30,9 @@ import java.util.stream.Stream;
  * @param keys the keys that the victim uses, in the order of their shards
  */
 record Conflict(Deployment deployment, List<String> keys, Program victim, List<Program> rivals) {
+    /** Enough calls to read two shards several times. */
+    private static final int INTERRUPTED_CALLS = 12;
+
     /** The victim updates three shards in three groups, and the rival updates two of them. */
     static Conflict overlap(Schedule schedule, TransactionsSolution solution) {
         return all(schedule, solution).getFirst();
@@ -37,6 +41,25 @@ record Conflict(Deployment deployment, List<String> keys, Program victim, List<P
     /** Both clients update the same two shards. */
     static Conflict twoShards(Schedule schedule, TransactionsSolution solution) {
         return all(schedule, solution).get(1);
+    }
+
+    /** The victim writes without reading, so validating its reads does not protect against its old requests. */
+    static Conflict blindWrites(Schedule schedule, TransactionsSolution solution) {
+        return all(schedule, solution).get(3);
+    }
+
+    /** The victim updates two shards, and the rival only the second. The victim's reads of the first stay valid. */
+    static Conflict secondShardOnly(Schedule schedule, TransactionsSolution solution) {
+        Conflict both = twoShards(schedule, solution);
+        return of(both.deployment, both.victim, update("blue", both.keys.getLast()));
+    }
+
+    /** The victim reads two shards, and the rival swaps their values. Every second swap restores the old values. */
+    static Conflict readDuringSwaps(Schedule schedule, TransactionsSolution solution) {
+        Conflict both = twoShards(schedule, solution);
+        String first = both.keys.getFirst();
+        String last = both.keys.getLast();
+        return of(both.deployment, get(first, last), new Swap(first, last));
     }
 
     /** The conflicts that are the most sensitive to lost and repeated writes. */
@@ -50,6 +73,7 @@ record Conflict(Deployment deployment, List<String> keys, Program victim, List<P
         String x = keyIn(lowest, 0);
         String y = keyIn(lowest + 1, 0);
         String z = keyIn(lowest + 2, 0);
+        String nextToX = keyIn(lowest, 1);
         String nextToY = keyIn(lowest + 1, 1);
         Deployment spread = Deployment.of(solution);
         Deployment oneGroup = spread.withOwners(Collections.nCopies(Shards.COUNT, 1));
@@ -64,7 +88,9 @@ record Conflict(Deployment deployment, List<String> keys, Program victim, List<P
                 of(spread, new Update("red", Set.of(z), Set.of(x)), new Update("blue", Set.of(x), Set.of(z))),
                 of(spread, get(x, z), get(x, z), put("blue", x, z)),
                 of(spread, get(x, z), put("blue", x), put("green", z), put("grey", x)),
-                of(spread, put("red", x, z), put("blue", x, z)));
+                of(spread, put("red", x, z), put("blue", x, z)),
+                // In each shard, only some of the rival's keys are locked.
+                of(spread, update("red", x, nextToY), get(x, nextToX, y, nextToY)));
     }
 
     private static Conflict of(Deployment deployment, Program victim, Program... rivals) {
@@ -85,6 +111,18 @@ record Conflict(Deployment deployment, List<String> keys, Program victim, List<P
             Execution execution = strike(system, call, fault);
             rest.accept(system);
             return execution;
+        });
+    }
+
+    /** Gives the keys different values. Then pauses the victim before each of its first calls, all in one run. */
+    void betweenCalls(Schedule schedule, Consumer<TransactionSystem> duringPause) {
+        TransactionSystem.run(schedule, deployment, system -> {
+            system.client("setup").run(put("first", keys.toArray(String[]::new)));
+            Execution execution = victimClient(system).begin(victim);
+            for (int call = 0; call < INTERRUPTED_CALLS && !execution.hasEnded(); call++) {
+                execution.failAt(call, TransactionSystem.LONG_PAUSE).awaitFault();
+                duringPause.accept(system);
+            }
         });
     }
 

@@ -75,11 +75,16 @@ final class CrashChecks {
             hint = "An aborted attempt stays aborted, even after a new attempt of the same transaction has begun.")
     void crashedReplacement(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            Conflict conflict = Conflict.twoShards(schedule, solution);
-            conflict.sweepPairs(schedule, TransactionSystem.LONG_PAUSE, (system, _, call) -> {
-                conflict.runRivalsInTime(system);
-                return Conflict.victimClient(system).retry().failAt(call, CRASH).awaitFault();
-            });
+            for (Conflict conflict :
+                    List.of(Conflict.twoShards(schedule, solution), Conflict.secondShardOnly(schedule, solution))) {
+                conflict.sweepPairs(schedule, TransactionSystem.LONG_PAUSE, (system, _, call) -> {
+                    conflict.runRivalsInTime(system);
+                    return Conflict.victimClient(system)
+                            .retry()
+                            .failAt(call, CRASH)
+                            .awaitFault();
+                });
+            }
         });
     }
 

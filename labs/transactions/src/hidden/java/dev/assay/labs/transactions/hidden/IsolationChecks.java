@@ -38,6 +38,8 @@ final class IsolationChecks {
             for (Conflict conflict : Conflict.all(schedule, solution)) {
                 conflict.sweep(schedule, TransactionSystem.LONG_PAUSE, conflict::runRivalsInTime);
             }
+            Conflict swaps = Conflict.readDuringSwaps(schedule, solution);
+            swaps.betweenCalls(schedule, swaps::runRivals);
         });
     }
 

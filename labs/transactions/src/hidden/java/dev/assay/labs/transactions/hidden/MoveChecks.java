@@ -24,6 +24,12 @@ final class MoveChecks {
                         .toList());
     }
 
+    private static void moveAwayAndBack(TransactionSystem system) {
+        List<Integer> owners = system.groups().owners();
+        moveAll(system);
+        system.groups().moveTo(owners);
+    }
+
     @Test
     @Check(
             id = "E1",
@@ -55,9 +61,12 @@ final class MoveChecks {
                 overlap.runRivals(system);
                 system.groups().moveTo(overlap.deployment().owners());
             });
-            Duplicates.afterwards(schedule, overlap, system -> {
-                moveAll(system);
-                system.groups().moveTo(overlap.deployment().owners());
+            Duplicates.afterwards(schedule, overlap, MoveChecks::moveAwayAndBack);
+            Duplicates.afterwards(schedule, Conflict.blindWrites(schedule, solution), MoveChecks::moveAwayAndBack);
+            Conflict swaps = Conflict.readDuringSwaps(schedule, solution);
+            swaps.betweenCalls(schedule, system -> {
+                swaps.runRivals(system);
+                moveAwayAndBack(system);
             });
         });
     }
