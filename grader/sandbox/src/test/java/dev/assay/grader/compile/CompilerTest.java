@@ -31,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What sources compile to, what is said of those that do not, and what becomes of those that attack the compiler. */
+@Tag("slow")
 class CompilerTest {
     @TempDir
     static Path temp;
@@ -283,7 +284,6 @@ class CompilerTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    @Tag("slow")
     void a_machine_that_stands_still_is_no_fault_of_the_sources() throws Exception {
         Duration backstop = Duration.ofSeconds(3);
         Set<ProcessHandle> before = ProcessHandle.current().children().collect(Collectors.toSet());
@@ -309,7 +309,6 @@ class CompilerTest {
 
     @ParameterizedTest
     @MethodSource
-    @Tag("slow")
     void a_source_that_takes_for_ever_is_killed_and_the_next_submission_is_none_the_worse(String members) {
         try (Compiler impatient = new Compiler(Duration.ofSeconds(3))) {
             String message = only(diagnostics(impatient.compile(TinyLab.withMembers(members), contract)));

@@ -48,12 +48,14 @@ import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mockito.InOrder;
 import org.mockito.Mockito;
 
 /** Children that say what they like; the examiner believes only what can be. */
 @DisplayName("An examiner")
+@Tag("slow")
 class ExaminerTest {
     private static final Ready READY = new Ready("25");
     private static final Printed PRINTED = new Printed("", 0);

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rewritten code does what it did, costs the same everywhere, and ends when its budget does. */
+@Tag("slow")
 class MeteringTest {
     private static final String PLENTY = "2000000000";
     private static final String SOME = "300000000";
@@ -80,13 +81,11 @@ class MeteringTest {
 
     @ParameterizedTest
     @CsvSource({"Attacks, 130", "BorderAttacks, 115", "LabAttacks, 18"})
-    @Tag("slow")
     void everyAttackIsStoppedByABudgetAndNamesItsPlace(String program, int least) throws Exception {
         assertStopped(program, least, LITTLE);
     }
 
     /** With ten times the budget more of them get as far as memory and depth. */
-    @Tag("slow")
     @Tag("nightly")
     @ParameterizedTest
     @CsvSource({"Attacks, 130", "BorderAttacks, 115", "LabAttacks, 18"})
