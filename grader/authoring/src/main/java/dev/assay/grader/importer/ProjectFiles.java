@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -23,6 +24,10 @@ final class ProjectFiles {
     private static final String TEST = "src/test/java";
     private static final Set<String> BUILD_OUTPUT = Set.of("target", "build", "out", "bin", "node_modules");
     private static final Pattern TEST_FOLDER = Pattern.compile("(?i)(src/)?tests?/.*");
+
+    /** Includes editors' backups of sources, which could be those of hidden tests. */
+    private static final Pattern NO_RESOURCE = Pattern.compile("resources/.*|.*\\.(java(\\W.*)?|class|jar|iml|ctxt)");
+
     private static final int MAX_SHOWN = 3;
 
     /** The folder as the instructor has named it. */
@@ -96,8 +101,12 @@ final class ProjectFiles {
         return TEST_FOLDER.matcher(relative(root, named.resolve(place))).matches();
     }
 
-    /** The resources that the tests have on their class path. */
-    SortedMap<String, byte[]> resources() throws IOException {
+    /**
+     * The resources that the tests have on their class path.
+     *
+     * @param isRead whether a test may read the resource with this path; other files beside the solution are left out
+     */
+    SortedMap<String, byte[]> resources(Predicate<String> isRead) throws IOException {
         SortedMap<String, byte[]> resources = new TreeMap<>();
         for (String folder :
                 List.of("resources", "src/main/resources", "test/resources", "tests/resources", "src/test/resources")) {
@@ -105,9 +114,9 @@ final class ProjectFiles {
         }
         if (!isStandard(root)) {
             // An IDE copies the other files in a source folder to the class path.
-            for (String folder : List.of("test", "tests")) {
+            for (String folder : List.of("src", "test", "tests")) {
                 JUnitSources.resources(root.resolve(folder)).forEach((path, bytes) -> {
-                    if (!path.matches("resources/.*|.*\\.(java|class|jar|iml)")) {
+                    if (!NO_RESOURCE.matcher(path).matches() && (!folder.equals("src") || isRead.test(path))) {
                         resources.put(path, bytes);
                     }
                 });

@@ -139,7 +139,14 @@ final class SourceRoles {
             requireDistinct(found);
             return starter;
         }
-        if (reference.stream().anyMatch(source -> source.text().contains(JUnitSources.SOLUTION_MARK))) {
+        List<JavaFile> unmarked = solution.stream()
+                .filter(file -> !file.source().text().contains(JUnitSources.SOLUTION_MARK))
+                .toList();
+        if (unmarked.size() < solution.size()) {
+            if (!unmarked.isEmpty()) {
+                notes.add("Students get these files of the solution in full, because they have no %s: %s"
+                        .formatted(JUnitSources.SOLUTION_MARK, Notes.places(unmarked)));
+            }
             return List.of();
         }
         notes.add("The project has no starter code, so the skeleton is the solution without method bodies and private"
@@ -151,8 +158,9 @@ final class SourceRoles {
             List<Source> reference, List<Source> starter, List<JavaFile> tests, List<JavaFile> helpers)
             throws IOException {
         Globs globs = new Globs("--hidden", options.hidden());
-        SortedMap<String, byte[]> resources = project.resources();
         List<JavaFile> all = concat(tests, helpers);
+        ResourceNames inAll = new ResourceNames(all);
+        SortedMap<String, byte[]> resources = project.resources(path -> inAll.match(path) > 0);
         globs.requireEachToSelect(all, List.copyOf(resources.keySet()));
         List<JavaFile> invisible = tests.stream()
                 .filter(file -> file.hasInvisibleResult() && !globs.select(file))
@@ -175,8 +183,10 @@ final class SourceRoles {
         List<JavaFile> hidden = JavaFile.without(all, open);
         SortedMap<String, byte[]> openResources = new TreeMap<>();
         SortedMap<String, byte[]> hiddenResources = new TreeMap<>();
+        ResourceNames inOpen = new ResourceNames(open);
+        ResourceNames inHidden = new ResourceNames(hidden);
         resources.forEach((path, bytes) -> {
-            boolean isHidden = open.isEmpty() || globs.select(path) || (mention(hidden, path) && !mention(open, path));
+            boolean isHidden = open.isEmpty() || globs.select(path) || inHidden.match(path) > inOpen.match(path);
             (isHidden ? hiddenResources : openResources).put(path, bytes);
         });
         List<String> extras = Stream.concat(
@@ -191,15 +201,6 @@ final class SourceRoles {
                 new JUnitSources.Tests(JavaFile.sources(open), openResources),
                 new JUnitSources.Tests(JavaFile.sources(hidden), hiddenResources),
                 project.libraries(options.libraries()));
-    }
-
-    /** Whether one of the sources has the resource's name, with or without its extension, at the end of a string. */
-    private static boolean mention(List<JavaFile> sources, String resource) {
-        String name = resource.substring(resource.lastIndexOf('/') + 1);
-        return sources.stream()
-                .map(file -> file.source().text())
-                .anyMatch(text -> Stream.of(name, name.replaceFirst("\\.[^.]*$", ""))
-                        .anyMatch(word -> text.contains('"' + word + '"') || text.contains('/' + word + '"')));
     }
 
     private static void requireDistinct(List<JavaFile> files) {

@@ -38,7 +38,8 @@ import javax.tools.ToolProvider;
 
 /**
  * Makes starter code of a solution. Methods and constructors throw, private members are removed, and fields keep their
- * values only if these are literals. Exception classes and the constants of enums stay as they are.
+ * values only if these are literals. Exception classes and the constants of enums stay as they are. A private class
+ * stays, as a stub, if a remaining declaration names it.
  */
 final class Stubs {
     private static final Pattern EXCEPTION = Pattern.compile(".*(Exception|Error|Throwable)");
@@ -48,15 +49,18 @@ final class Stubs {
     private final String text;
     private final CompilationUnitTree unit;
     private final SourcePositions positions;
+    private final Set<String> keptTypes;
+    private final Set<String> removedTypes = new HashSet<>();
     private final StringBuilder stub = new StringBuilder();
 
     /** How much of the text has been copied or replaced. */
     private int done;
 
-    private Stubs(String text, CompilationUnitTree unit, SourcePositions positions) {
+    private Stubs(String text, CompilationUnitTree unit, SourcePositions positions, Set<String> keptTypes) {
         this.text = text;
         this.unit = unit;
         this.positions = positions;
+        this.keptTypes = keptTypes;
     }
 
     /** The starter code for each source. A solution with syntax errors, which building it reports, is returned as it is. */
@@ -81,8 +85,8 @@ final class Stubs {
         SourcePositions positions = Trees.instance(task).getSourcePositions();
         List<Source> stubs = new ArrayList<>();
         for (Source source : solution) {
-            stubs.add(new Source(
-                    source.path(), source.place(), new Stubs(source.text(), units.next(), positions).write()));
+            Stubs writer = new Stubs(source.text(), units.next(), positions, new HashSet<>());
+            stubs.add(new Source(source.path(), source.place(), writer.write()));
         }
         return stubs;
     }
@@ -96,6 +100,10 @@ final class Stubs {
         String whole = stub.append(text, done, text.length()).toString();
         if (whole.equals(text)) {
             return text;
+        }
+        removedTypes.retainAll(words(whole));
+        if (keptTypes.addAll(removedTypes)) {
+            return new Stubs(text, unit, positions, keptTypes).write();
         }
         // Imports that only the solution needed would tell how it works.
         Set<String> words = words(IMPORT.matcher(whole).replaceAll(""));
@@ -112,7 +120,7 @@ final class Stubs {
             return;
         }
         boolean isEnum = type.getKind() == Tree.Kind.ENUM;
-        Set<String> stillUsed = new HashSet<>();
+        Set<String> stillUsed = new HashSet<>(keptTypes);
         for (Tree member : type.getMembers()) {
             if (member instanceof MethodTree method) {
                 delegation(method).ifPresent(call -> stillUsed.addAll(words(call)));
@@ -127,6 +135,9 @@ final class Stubs {
                 continue;
             }
             if (!isEnum && isRemoved(member, stillUsed)) {
+                if (member instanceof ClassTree nested) {
+                    removedTypes.add(nested.getSimpleName().toString());
+                }
                 replace(previousEnd >= 0 ? previousEnd : startOfFirstMember(member), end(member), "");
             } else if (member instanceof ClassTree nested) {
                 type(nested, nested.getSimpleName().toString());
