@@ -52,7 +52,8 @@ public final class AllowedPage {
                 # What you may use in a JUnit lab
                 Write ordinary Java. So that every run gives the same result, your code may not use threads, files, the network,
                 windows, reflection, `System.exit` or other libraries. The report lists each forbidden use with its file, line, reason
-                and replacement. Only the tests that reach a forbidden use fail.
+                and replacement. Only the tests that reach a forbidden use fail. However, no test can run if a class that the tests
+                need has a forbidden supertype, such as `JFrame`, or uses a class that has one.
 
                 Assay counts instructions, not seconds. Each test allows many times the instructions and memory that a good solution
                 needs. Calls may nest 9,000 deep. If your code exceeds a budget, the test fails and reports the line.

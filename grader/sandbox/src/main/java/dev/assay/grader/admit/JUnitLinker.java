@@ -106,7 +106,7 @@ public final class JUnitLinker {
                                 "the class %s may not be declared: it belongs to the JDK or to a test library"
                                         .formatted(ClassNameForms.shown(name)),
                                 "another name or package"));
-                return selected;
+                return UntestedClasses.leaveOut(selected, tests, allowed, findings);
             }
 
             @Override

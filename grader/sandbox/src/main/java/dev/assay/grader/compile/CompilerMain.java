@@ -120,14 +120,41 @@ final class CompilerMain {
             return errors(found);
         }
         Attempt all = attempt(order);
-        boolean mayLeaveOut =
-                order.isOfJUnitLab() ? all.spare().size() < order.files().size() : !order.studentPackage().isEmpty();
-        Set<String> leftOut = new TreeSet<>(mayLeaveOut ? all.spare() : Set.of());
+        if (order.isOfJUnitLab()) {
+            return withoutBrokenSpares(order, all);
+        }
+        Set<String> leftOut = new TreeSet<>(order.studentPackage().isEmpty() ? Set.of() : all.spare());
         boolean areToBlame = all.answer().diagnostics().stream()
                 .anyMatch(one -> one.severity() == Diagnostic.Severity.ERROR && leftOut.contains(one.file()));
         return areToBlame
                 ? attempt(order.without(leftOut)).answer().with(leftOut(all.answer(), leftOut))
                 : all.answer();
+    }
+
+    /**
+     * The tests of a JUnit lab may use classes that no tested class uses, such as a driver from the starter code. So a
+     * spare source is left out only if it has errors, which can in turn break other spare sources.
+     */
+    private CompilerProtocol.Answer withoutBrokenSpares(CompilerProtocol.Order order, Attempt first) throws IOException {
+        if (first.spare().size() == order.files().size()) {
+            return first.answer();
+        }
+        List<Diagnostic> notes = new ArrayList<>();
+        Set<String> leftOut = new TreeSet<>();
+        Attempt latest = first;
+        while (true) {
+            Set<String> broken = new TreeSet<>();
+            latest.answer().diagnostics().stream()
+                    .filter(one -> one.severity() == Diagnostic.Severity.ERROR)
+                    .forEach(one -> broken.add(one.file()));
+            broken.retainAll(latest.spare());
+            if (broken.isEmpty()) {
+                return latest.answer().with(notes);
+            }
+            notes.addAll(leftOut(latest.answer(), broken));
+            leftOut.addAll(broken);
+            latest = attempt(order.without(leftOut));
+        }
     }
 
     /** What is said of sources without which the others are compiled, with the first reason that there is. */

@@ -33,7 +33,7 @@ public final class JUnitMetering {
         ConstantDescs.CD_Object.descriptorString(); // on 25.0.3, MethodTypeDesc fails when it is the first to be used
         shared = new Hierarchy(name -> runtime.bytes(name) != null ? runtime.bytes(name) : libraries.apply(name));
         Substitutes common = LibraryRelocator.substitutes(runtime).with(parse(runtime, "VirtualClock"));
-        forSubmissions = common.with(parse(runtime, "StudentSystem"));
+        forSubmissions = common.with(parse(runtime, "StudentSystem")).with(parse(runtime, "StudentNumberFormats"));
         forTests = common.with(parse(runtime, "TestReflection"));
     }
 

@@ -49,6 +49,44 @@ class JUnitLabIT {
             @interface GradedTest { String name() default ""; double max_score() default 1; }
             """;
 
+    private static final String TILL = """
+            //// src/Till.java
+            import java.text.NumberFormat;
+            public class Till {
+                // BEGIN SOLUTION
+                int cents = 150;
+                // END SOLUTION
+                String price() {
+                    NumberFormat format = NumberFormat.getCurrencyInstance();
+                    format.setMinimumFractionDigits(3);
+                    return format.format(1.5);
+                }
+                Object like(Object[] array) {
+                    return java.lang.reflect.Array.newInstance(array.getClass().getComponentType(), 2);
+                }
+            }
+            //// src/Receipt.java
+            class Receipt { static String of(Till till) { return till.price(); } }
+            //// src/Window.java
+            class Window extends javax.swing.JFrame { Till till; }
+            //// src/Main.java
+            class Main { void main() { new Window(); } }
+            //// test/junit-platform.properties
+            junit.jupiter.testinstance.lifecycle.default = per_class
+            junit.jupiter.testmethod.order.default = org.junit.jupiter.api.MethodOrderer$MethodName
+            //// test/TillTest.java
+            import static org.junit.jupiter.api.Assertions.*;
+            import org.junit.jupiter.api.*;
+            class TillTest {
+                @Test void total() { assertEquals("$1.500", Receipt.of(new Till())); }
+                @Nested class Steps {
+                    Till till;
+                    @Test void open() { till = new Till(); assertInstanceOf(String[].class, till.like(new String[0])); }
+                    @Test void total() { assertEquals(150, till.cents); }
+                }
+            }
+            """;
+
     @TempDir
     static Path shared;
 
@@ -244,6 +282,28 @@ class JUnitLabIT {
         assertEquals(1, verify.exitCode(), verify.out() + verify.err());
         assertContains(verify.out(), "these mutants pass all tests", "Counter.java:4");
         assertFalse(verify.out().contains("Counter.java:2"), "a test reads the constant:\n" + verify.out());
+    }
+
+    @Test
+    void aWholeProjectIsGradedWithItsGivenClassesAndEachOrderedTestByItsOwnResult() throws Exception {
+        JUnitProject.write(folder.resolve("till"), JUnitProject.files(TILL));
+        Program assay = new Program(folder);
+        Program.Result imported = assay.run("new-lab", "till", "--from", "till", "--dir", "pack");
+        assertEquals(0, imported.exitCode(), imported.out() + imported.err());
+        assertContains(imported.out(), "in full, because they have no // BEGIN SOLUTION: src/Main.java");
+
+        // Its copy of the tests does not compile without JUnit, and only the tests use Receipt.
+        JUnitProject.write(folder.resolve("student"), JUnitProject.files(TILL.replace("= 150", "= 149")));
+        Program.Result graded = assay.run("grade", "till", "student", "--labs", "pack");
+        assertContains(graded.out(), "2 of 3 tests passed", "expected: <150> but was: <149>", "Window and the classes");
+    }
+
+    @Test
+    void aClassWithAForbiddenSupertypeIsRefusedIfTheTestsNeedIt() throws Exception {
+        Scorecard card =
+                grade(JUnitProject.solution(List.of("class Account { => class Account extends java.awt.Panel {")));
+        assertEquals(Scorecard.Status.UNGRADABLE, card.status(), json(card));
+        assertContains(json(card), "No test can run while a class inherits from it");
     }
 
     private static List<Integer> points(Path manifest) {

@@ -17,7 +17,10 @@ import org.junit.platform.launcher.TestIdentifier;
  */
 final class JUnitListener implements TestExecutionListener {
     private final boolean runsWithClass;
-    private final String methodName;
+
+    /** The test as {@code Type#method}. A nested class may have a method of the same name as its outer class. */
+    private final String wanted;
+
     private final JUnitVerdicts verdicts;
     private final Runnable refill;
 
@@ -32,7 +35,7 @@ final class JUnitListener implements TestExecutionListener {
     /** The listener runs {@code refill} to give a test method its budgets. */
     JUnitListener(ExaminationOrder.Test test, JUnitVerdicts verdicts, Runnable refill) {
         this.runsWithClass = test.runsWithClass();
-        this.methodName = test.method().substring(test.method().indexOf('#') + 1);
+        this.wanted = test.method().substring(test.method().lastIndexOf('/') + 1);
         this.verdicts = verdicts;
         this.refill = refill;
     }
@@ -53,7 +56,7 @@ final class JUnitListener implements TestExecutionListener {
 
     @Override
     public void executionFinished(TestIdentifier node, TestExecutionResult result) {
-        boolean isOtherTest = running != null && !method(running).orElseThrow().equals(methodName);
+        boolean isOtherTest = running != null && !method(running).orElseThrow().equals(wanted);
         if (!isOtherTest) {
             hasPassed |= node.isTest() && result.getStatus() == TestExecutionResult.Status.SUCCESSFUL;
             result.getThrowable().ifPresent(thrown -> failed(thrown, invocation(node)));
@@ -101,7 +104,8 @@ final class JUnitListener implements TestExecutionListener {
     private static Optional<String> method(TestIdentifier node) {
         return node.getSource()
                 .filter(MethodSource.class::isInstance)
-                .map(source -> ((MethodSource) source).getMethodName());
+                .map(MethodSource.class::cast)
+                .map(source -> source.getClassName() + "#" + source.getMethodName());
     }
 
     /** The name of one case of a parameterized, repeated or dynamic test; empty for other tests. */

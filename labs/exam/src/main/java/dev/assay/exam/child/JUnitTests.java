@@ -6,6 +6,8 @@ import dev.assay.exam.protocol.Finished;
 import dev.assay.simulator.fuel.Chance;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.junit.RunningTest;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.lang.reflect.Method;
@@ -14,9 +16,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TimeZone;
+import java.util.stream.Collectors;
 import org.junit.jupiter.engine.JupiterTestEngine;
 import org.junit.platform.commons.annotation.Testable;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -35,6 +39,10 @@ final class JUnitTests {
 
     /** A test with a budget of its own may allocate this many bytes for each instruction of it. */
     private static final int BYTES_PER_INSTRUCTION = 16;
+
+    /** What a project may set in {@code junit-platform.properties}. Other settings could start threads or timers. */
+    private static final List<String> PROJECT_SETTINGS =
+            List.of("junit.jupiter.testinstance.lifecycle.default", "junit.jupiter.testmethod.order.default");
 
     private final ExaminationOrder order;
     private final FuelBudget shared;
@@ -90,7 +98,8 @@ final class JUnitTests {
                         new Finished(test.id(), Finished.Status.PASSED, "", "", "", 0, -1, 1, listener.fuelSpent()));
     }
 
-    private void launch(ExaminationOrder.Test test, JUnitListener listener) throws ReflectiveOperationException {
+    private void launch(ExaminationOrder.Test test, JUnitListener listener)
+            throws ReflectiveOperationException, IOException {
         JUnitLoader loader = new JUnitLoader(order.submission(), test.isOwn());
         Thread.currentThread().setContextClassLoader(loader);
         listener.refill();
@@ -118,12 +127,22 @@ final class JUnitTests {
         LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request()
                 .selectors(selectors(test, types, type, methods, typesAndName[1]))
                 .enableImplicitConfigurationParameters(false)
+                .configurationParameters(projectSettings())
                 // Neither @Disabled nor the machine decides which tests count, and the budget replaces timeouts.
                 .configurationParameter("junit.jupiter.conditions.deactivate", "*")
                 .configurationParameter("junit.jupiter.execution.timeout.mode", "disabled")
                 .configurationParameter("junit.jupiter.execution.order.random.seed", "0")
                 .configurationParameter("junit.platform.stacktrace.pruning.enabled", "false");
         (methods.isEmpty() ? vintage() : jupiter()).execute(request.build(), listener);
+    }
+
+    private Map<String, String> projectSettings() throws IOException {
+        Properties settings = new Properties();
+        settings.load(new ByteArrayInputStream(
+                order.submission().getOrDefault(ExaminationOrder.RESOURCE + "junit-platform.properties", new byte[0])));
+        return PROJECT_SETTINGS.stream()
+                .filter(settings::containsKey)
+                .collect(Collectors.toMap(key -> key, settings::getProperty));
     }
 
     /** Methods of JUnit 4 and 3 are not {@link Testable}, so for them {@code methods} is empty. */
