@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Asks for a value that the call computes. Whoever knows the lab can predict most values from their names, so a
+ * Asks for a value that the call computes. A reader of the lab can predict most values from their names, so a
  * question refers to a line instead, unless it is about a field whose new value is not among the givens.
  */
 final class ValueQuestions {

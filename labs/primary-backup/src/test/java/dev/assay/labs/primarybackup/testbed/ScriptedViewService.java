@@ -6,7 +6,7 @@ import dev.assay.labs.primarybackup.ViewServiceNode;
 import dev.assay.simulator.Puppet;
 import java.util.Arrays;
 
-/** A view service that changes an acknowledged view whenever the test says so, whoever is alive. */
+/** A view service that changes an acknowledged view whenever the test says so, even if all are alive. */
 final class ScriptedViewService implements Puppet<Record> {
     private final Deployment nodes;
 
