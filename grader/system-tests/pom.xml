@@ -57,6 +57,13 @@
       <artifactId>japicmp</artifactId>
       <version>${japicmp.version}</version>
       <scope>test</scope>
+      <exclusions>
+        <!-- Only for XML reports. Its manifest lists files that do not exist, and a forked javac warns about them. -->
+        <exclusion>
+          <groupId>org.glassfish.jaxb</groupId>
+          <artifactId>jaxb-runtime</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 
@@ -72,13 +79,15 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <phase>pre-integration-test</phase>
+            <phase>process-test-resources</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
               <target>
                 <mkdir dir="${tests.tmp}"/>
+                <!-- It is on the class path, and a forked javac warns if it is missing. -->
+                <mkdir dir="${project.build.outputDirectory}"/>
               </target>
             </configuration>
           </execution>
