@@ -41,6 +41,7 @@ class LentThingsTest {
 
     private static final String FUNCTION = "a function of its arguments";
     private static final String PART = "a part of what is tested, made for one object of a student's";
+    private static final String REAL = "used only by assay run, where it ends with its process and nothing is graded";
 
     /** Classes whose objects can be kept for ever, and why that gives nobody anything. */
     private static final Map<String, String> NEVER_ENDS = Map.ofEntries(
@@ -52,6 +53,9 @@ class LentThingsTest {
             Map.entry("TableHasher", FUNCTION),
             Map.entry("MemoryTable", PART),
             Map.entry("SortedList", PART),
+            Map.entry("RealDisk", REAL),
+            Map.entry("RealServer", REAL),
+            Map.entry("RemoteServer", REAL),
             Map.entry("Device", "one player has it, and both live as long as the test"),
             Map.entry("RandomStream", "a test's own, for one shuffle; nodes get theirs from their context"),
             Map.entry("SimulatedFibers", "what it makes belongs to the process that runs"),
