@@ -200,7 +200,8 @@ public final class VerifyCommand extends LabCommand {
         boolean isBuiltIn = chosen.stream().anyMatch(id -> program.packOf(id).isEmpty());
         boolean hasManySolutions = only.isEmpty()
                 && (isBuiltIn || chosen.stream().anyMatch(id -> buggySolutions(program, id) >= MANY_SOLUTIONS));
-        if (!writeManifest && (hasManySolutions || mutants || seedFactor > 1 || rootSeeds.size() > 1)) {
+        boolean hasManyRuns = seedFactor > 1 || rootSeeds.size() > 1 || stress && runs >= StressSearch.DEFAULT_RUNS;
+        if (!writeManifest && (hasManySolutions || mutants || hasManyRuns)) {
             return Examiner.forLongRuns(program, line::announce);
         }
         return isBuiltIn
