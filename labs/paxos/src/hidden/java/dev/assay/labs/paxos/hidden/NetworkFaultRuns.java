@@ -111,7 +111,21 @@ final class NetworkFaultRuns {
 
             decisionsMeetLosingVotes(solution, schedule, false);
             decisionsMeetLosingVotes(solution, schedule, true);
+            oldLeaderResumes(new PaxosCluster(solution, 5, schedule));
         });
+    }
+
+    /** S0 resumes after the others have overruled its proposal. It reaches its only voter, and a server that knows. */
+    private static void oldLeaderResumes(PaxosCluster cluster) {
+        Steering steering = new Steering(cluster);
+        steering.campaign(0, 1, 2).reachOnly(1).propose();
+        steering.campaign(4, 2, 3).reachOnly(2, 3).propose();
+        cluster.world().runFor(300);
+        cluster.partition(0, 1, 2);
+        steering.repeatEarlierBallots(); // so that S0 has recently heard from a majority
+        Steering.runOnlyTimersOf(cluster, 0);
+        cluster.world().runFor(300);
+        cluster.awaitRecovery("a leader resumed whose proposal had been overruled");
     }
 
     /**
@@ -168,6 +182,9 @@ final class NetworkFaultRuns {
             int helper = (absent + 1) % 3;
             cluster.partition(absent);
             Workloads.awaitSlots(cluster, "a follower was cut off", 200, cluster.allBut(absent));
+            // After this silence, its first campaign succeeds before it can catch up in the background.
+            IntStream.of(cluster.everybody()).forEach(cluster.world()::holdTimers);
+            cluster.world().runFor(1_200);
             steering.campaign(absent, helper);
             cluster.world().runFor(300);
             cluster.world().releaseTimers(helper);
