@@ -16,6 +16,7 @@ import dev.assay.labs.transactions.testbed.Execution;
 import dev.assay.labs.transactions.testbed.TransactionClient;
 import dev.assay.labs.transactions.testbed.TransactionSystem;
 import dev.assay.simulator.service.Fault;
+import dev.assay.simulator.service.Latency;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -89,30 +90,45 @@ final class IsolationChecks {
             hint = "Lock in one global order, or break ties at random. Two coordinators with the same transaction must"
                     + " not keep aborting each other either.")
     void lockstep(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            // Whether retries fall into step depends on the ratio of a solution's pauses to the duration of a call.
+            for (int callMillis : List.of(10, 20, 40)) {
+                Deployment deployment =
+                        Deployment.of(solution).withLatency(Latency.millis(callMillis / 2, callMillis / 2));
+                TransactionSystem.run(schedule, deployment, system -> {
+                    competeForTwoKeys(system);
+                    retryEarly(system, callMillis);
+                });
+            }
+        });
+    }
+
+    private static void competeForTwoKeys(TransactionSystem system) {
         List<Program> programs = List.of(
                 new Swap("a", "b"),
                 new Swap("b", "a"),
                 new Copy("a", "b"),
                 new Copy("b", "a"),
                 update("red", "a", "b"));
-        schedules.forEach(schedule -> TransactionSystem.run(schedule, Deployment.of(solution), system -> {
-            system.client("setup").run(put("blue", "a", "b"));
-            for (int round = 0; round < programs.size(); round++) {
-                for (int count : List.of(2, 4)) {
-                    for (int i = 0; i < count; i++) {
-                        system.client("client" + i).begin(programs.get((round + i) % programs.size()));
-                    }
-                    system.awaitAll();
+        system.client("setup").run(put("blue", "a", "b"));
+        for (int round = 0; round < programs.size(); round++) {
+            for (int count : List.of(2, 4)) {
+                for (int i = 0; i < count; i++) {
+                    system.client("client" + i).begin(programs.get((round + i) % programs.size()));
                 }
-            }
-            for (int delayMillis = 0; delayMillis <= 50; delayMillis += 5) {
-                TransactionClient impatient = system.client("impatient");
-                impatient.begin(update("green", "a", "b", "c"));
-                system.world().runFor(delayMillis);
-                impatient.retry();
                 system.awaitAll();
             }
-        }));
+        }
+    }
+
+    private static void retryEarly(TransactionSystem system, int callMillis) {
+        for (int delayMillis = 0; delayMillis <= 5 * callMillis; delayMillis += callMillis / 2) {
+            TransactionClient impatient = system.client("impatient");
+            impatient.begin(update("green", "a", "b", "c"));
+            system.world().runFor(delayMillis);
+            impatient.retry();
+            system.awaitAll();
+        }
     }
 
     @Test
