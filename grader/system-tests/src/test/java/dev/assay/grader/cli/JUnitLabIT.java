@@ -87,6 +87,23 @@ class JUnitLabIT {
             }
             """;
 
+    private static final String DOUBLER = """
+            //// src/Doubler.java
+            public class Doubler { public static int twice(int n) { return 2 * n; } }
+            //// test/DoublerTest.java
+            import org.junit.*;
+            import org.junit.runners.*;
+            @org.junit.runner.RunWith(Parameterized.class)
+            @FixMethodOrder(MethodSorters.NAME_ASCENDING)
+            public class DoublerTest {
+                @Parameterized.Parameters public static Object[] numbers() { return new Object[] {2, 3}; }
+                @Parameterized.Parameter public int number;
+                static int result;
+                @Test public void first() { result = Doubler.twice(number); }
+                @Test public void second() { Assert.assertEquals(number + number, result); }
+            }
+            """;
+
     @TempDir
     static Path shared;
 
@@ -296,6 +313,18 @@ class JUnitLabIT {
         JUnitProject.write(folder.resolve("student"), JUnitProject.files(TILL.replace("= 150", "= 149")));
         Program.Result graded = assay.run("grade", "till", "student", "--labs", "pack");
         assertContains(graded.out(), "2 of 3 tests passed", "expected: <150> but was: <149>", "Window and the classes");
+    }
+
+    @Test
+    void everyCaseOfAnOrderedParameterizedTestCounts() throws Exception {
+        JUnitProject.write(folder.resolve("doubler"), JUnitProject.files(DOUBLER));
+        Program assay = new Program(folder);
+        Program.Result imported = assay.run("new-lab", "doubler", "--from", "doubler", "--dir", "pack");
+        assertEquals(0, imported.exitCode(), imported.out() + imported.err());
+
+        JUnitProject.write(folder.resolve("student"), JUnitProject.files(DOUBLER.replace("2 * n", "n * n")));
+        Program.Result graded = assay.run("grade", "doubler", "student", "--labs", "pack");
+        assertContains(graded.out(), "1 of 2 tests passed", "expected:<6> but was:<9>");
     }
 
     @Test

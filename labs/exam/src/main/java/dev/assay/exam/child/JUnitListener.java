@@ -10,6 +10,7 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
 
 /**
  * Follows JUnit through one test of a JUnit lab, which may have many invocations, and keeps its first failure. If the
@@ -26,6 +27,9 @@ final class JUnitListener implements TestExecutionListener {
 
     /** While the whole class runs: the test method that is running, if any. */
     private TestIdentifier running;
+
+    /** How many of the test's nodes have yet to finish. JUnit 4 has one for each case of a parameterized test. */
+    private long unfinished;
 
     private boolean hasPassed;
     private boolean isDecided;
@@ -46,6 +50,11 @@ final class JUnitListener implements TestExecutionListener {
     }
 
     @Override
+    public void testPlanExecutionStarted(TestPlan plan) {
+        unfinished = plan.countTestIdentifiers(node -> method(node).equals(Optional.of(wanted)));
+    }
+
+    @Override
     public void executionStarted(TestIdentifier node) {
         // An exception that JUnit has caught leaves the depth of its calls behind.
         Fuel.restore(0);
@@ -63,10 +72,10 @@ final class JUnitListener implements TestExecutionListener {
         }
         if (node.equals(running)) {
             running = null;
-            if (isOtherTest) {
-                refill();
-            } else {
+            if (!isOtherTest && (--unfinished == 0 || Fuel.tripped())) {
                 decide(Optional::empty);
+            } else if (!isDecided) {
+                refill();
             }
         }
     }
