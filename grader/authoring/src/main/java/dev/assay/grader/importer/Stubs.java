@@ -38,7 +38,8 @@ import javax.tools.ToolProvider;
 
 /**
  * Makes starter code of a solution. Methods and constructors throw, private members are removed, and fields keep their
- * values only if these are literals. Exception classes and the constants of enums stay as they are. A private class
+ * values only if these are literals. Exception classes stay as they are, and so do the constants of enums and
+ * what constructs them. A private class
  * stays, as a stub, if a remaining declaration names it.
  */
 final class Stubs {
@@ -134,24 +135,26 @@ final class Stubs {
             if (isComponent || end(member) < 0) {
                 continue;
             }
-            if (!isEnum && isRemoved(member, stillUsed)) {
+            if (isEnum ? member instanceof BlockTree block && block.isStatic() : isRemoved(member, stillUsed)) {
                 if (member instanceof ClassTree nested) {
                     removedTypes.add(nested.getSimpleName().toString());
                 }
-                replace(previousEnd >= 0 ? previousEnd : startOfFirstMember(member), end(member), "");
+                // In an enum, the previous member may be a constant, which a semicolon follows.
+                replace(previousEnd >= 0 && !isEnum ? previousEnd : startWithComment(member), end(member), "");
             } else if (member instanceof ClassTree nested) {
                 type(nested, nested.getSimpleName().toString());
             } else if (member instanceof MethodTree method && !(isEnum && isConstructor(method))) {
                 method(method, name, type.getKind() == Tree.Kind.RECORD);
-            } else if (member instanceof VariableTree field) {
+            } else if (member instanceof VariableTree field
+                    && (!isEnum || field.getModifiers().getFlags().contains(Modifier.STATIC))) {
                 field(field, name, isEnum);
             }
             previousEnd = end(member);
         }
     }
 
-    /** Where the first member of a class begins, with the comment before it. */
-    private int startOfFirstMember(Tree member) {
+    /** Where a member begins, with the comment before it. */
+    private int startWithComment(Tree member) {
         String before = text.substring(0, start(member)).stripTrailing();
         while (before.endsWith("*/")
                 || before.substring(before.lastIndexOf('\n') + 1).strip().startsWith("//")) {
@@ -196,8 +199,10 @@ final class Stubs {
 
     private void field(VariableTree field, String typeName, boolean isOfEnum) {
         Set<Modifier> flags = field.getModifiers().getFlags();
-        if (isOfEnum) {
-            if (field.getInitializer() instanceof NewClassTree constant && constant.getClassBody() != null) {
+        if (isOfEnum
+                && field.getInitializer() instanceof NewClassTree constant
+                && constant.getIdentifier().toString().equals(typeName)) {
+            if (constant.getClassBody() != null) {
                 type(constant.getClassBody(), typeName);
             }
         } else if (field.getInitializer() == null) {
