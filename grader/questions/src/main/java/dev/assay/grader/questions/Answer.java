@@ -83,9 +83,12 @@ public record Answer(Form form, List<String> accepted) {
             case NUMBER -> isNumber(new BigDecimal(correct), withoutName(typed));
             case CONSTANT ->
                 correct.equals(withoutName(typed).replaceFirst(".*\\.", "").replace(' ', '_'));
-            case TEXT ->
-                List.of(typed.replace(" ", ""), withoutName(typed).replace(" ", ""))
+            case TEXT -> {
+                // In "cart:u17", the prefix is part of the value rather than a label.
+                String unlabelled = typed.matches("[\\w.]+:\\S.*") ? typed : withoutName(typed);
+                yield List.of(typed.replace(" ", ""), unlabelled.replace(" ", ""))
                         .contains(correct.replace(" ", ""));
+            }
             case PARTS -> parts(correct).equals(parts(typed));
         };
     }
@@ -122,7 +125,11 @@ public record Answer(Form form, List<String> accepted) {
     }
 
     private static List<String> methods(String text) {
-        return all(METHOD, text.replaceAll("\\([^()]*\\)", " ").replaceAll("\\w+(::|#)", "")).stream()
+        String withoutArguments = text.replaceAll("\\([^()]*\\)", " ");
+        if (!withoutArguments.equals(text)) {
+            return methods(withoutArguments);
+        }
+        return all(METHOD, text.replaceAll("\\w+(::|#)", "")).stream()
                 .filter(word -> !word.equals("then") && !word.equals("and"))
                 .toList();
     }

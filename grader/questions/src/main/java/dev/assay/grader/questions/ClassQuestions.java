@@ -140,7 +140,9 @@ public record ClassQuestions(
         Bundle files = new Bundle()
                 .add("questions-%s.html".formatted(student), QuestionFormat.HTML.questions(sheet))
                 .add("code-%s.html".formatted(student), QuestionFormat.HTML.code(sheet));
-        return new Parcel(files, new String(QuestionFormat.MARKDOWN.questions(sheet), StandardCharsets.UTF_8));
+        String questions = new String(QuestionFormat.MARKDOWN.questions(sheet), StandardCharsets.UTF_8);
+        String code = new String(QuestionFormat.MARKDOWN.code(sheet), StandardCharsets.UTF_8);
+        return new Parcel(files, questions + "\n" + code);
     }
 
     private static Parcel together(Parcel first, Parcel second) {

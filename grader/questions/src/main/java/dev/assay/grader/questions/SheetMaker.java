@@ -142,7 +142,7 @@ final class SheetMaker {
         return chosen;
     }
 
-    /** Whether two questions are about the same line or the same moment, so that one helps to answer the other. */
+    /** Whether one question helps to answer the other: they share a line, a moment or a value. */
     private static boolean givesAway(Candidate one, Candidate other) {
         List<Event> first = one.scenario().events();
         List<Event> second = other.scenario().events();
@@ -150,8 +150,18 @@ final class SheetMaker {
                 && first.getFirst().index() <= second.getLast().index()
                 && second.getFirst().index() <= first.getLast().index();
         return isSameMoment
+                || showsAnswer(one.question(), other.question())
+                || showsAnswer(other.question(), one.question())
                 || !Collections.disjoint(one.lines(), other.lines())
                 || one.question().answer().equals(other.question().answer());
+    }
+
+    private static boolean showsAnswer(Question one, Question other) {
+        return other.kind() == Question.Kind.VALUE
+                && one.facts().stream()
+                        .flatMap(fact -> fact.entries().stream())
+                        .anyMatch(Pattern.compile("(?<!\\w)" + Pattern.quote(other.answer().text()) + "(?!\\w)")
+                                .asPredicate());
     }
 
     private static double similarity(Candidate chosen, Set<Line> covered, Candidate other) {

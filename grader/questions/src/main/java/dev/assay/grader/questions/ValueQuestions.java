@@ -47,6 +47,7 @@ final class ValueQuestions {
         for (int i = events.size() - 1; i > 0; i--) {
             Event event = events.get(i);
             SourceText.Statement statement = scenario.statement(event.line());
+            boolean isLastWrite = event.kind() == Site.Kind.WRITE && asked.add(event.field());
             if (!statement.isOwn()
                     || statement.code().contains("->")
                     || event.values().isEmpty()) {
@@ -67,7 +68,7 @@ final class ValueQuestions {
                 atLine(scenario, event, "What value does line %d of `%s` return%s?", -0.5)
                         .ifPresent(all::add);
             }
-            if (event.kind() == Site.Kind.WRITE && scenario.isComplete() && asked.add(event.field())) {
+            if (isLastWrite && scenario.isComplete()) {
                 field(scenario, event).ifPresent(all::add);
             }
         }

@@ -38,6 +38,7 @@ final class AnswerTest {
                 List.of(
                         "ADOPT remember armtimer",
                         "adopt(term), then Server.remember(1, NONE) and this.armTimer()",
+                        "adopt(reply.term()), remember(), armTimer()",
                         "1. adopt 2. remember 3. armTimer",
                         "`adopt` \u2192 `remember` \u2192 `armTimer`"),
                 List.of("adopt, armTimer, remember", "adopt, remember", "adopt, remember, armTimer, send"));
@@ -61,7 +62,7 @@ final class AnswerTest {
         check(
                 new Answer(Form.TEXT, List.of("c-g/u0")),
                 List.of("\u201cc-g/u0\u201d", "key = \"C-G/u0\""),
-                List.of("c-g/u1"));
+                List.of("c-g/u1", "cart:c-g/u0"));
     }
 
     @Test

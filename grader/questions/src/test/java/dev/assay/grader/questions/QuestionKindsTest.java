@@ -247,6 +247,26 @@ final class QuestionKindsTest {
     }
 
     @Test
+    void theFinalValueOfAFieldIsNeverThatOfAnEarlierWrite() throws Exception {
+        Scenario scenario = scenario("""
+                long level = 100;
+                public long handle(Port port, Row row) {
+                    long read = port.read("tokens");
+                    long tripled = 3 * read;
+                    level = level + tripled + row.size();
+                    switch (row.size()) {
+                        case 30 -> level += 50;
+                        default -> level = 0;
+                    }
+                    return 0;
+                }
+                """, service -> service.handle(port(() -> 7), ROW));
+        List<String> finalValues = answers(ValueQuestions.about(scenario)
+                .filter(one -> one.question().text().contains("call ends")));
+        assertFalse(finalValues.contains("151"), finalValues.toString());
+    }
+
+    @Test
     void anEndlessLoopIsStopped() throws Exception {
         List<Long> reads = new ArrayList<>();
         Scenario scenario = scenario("""

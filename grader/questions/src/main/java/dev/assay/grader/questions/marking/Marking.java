@@ -13,6 +13,7 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ public final class Marking {
     private final Map<String, Set<Sheet>> byId = new HashMap<>();
     private final Map<String, Set<Sheet>> byName = new HashMap<>();
     private final Map<Sheet, Response> counted = new HashMap<>();
+    private final Set<Sheet> matchedById = new HashSet<>();
     private final List<String> warnings = new ArrayList<>();
 
     /** How many of some answers are correct. */
@@ -88,8 +90,14 @@ public final class Marking {
         }
         Sheet sheet = found.iterator().next();
         Response earlier = counted.get(sheet);
-        if (earlier == null || earlier.attempt() <= response.attempt()) {
+        // A row that matches only by name may come from a namesake, so it never replaces one with the student's id.
+        boolean hasId = identified.contains(sheet);
+        if (earlier == null
+                || (hasId == matchedById.contains(sheet) ? earlier.attempt() <= response.attempt() : hasId)) {
             counted.put(sheet, response);
+        }
+        if (hasId) {
+            matchedById.add(sheet);
         }
         if (earlier != null) {
             warnings.add("%s answered in rows %d and %d; row %d counts"

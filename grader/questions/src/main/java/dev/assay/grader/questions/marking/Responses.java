@@ -77,7 +77,8 @@ final class Responses {
         DelimitedTable table = IntStream.range(
                         0, Math.min(MAX_ROWS_ABOVE_HEADER + 1, file.rows().size()))
                 .mapToObj(file::from)
-                .filter(rest -> rest.rows().size() > 1 && answerColumns(rest).containsKey(1))
+                .filter(rest ->
+                        rest.rows().size() > 1 && answerColumns(rest).keySet().containsAll(List.of(1, count)))
                 .findFirst()
                 .orElse(file);
         Map<Integer, Integer> columns = answerColumns(table);

@@ -100,7 +100,16 @@ final class MarkingTest {
                 Timestamp,Username,Total score,Question 1,Question 1 [Score],Question 2,Question 2 [Score]
                 2026/10/09 10:00:00 AM GMT+2,s1@example.org,0.00 / 0,11,-- / 0,5 3 5,-- / 0
                 """)));
-        assertEquals(List.of("s3 2.5"), points(mark("Oral exams\t\t\nStudent\t2\t1\nS3\t5\t33\n")));
+        assertEquals(List.of("s3 2.5"), points(mark("Quiz 1\t\t\nStudent\t2\t1\nS3\t5\t33\n")));
+    }
+
+    @Test
+    void aRowWithOnlyTheNameDoesNotReplaceOneWithTheId() throws Exception {
+        assertEquals(List.of("s3 5"), points(mark("""
+                name,student,q1,q2
+                \u00c9l\u00e8ve Trois,s3,33,5 3 5
+                \u00c9l\u00e8ve Trois,s4,1,1
+                """)));
     }
 
     @Test
