@@ -84,8 +84,8 @@ public record PlayFile(String labId, String labVersion, Branch branch, PlayOutco
     private static PlayOrder.Start start(JsonValue json) {
         return new PlayOrder.Start(
                 name(json.get("test")),
-                json.get("world").intValue(0, Integer.MAX_VALUE),
-                number(json.get("seed")),
+                json.get("world").optional().map(world -> world.intValue(0, Integer.MAX_VALUE)).orElse(0),
+                json.get("seed").optional().map(PlayFile::number).orElse(0L),
                 list(json.get("acts"), 0, ReplayOrder.MOST_ACTS, PlayFile::number));
     }
 

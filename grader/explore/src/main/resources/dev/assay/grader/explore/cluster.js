@@ -170,6 +170,9 @@ function logCells(log, former, indexes) {
   const lastUsed = log.entries.at(-1)?.index ?? log.snapshotIndex;
   const free = indexes.filter(index => index > lastUsed).length;
   const hasNote = removed.length > 0 && free >= 3;
+  if (!hasNote && lastUsed > 0 && lastUsed < indexes[0]) {
+    return spanning(html('span', {class: 'replaced'}, `← ends at index ${lastUsed}`), indexes.length);
+  }
   return [
     covered > 0 && spanning(html('span', {
       class: `cell snapshot ${former?.snapshotIndex === log.snapshotIndex ? '' : 'fresh'}`,

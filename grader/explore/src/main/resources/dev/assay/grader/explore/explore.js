@@ -74,6 +74,7 @@ function setActivity(name) {
 /** Plays the remaining steps. Started at the last step, it lets the system run on, one event at a time. */
 async function play() {
   const own = setActivity('play');
+  await queue;
   const runsOn = stepNumber() === state.turns.length;
   while (activity === own && !state.view.run.rule && (runsOn || stepNumber() < state.turns.length)) {
     await (stepNumber() < state.turns.length ? COMMANDS.forward() : COMMANDS.next());
@@ -86,7 +87,7 @@ async function play() {
 async function search() {
   const own = setActivity('search');
   const goal = state.searchedRuns + RUNS_PER_SEARCH;
-  say('Searching for a failure with random requests, faults and orders of events…');
+  say(`Searching for a failure with random ${state.isOfTest ? '' : 'requests, '}faults and orders of events…`);
   do {
     await act(() => ({action: 'search'}));
   } while (activity === own && state.searchedRuns > 0 && state.searchedRuns < goal);
@@ -98,7 +99,10 @@ async function search() {
 function noticeText() {
   if (state.searchedRuns === 0) return state.notice;
   const passed = `No failure in ${state.searchedRuns} random runs from this step.`;
-  return activity?.name === 'search' ? `Searching… ${passed}` : `${passed} Search again to try further runs.`;
+  const advice = state.isOfTest
+    ? 'These runs leave out the rest of the test. For a full search, start from a scenario.'
+    : 'Search again to try further runs.';
+  return activity?.name === 'search' ? `Searching… ${passed}` : `${passed} ${advice}`;
 }
 
 function toggle(name, start) {

@@ -1,5 +1,5 @@
 // What stands around the picture: the moves to choose from, the whole state, the caption, and comparisons.
-import {button, counted, html} from './elements.js';
+import {button, counted, html, unpadded} from './elements.js';
 import {badges, formerValues, labelOf, namesInFailure, pill, stepNumber, valuesOf} from './parties.js';
 import {marked} from './values.js';
 import {LIMITS, moveInWords, rowInWords} from './words.js';
@@ -137,7 +137,7 @@ function namedRows(state) {
 
 export function parties(state) {
   const words = state.rows.filter.toLowerCase().split(' ');
-  const matches = text => words.every(word => text.toLowerCase().includes(word));
+  const matches = text => words.every(word => unpadded(text).toLowerCase().includes(word));
   return html('ul', {}, namedRows(state), state.view.parties.map(party => partyCard(state, party, matches)));
 }
 

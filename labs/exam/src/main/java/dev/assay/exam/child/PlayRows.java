@@ -284,6 +284,7 @@ final class PlayRows {
                         row.output().stream())
                 .flatMap(words -> words)
                 .collect(Collectors.joining(" "))
+                .replaceAll("\\b(?=\\d{19}\\b)0+(?=\\d)", "") // the page shows the numbers in keys without padding
                 .toLowerCase(Locale.ROOT);
         return Stream.of(wanted.filter().toLowerCase(Locale.ROOT).split(" ", -1))
                 .allMatch(text::contains);
