@@ -18,6 +18,9 @@ import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.isolate.SandboxStatus;
+import dev.assay.grader.junit.TestJar;
+import dev.assay.grader.junit.TestMethod;
+import dev.assay.grader.junit.TestMethods;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
@@ -296,12 +299,27 @@ public final class Grader implements AutoCloseable {
             if (!earlier.canRun()) {
                 return ungradable(Optional.of(submission), earlier.errors(), earlier.refusals());
             }
+            Optional<String> missing = manifest.isJUnit() ? missingTest() : Optional.empty();
+            if (missing.isPresent()) {
+                return new Graded.Trouble(
+                        "lab.json lists the test %s, which the lab no longer has; run `assay verify %s` to update it"
+                                .formatted(missing.get(), manifest.id()),
+                        run(Optional.of(submission), Optional.empty()));
+            }
             Compiler.Contract contract = Compiler.Contract.of(lab, installation);
             return switch (in("compile", () -> compiler.compile(submission, contract))) {
                 case Compiled.Diagnostics(List<Diagnostic> errors) ->
                     ungradable(Optional.of(submission), errors, List.of());
                 case Compiled.Classes classes -> admit(submission, classes);
             };
+        }
+
+        /** The test process could not tell such a test from one that the submission breaks. */
+        private Optional<String> missingTest() {
+            Map<String, byte[]> classes = TestJar.read(lab.publicJar()).with(TestJar.read(lab.hiddenJar())).classes();
+            List<String> present = TestMethods.in(classes.keySet(), classes).stream().map(TestMethod::method).toList();
+            return manifest.tests().stream().map(LabManifest.Test::method).filter(one -> !present.contains(one))
+                    .findFirst();
         }
 
         private Graded admit(SubmittedSources submission, Compiled.Classes classes) {

@@ -27,7 +27,7 @@ public final class ManifestUpdate {
      * as it is if neither the tests nor the students' classes have changed.
      *
      * @return the file, if it has changed
-     * @throws InvalidLab if the lab is left without tests or points
+     * @throws InvalidLab if the lab is left without tests or points, or the reference solution fails a new test
      */
     public static Optional<Path> write(
             Installation installation,
@@ -44,6 +44,7 @@ public final class ManifestUpdate {
             return Optional.empty();
         }
         LabManifest updated = tests.updated(old, sources.testedClasses());
+        TestList.requireClosedTestsKept(old, updated);
         List<String> problems = updated.problems("labs/%s/lab.json".formatted(old.id()));
         if (!problems.isEmpty()) {
             throw new InvalidLab(problems);
@@ -60,7 +61,17 @@ public final class ManifestUpdate {
                         List.of()));
         // What is wrong with the reference solution is reported by the verification that follows.
         if (!reference.isEmpty()) {
-            updated = ReferenceRun.of(updated, added, reference, examine).manifest();
+            ReferenceRun run = ReferenceRun.of(updated, added, reference, examine);
+            // A test is measured only when it is added, so it is not added before it passes.
+            if (!run.failures().isEmpty()) {
+                throw new InvalidLab(run.failures().entrySet().stream()
+                        .map(failure -> "the reference solution fails the new test %s: %s"
+                                .formatted(
+                                        failure.getKey().method(),
+                                        failure.getValue().message()))
+                        .toList());
+            }
+            updated = run.manifest();
         }
         Path file = pack.resolve("labs").resolve(old.id()).resolve(Lab.MANIFEST);
         Files.writeString(file, updated.json());

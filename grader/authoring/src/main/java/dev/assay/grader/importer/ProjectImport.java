@@ -99,7 +99,10 @@ public final class ProjectImport {
         if (Math.max(reference.size(), tests.methods().size()) > MAX_CLASSES_AND_TESTS) {
             throw tooLarge("more than %d tests, or classes and lambdas".formatted(MAX_CLASSES_AND_TESTS));
         }
-        LabManifest manifest = measure(tests, tests.updated(start, sources.testedClasses()), reference);
+        LabManifest listed = tests.updated(start, sources.testedClasses());
+        requireHiddenTestsKept(start, listed);
+        TestList.requireClosedTestsKept(start, listed);
+        LabManifest manifest = measure(tests, listed, reference);
         if (!obstacles.isEmpty()) {
             notes.add("These places cannot run in Assay. No test of the lab reaches them with your solution:\n"
                     + String.join("\n", obstacles));
@@ -116,6 +119,19 @@ public final class ProjectImport {
                 sources.hiddenTests(),
                 build.usedLibraries());
         return new Result(write(pack, manifest, used, tests, project), notes);
+    }
+
+    private static void requireHiddenTestsKept(LabManifest old, LabManifest updated) {
+        List<String> exposed = updated.tests().stream()
+                .filter(test -> !test.isHidden()
+                        && old.test(test.id()).filter(Test::isHidden).isPresent())
+                .map(Test::method)
+                .toList();
+        if (!exposed.isEmpty()) {
+            throw new InvalidLab(List.of(("These hidden tests would become public: %s. Repeat the --hidden option, or"
+                            + " change their `visibility` in lab.json first.")
+                    .formatted(Notes.list(exposed))));
+        }
     }
 
     private void requireSubmittable(List<Source> solution) {

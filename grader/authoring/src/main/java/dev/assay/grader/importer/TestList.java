@@ -3,6 +3,7 @@ package dev.assay.grader.importer;
 import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.junit.TestMethod;
 import dev.assay.grader.junit.TestMethods;
+import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitSettings;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
@@ -123,6 +124,27 @@ public final class TestList {
                         .filter(id -> parts.stream().anyMatch(part -> part.id().equals(id)))
                         .toList(),
                 new JUnitSettings(testedClasses, settings.fuel(), settings.runWithClass(), skipped));
+    }
+
+    /**
+     * Refuses an update that looks like a renamed closed test, which would return as a new test that is not closed.
+     *
+     * @throws InvalidLab if a closed test has disappeared and a test outside the closed parts is new
+     */
+    static void requireClosedTestsKept(LabManifest old, LabManifest updated) {
+        List<String> gone = old.tests().stream()
+                .filter(test ->
+                        old.guidance().isClosed(test) && updated.test(test.id()).isEmpty())
+                .map(Test::method)
+                .toList();
+        boolean hasNewOpenTest = updated.tests().stream()
+                .anyMatch(test ->
+                        old.test(test.id()).isEmpty() && !updated.guidance().isClosed(test));
+        if (!gone.isEmpty() && hasNewOpenTest) {
+            throw new InvalidLab(List.of(("labs/%s/lab.json: these closed tests no longer exist: %s. If you renamed"
+                            + " them, update their `method`. Otherwise, delete their entries.")
+                    .formatted(old.id(), Notes.list(gone))));
+        }
     }
 
     /** Whether any test states its points. */

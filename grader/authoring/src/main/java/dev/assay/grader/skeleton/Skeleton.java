@@ -7,6 +7,7 @@ import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.pack.JUnitSources;
+import dev.assay.grader.pack.PackFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -48,10 +49,10 @@ public final class Skeleton {
 
     private static final Pattern TOKEN = Pattern.compile("@([a-z.]+)@");
 
-    /** What builds and editors leave in a project; none of it is generated, none of it is looked at. */
+    /** What builds, editors and Git leave in a project; none of it is generated, none of it is looked at. */
     private static final Set<String> LEFT_ALONE =
             Set.of("target", "assay-out", ".idea", ".vscode", ".settings", ".classpath", ".project", ".factorypath",
-                    ".DS_Store");
+                    ".git", ".github");
 
     private final Installation installation;
     private final String labId;
@@ -262,10 +263,11 @@ public final class Skeleton {
         try (Stream<Path> walk = Files.walk(folder)) {
             for (Path file : (Iterable<Path>) walk.filter(Files::isRegularFile)::iterator) {
                 Path relative = folder.relativize(file);
-                if (!LEFT_ALONE.contains(relative.getName(0).toString()) && !relative.toString().endsWith(".iml")) {
-                    files.put(
-                            relative.toString().replace('\\', '/'),
-                            new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replace("\r\n", "\n"));
+                if (!LEFT_ALONE.contains(relative.getName(0).toString()) && !relative.toString().endsWith(".iml")
+                        && !PackFiles.isClutter(file)) {
+                    files.put(relative.toString().replace('\\', '/'), file.toString().endsWith(".java")
+                            ? JUnitSources.text(file, file.toString())
+                            : new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replace("\r\n", "\n"));
                 }
             }
         }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.lab.Installation;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -62,6 +63,19 @@ class SkeletonTest {
         Path file = temp.resolve("checkout").resolve(path);
         Files.createDirectories(file.getParent());
         Files.writeString(file, text);
+    }
+
+    @Test
+    void otherEncodingsAreStrippedAndFilesOfEditorsAndGitAreLeftAlone() throws IOException {
+        Path solution = temp.resolve("checkout/solutions/tiny/reference/src/main/java/tiny/Solution.java");
+        Files.writeString(solution, Files.readString(solution), StandardCharsets.UTF_16);
+        write("labs/tiny/src/test/java/Secret.java~", "class Secret {}\n");
+        write("skeletons/tiny/.git/HEAD", "ref: refs/heads/main\n");
+        Skeleton skeleton = new Skeleton(stage, "tiny");
+        skeleton.write();
+        assertEquals("class Solution {\n}\n", skeleton.files().get("src/main/java/tiny/Solution.java"));
+        assertFalse(Files.exists(skeleton.folder().resolve("src/test/java/Secret.java~")));
+        assertTrue(Files.exists(skeleton.folder().resolve(".git/HEAD")));
     }
 
     @Test

@@ -46,6 +46,9 @@ final class LabBuild {
     /** The stamps of the steps that this build has completed or found up to date. */
     private final SortedMap<String, String> completed = new TreeMap<>();
 
+    /** The stamps that the previous build left. */
+    private Map<String, String> previous = Map.of();
+
     LabBuild(Installation program, Path project, String id, Path output, PackPoms poms, Checksums checksums) {
         this.program = program;
         this.project = project;
@@ -73,6 +76,9 @@ final class LabBuild {
         String inputs = checksums.of(project, inputs());
         boolean needsMaven = poms.needsMaven(id);
         Path errors = output.resolve(Lab.BUILD_ERRORS);
+        previous = stamps();
+        // An interrupted build must not leave stamps that describe the old jars.
+        PackFiles.write(output.resolve(STAMPS), new byte[0]);
         try {
             if (needsMaven) {
                 runMaven(announce);
@@ -159,7 +165,7 @@ final class LabBuild {
                         .flatMap(files -> files.stream())
                         .toList());
         Path jar = output.resolve(name);
-        if (!inputs.equals(stamps().get(name)) || Files.notExists(jar)) {
+        if (!inputs.equals(previous.get(name)) || Files.notExists(jar)) {
             SortedMap<String, byte[]> entries = classFiles(compiler, javaFiles, classPath);
             for (Map.Entry<String, Path> resource : resources.entrySet()) {
                 entries.put(resource.getKey(), Files.readAllBytes(resource.getValue()));
@@ -211,7 +217,7 @@ final class LabBuild {
         String inputs = checksums.of(
                 project,
                 inputs().stream().filter(file -> !file.equals(manifest)).toList());
-        if (!inputs.equals(stamps().get(MAVEN))) {
+        if (!inputs.equals(previous.get(MAVEN))) {
             announce.accept("building %s with Maven, because the pack's poms are customized ...".formatted(id));
             MavenBuild.run(program, project, id);
         }

@@ -21,7 +21,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /** Lists a pack's source files and writes its build output. */
-final class PackFiles {
+public final class PackFiles {
     /** Files that editors, file managers and version control leave among the sources. */
     private static final Pattern CLUTTER = Pattern.compile("\\.DS_Store|\\.git|\\.[#_].*|\\..*\\.swp|#.*#|.*~");
 
@@ -54,7 +54,8 @@ final class PackFiles {
         return files;
     }
 
-    private static boolean isClutter(Path path) {
+    /** Whether this is a backup, a lock or another file that does not belong to the sources. */
+    public static boolean isClutter(Path path) {
         return CLUTTER.matcher(path.getFileName().toString()).matches();
     }
 

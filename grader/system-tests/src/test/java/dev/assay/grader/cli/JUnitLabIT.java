@@ -328,6 +328,39 @@ class JUnitLabIT {
     }
 
     @Test
+    void laterEditsNeitherRevealTestsNorCostStudentsPoints() throws Exception {
+        JUnitProject.write(folder.resolve("counter"), JUnitProject.files(COUNTER.replaceFirst(".*threads.*", "")));
+        Files.writeString(
+                folder.resolve("counter/tests/SecretTest.java"),
+                "public class SecretTest { @org.junit.Test public void secret() { new Counter().next(); } }");
+        Program assay = new Program(folder);
+        Program.Result imported =
+                assay.run("new-lab", "counter", "--from", "counter", "--dir", "pack", "--hidden", "Secret*");
+        assertEquals(0, imported.exitCode(), imported.out() + imported.err());
+        assertContains(
+                assay.run("new-lab", "counter", "--from", "counter", "--dir", "pack", "--update")
+                        .err(),
+                "would become public: SecretTest#secret");
+
+        Path manifest = folder.resolve("pack/labs/counter/lab.json");
+        Files.writeString(manifest, Files.readString(manifest).replace("\"parts\"", "\"closed\": [\"B\"], \"parts\""));
+        Path secret = folder.resolve("pack/labs/counter/src/hidden/java/SecretTest.java");
+        Files.writeString(secret, Files.readString(secret).replace("secret()", "renamed()"));
+        Program.Result graded = assay.run("grade", "counter", "counter", "--labs", "pack", "--audience", "instructor");
+        assertEquals(4, graded.exitCode(), graded.out());
+        assertContains(graded.err(), "SecretTest#secret, which the lab no longer has");
+        assertContains(assay.run("verify", "counter", "--labs", "pack").out(), "closed tests no longer exist");
+
+        Files.writeString(
+                secret,
+                Files.readString(secret)
+                        .replace(
+                                "renamed()",
+                                "added() { org.junit.Assert.fail(); } @org.junit.Test public void secret()"));
+        assertContains(assay.run("verify", "counter", "--labs", "pack").out(), "fails the new test SecretTest#added");
+    }
+
+    @Test
     void aClassWithAForbiddenSupertypeIsRefusedIfTheTestsNeedIt() throws Exception {
         Scorecard card =
                 grade(JUnitProject.solution(List.of("class Account { => class Account extends java.awt.Panel {")));
