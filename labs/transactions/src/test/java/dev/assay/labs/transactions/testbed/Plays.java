@@ -12,6 +12,7 @@ import dev.assay.labs.transactions.TransactionsSolution;
 import dev.assay.simulator.Schedule;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** For {@code assay explore}: two clients that transfer money between the keys a and b, which are in different groups. */
 public final class Plays implements Playground<TransactionsSolution> {
@@ -45,6 +46,17 @@ public final class Plays implements Playground<TransactionsSolution> {
                 name + " retries",
                 () -> client.isWaiting() && retries.size() < MAX_RETRIES,
                 () -> retries.add(client.retry()));
+    }
+
+    @Override
+    public Map<String, String> labels() {
+        return Map.of(
+                "teller-1", "coordinator",
+                "teller-2", "coordinator",
+                "rival-1", "coordinator",
+                "auditor-1", "coordinator of the final read",
+                "teller transfers", "teller transfers 10 from a to b",
+                "rival transfers", "rival transfers 1 from b to a");
     }
 
     @Override
