@@ -56,6 +56,7 @@ class LentThingsTest {
             Map.entry("RealDisk", REAL),
             Map.entry("RealServer", REAL),
             Map.entry("RemoteServer", REAL),
+            Map.entry("ServerNode", REAL),
             Map.entry("Device", "one player has it, and both live as long as the test"),
             Map.entry("RandomStream", "a test's own, for one shuffle; nodes get theirs from their context"),
             Map.entry("SimulatedFibers", "what it makes belongs to the process that runs"),
