@@ -249,6 +249,7 @@ final class Transfer {
             id = "B3",
             title = "A resumed upload sends only the chunks that had not arrived",
             points = 3,
+            keeps = "It is the only test in this part that injects every common fault at every call.",
             hint = "Ask which chunks are missing before you send any. Retry a call that times out, with up to three"
                     + " attempts in total.")
     void interrupted(FileStorageSolution solution) {
