@@ -90,6 +90,7 @@ public final class Service {
     }
 
     boolean isDownAt(long nanos) {
-        return outages.stream().anyMatch(outage -> outage.fromNanos() <= nanos && nanos < outage.toNanos());
+        return !outages.isEmpty()
+                && outages.stream().anyMatch(outage -> outage.fromNanos() <= nanos && nanos < outage.toNanos());
     }
 }
