@@ -164,7 +164,7 @@ rem BEGIN CHECKOUT
 
 rem Builds with JDK 25 itself; Maven's output is shown only when it fails.
 :build
->&2 echo assay: building (half a minute the first time, a few seconds later) ...
+>&2 echo assay: building (about a minute the first time, a few seconds later) ...
 if not exist "%ASSAY_ROOT%\target" mkdir "%ASSAY_ROOT%\target"
 set "ASSAY_MAVEN=%ASSAY_ROOT%\mvnw.cmd"
 where /q mvn.cmd && set "ASSAY_MAVEN=mvn.cmd"
