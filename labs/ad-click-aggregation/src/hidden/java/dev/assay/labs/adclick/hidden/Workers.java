@@ -115,6 +115,7 @@ final class Workers {
             id = "C4",
             title = "A paused owner resumes after a newer owner has taken over",
             points = 6,
+            keeps = "It tests fencing on its own, without the truncated log of C5.",
             hint = "Fenced means that you are no longer the owner, so stop. VersionConflict means only that another"
                     + " worker has saved a checkpoint, so the newest owner must continue.")
     void zombies(AdClickSolution solution, Schedules schedules) {
