@@ -12,7 +12,8 @@ import java.util.Set;
  * that a message reveals must be on disk before the message is sent. Election timeouts are between 150 and 1,000 ms,
  * and one is running whenever you do not lead. A server that has heard from its leader within the shortest timeout may
  * ignore vote requests. After a boot a server is a follower, even in a term that it has led, and only a leader sends
- * entries or snapshots.
+ * entries or snapshots. As in Figure 2 of the Raft paper, each campaign increments the term by one, and a candidate
+ * becomes leader as soon as a majority has voted for it.
  *
  * <p><b>Following.</b> Your log is the one on your disk. A request of an older term is refused, and changes nothing,
  * not even the election timer. An {@link AppendEntries} is also refused if its {@code prevLogIndex} and
