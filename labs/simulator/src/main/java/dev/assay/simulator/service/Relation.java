@@ -1,8 +1,6 @@
 package dev.assay.simulator.service;
 
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -38,8 +36,6 @@ final class Relation {
 
     private final Class<?> type;
     private final NavigableMap<String, Version> rows = new TreeMap<>(BY_BYTES);
-    /** The same rows. Most statements name one id, and comparing long ids in the tree is slow. */
-    private final Map<String, Version> byId = new HashMap<>();
     private final NavigableMap<String, Long> written = new TreeMap<>(BY_BYTES);
     private final NavigableMap<String, Long> writtenSerializably = new TreeMap<>(BY_BYTES);
 
@@ -53,7 +49,7 @@ final class Relation {
 
     /** What is there; null if nothing is. */
     Version get(String id) {
-        return byId.get(id);
+        return rows.get(id);
     }
 
     /** Rows of a range; empty if it ends before it begins. */
@@ -69,10 +65,8 @@ final class Relation {
     void write(String id, Version version, long commit) {
         if (version == null) {
             rows.remove(id);
-            byId.remove(id);
         } else {
             rows.put(id, version);
-            byId.put(id, version);
         }
         written.put(id, commit);
     }

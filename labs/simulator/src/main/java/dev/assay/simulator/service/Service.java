@@ -90,7 +90,6 @@ public final class Service {
     }
 
     boolean isDownAt(long nanos) {
-        return !outages.isEmpty()
-                && outages.stream().anyMatch(outage -> outage.fromNanos() <= nanos && nanos < outage.toNanos());
+        return outages.stream().anyMatch(outage -> outage.fromNanos() <= nanos && nanos < outage.toNanos());
     }
 }
