@@ -39,8 +39,7 @@ import javax.tools.ToolProvider;
 /**
  * Makes starter code of a solution. Methods and constructors throw, private members are removed, and fields keep their
  * values only if these are literals. Exception classes stay as they are, and so do the constants of enums and
- * what constructs them. A private class
- * stays, as a stub, if a remaining declaration names it.
+ * what constructs them. A private class stays, as a stub, if a remaining declaration names it.
  */
 final class Stubs {
     private static final Pattern EXCEPTION = Pattern.compile(".*(Exception|Error|Throwable)");

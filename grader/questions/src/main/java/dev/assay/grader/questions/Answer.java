@@ -125,11 +125,13 @@ public record Answer(Form form, List<String> accepted) {
     }
 
     private static List<String> methods(String text) {
-        String withoutArguments = text.replaceAll("\\([^()]*\\)", " ");
-        if (!withoutArguments.equals(text)) {
-            return methods(withoutArguments);
-        }
-        return all(METHOD, text.replaceAll("\\w+(::|#)", "")).stream()
+        String names = text;
+        String previous;
+        do {
+            previous = names;
+            names = names.replaceAll("\\([^()]*\\)", " ");
+        } while (!names.equals(previous));
+        return all(METHOD, names.replaceAll("\\w+(::|#)", "")).stream()
                 .filter(word -> !word.equals("then") && !word.equals("and"))
                 .toList();
     }
