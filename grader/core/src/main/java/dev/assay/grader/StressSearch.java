@@ -35,6 +35,11 @@ public record StressSearch(long seed, int runs, int atOnce) {
      */
     public record Stop(int run, ExaminationRequest request, ExaminationResult result) {}
 
+    /** The root seed of each run, in order. A search with more runs starts with the same seeds. */
+    public List<Long> rootSeeds() {
+        return new SplittableRandom(seed).longs(runs).boxed().toList();
+    }
+
     /**
      * Searches until a run fails.
      *
@@ -44,7 +49,7 @@ public record StressSearch(long seed, int runs, int atOnce) {
      */
     public Optional<Stop> search(
             ExaminationRequest request, Function<ExaminationRequest, ExaminationResult> examine, IntConsumer progress) {
-        long[] seeds = new SplittableRandom(seed).longs(runs).toArray();
+        List<Long> seeds = rootSeeds();
         AtomicInteger firstStop = new AtomicInteger(runs);
         AtomicInteger passed = new AtomicInteger();
         List<Optional<Stop>> results =
@@ -52,7 +57,7 @@ public record StressSearch(long seed, int runs, int atOnce) {
                     if (index > firstStop.get()) {
                         return Optional.empty();
                     }
-                    ExaminationRequest seeded = request.withSeed(seeds[index], 1);
+                    ExaminationRequest seeded = request.withSeed(seeds.get(index), 1);
                     ExaminationResult result = examine.apply(seeded);
                     if (result instanceof ExaminationResult.Outcomes all
                             && all.outcomes().stream().allMatch(Outcome::hasPassed)) {

@@ -39,13 +39,35 @@ public final class Coverage {
      * @param atOnce by how many, at least 1
      */
     public Coverage(ExaminationRequest original, Function<ExaminationRequest, ExaminationResult> examine, int atOnce) {
+        this(original, new ProgramBlocks(original.submission()), examine, atOnce);
+    }
+
+    private Coverage(
+            ExaminationRequest original, ProgramBlocks blocks, Function<ExaminationRequest, ExaminationResult> examine,
+            int atOnce) {
         this.original = original;
         this.examine = examine;
-        this.blocks = new ProgramBlocks(original.submission());
+        this.blocks = blocks;
         SortedMap<String, byte[]> instrumented = blocks.instrumented();
         Parallel.map(original.tests(), atOnce, test -> examine.apply(
                         original.withSubmission(instrumented).withTests(List.of(test.withNeeds(List.of())))))
                 .forEach(this::keep);
+    }
+
+    /**
+     * Measures the same program and tests under several root seeds.
+     *
+     * @param atOnce how many seeds are measured at the same time, at least 1
+     * @return the coverage for each root seed
+     */
+    public static Map<Long, Coverage> byRootSeed(
+            ExaminationRequest original, List<Long> rootSeeds, Function<ExaminationRequest, ExaminationResult> examine,
+            int atOnce) {
+        ProgramBlocks blocks = new ProgramBlocks(original.submission());
+        Map<Long, Coverage> bySeed = new HashMap<>();
+        Parallel.map(rootSeeds, atOnce, seed -> new Coverage(original.withSeed(seed, 1), blocks, examine, 1))
+                .forEach(coverage -> bySeed.put(coverage.original.rootSeed(), coverage));
+        return bySeed;
     }
 
     private void keep(ExaminationResult result) {

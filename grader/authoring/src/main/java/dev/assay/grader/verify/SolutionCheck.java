@@ -24,7 +24,7 @@ import java.util.function.UnaryOperator;
 /** Examines the solutions that prove a lab under each root seed, and checks that each does what it is there for. */
 final class SolutionCheck {
     /** Measuring coverage costs one examination, which is won back from about so many solutions that meet all tests. */
-    private static final int WORTH_COVERAGE = 8;
+    static final int WORTH_COVERAGE = 8;
 
     private final Lab lab;
     private final Solutions solutions;

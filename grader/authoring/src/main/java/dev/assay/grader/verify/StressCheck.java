@@ -5,16 +5,21 @@ import dev.assay.grader.PreparedSolution;
 import dev.assay.grader.SolutionExaminer;
 import dev.assay.grader.SolutionResult;
 import dev.assay.grader.StressSearch;
+import dev.assay.grader.coverage.Coverage;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.verify.SolutionReader.Solutions;
 import dev.assay.grader.verify.VerifyReport.Role;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
 /**
  * Measures which flawed solutions a student would discover with {@code check} and {@code stress}, and checks that the
@@ -38,14 +43,33 @@ final class StressCheck {
         static final Found NOTHING = new Found(Optional.empty(), Optional.empty());
     }
 
+    /** How the public tests and the stress tests of a solution are run. */
+    private record Runners(
+            Function<ExaminationRequest, ExaminationResult> publicTests,
+            Function<ExaminationRequest, ExaminationResult> stressTests) {}
+
     /** Examines the solutions, adds what does not hold to the findings, and returns the report's line, if any. */
-    Optional<String> check(List<KnownSolution> solutions, VerifyFindings findings, VerifyProgress progress) {
-        List<KnownSolution> searched =
-                solutions.stream().filter(one -> one.role() != Role.SKELETON).toList();
-        int runsAtOnce = Math.max(1, options.atOnce() / Math.max(1, searched.size()));
+    Optional<String> check(Solutions solutions, VerifyFindings findings, VerifyProgress progress) {
+        List<KnownSolution> searched = solutions.chosen().stream()
+                .filter(one -> one.role() != Role.SKELETON)
+                .toList();
+        StressSearch search = new StressSearch(
+                options.rootSeeds().equals(VerifyOptions.QUICK.rootSeeds())
+                        ? StressSearch.DEFAULT_SEED
+                        : options.rootSeeds().getFirst(),
+                options.stressRuns(),
+                Math.max(1, options.atOnce() / Math.max(1, searched.size())));
+        Runners complete = new Runners(exam::examine, exam::examine);
+        Runners selective = solutions
+                .reference()
+                .filter(reference -> searched.size() >= SolutionCheck.WORTH_COVERAGE)
+                .map(examiner::classes)
+                .filter(reference -> !reference.isEmpty())
+                .map(reference -> selective(reference, search))
+                .orElse(complete);
         AtomicInteger done = new AtomicInteger();
         List<Found> results = Parallel.map(searched, options.atOnce(), one -> {
-            Found found = search(one, runsAtOnce);
+            Found found = search(one, search, one.role() == Role.REFERENCE ? complete : selective);
             synchronized (done) {
                 progress.examined("stress tests of " + one.shown(), done.incrementAndGet(), searched.size());
             }
@@ -81,31 +105,41 @@ final class StressCheck {
                         missed.isEmpty() ? "" : "; not caught: " + String.join(", ", missed)));
     }
 
-    private Found search(KnownSolution solution, int runsAtOnce) {
+    /** Runs only the tests that reach code in which a solution differs from the reference. */
+    private Runners selective(SortedMap<String, byte[]> reference, StressSearch search) {
+        Coverage publicTests =
+                new Coverage(ExaminationRequest.of(lab.withPublicTests(), reference), exam::examine, options.atOnce());
+        Map<Long, Coverage> stressTests = Coverage.byRootSeed(
+                ExaminationRequest.of(lab.withStressTests(), reference),
+                search.rootSeeds(),
+                exam::examine,
+                options.atOnce());
+        return new Runners(
+                publicTests::examine, run -> stressTests.get(run.rootSeed()).examine(run));
+    }
+
+    private Found search(KnownSolution solution, StressSearch search, Runners runners) {
         PreparedSolution prepared = examiner.prepare(solution.submission());
         if (!(prepared instanceof PreparedSolution.Fit fit)) {
             return new Found(Optional.empty(), Optional.of(((SolutionResult.Unfit) prepared).why()));
         }
         ExaminationRequest stress = ExaminationRequest.of(lab.withStressTests(), fit.admitted());
         if (solution.role() == Role.FLAWED) {
-            Found inPublic = found("", exam.examine(ExaminationRequest.of(lab.withPublicTests(), fit.admitted())));
+            Found inPublic = found(
+                    "",
+                    runners.publicTests()
+                            .apply(untilFailure(ExaminationRequest.of(lab.withPublicTests(), fit.admitted()))));
             if (!inPublic.equals(Found.NOTHING)) {
                 return inPublic;
             }
         }
-        return new StressSearch(
-                        options.rootSeeds().equals(VerifyOptions.QUICK.rootSeeds())
-                                ? StressSearch.DEFAULT_SEED
-                                : options.rootSeeds().getFirst(),
-                        options.stressRuns(),
-                        runsAtOnce)
-                .search(stress, this::untilFailure, passed -> {})
+        return search.search(untilFailure(stress), runners.stressTests(), passed -> {})
                 .map(stop -> found("stress run %d: ".formatted(stop.run()), stop.result()))
                 .orElse(Found.NOTHING);
     }
 
     /** Each test needs the one before it, so that none runs after the first failure. */
-    private ExaminationResult untilFailure(ExaminationRequest request) {
+    private static ExaminationRequest untilFailure(ExaminationRequest request) {
         List<LabManifest.Test> chained = new ArrayList<>();
         for (LabManifest.Test test : request.tests()) {
             chained.add(
@@ -113,7 +147,7 @@ final class StressCheck {
                             ? test
                             : test.withNeeds(List.of(chained.getLast().id())));
         }
-        return exam.examine(request.withTests(chained));
+        return request.withTests(chained);
     }
 
     private static Found found(String where, ExaminationResult result) {

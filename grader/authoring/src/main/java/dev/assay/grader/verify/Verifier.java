@@ -115,7 +115,7 @@ public final class Verifier {
         SolutionExaminer examiner = manifest.isJUnit() ? lenient : lenient.refusingTraps();
         if (options.stressRuns() > 0) {
             Optional<String> line =
-                    new StressCheck(lab, examiner, exam, options).check(solutions.chosen(), findings, progress);
+                    new StressCheck(lab, examiner, exam, options).check(solutions, findings, progress);
             return new VerifyReport(
                     manifest.id(), manifest.title(), List.of(), Optional.empty(), Optional.empty(), findings.uncaught,
                     findings.problems, findings.troubles, (System.nanoTime() - begin) / 1_000_000, line,

@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.StressSearch;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.compile.TinyLab;
+import dev.assay.grader.coverage.BlockProbe;
 import dev.assay.grader.examine.DiscoveredTests;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
@@ -25,6 +28,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -154,7 +160,10 @@ class VerifierTest {
                     test.id(), fails ? Outcome.Status.FAILED : Outcome.Status.PASSED, fails ? "M1" : "",
                     fails ? "It broke." : "", "", 0, fails ? 7 : -1, 1, 1, "", Optional.empty(), statement, "")));
         }
-        return new ExaminationResult.Outcomes(outcomes, "", 0, facts);
+        // An instrumented solution reports that each test reaches all of its blocks.
+        String blocks = IntStream.range(0, 100).mapToObj(block -> "@@" + block).collect(Collectors.joining("\n"));
+        boolean isInstrumented = paper.submission().containsKey(BlockProbe.class.getName());
+        return new ExaminationResult.Outcomes(outcomes, isInstrumented ? blocks : "", 0, facts);
     }
 
     private List<String> problems() {
@@ -183,6 +192,29 @@ class VerifierTest {
         VerifyOptions stress = VerifyOptions.QUICK.withStress(1);
         assertEquals(Optional.empty(), verify(stress.withOnly(List.of("reference"))).stress());
         assertTrue(verify(stress.withOnly(List.of("First"))).stress().orElseThrow().contains("of 1 buggy solutions"));
+    }
+
+    @Test
+    void stress_skips_tests_that_reach_no_change_and_still_finds_failures_in_later_runs() throws IOException {
+        LabManifest.Test stress = new LabManifest.Test("X1", Guidance.STRESS.id(), "Stress",
+                LabManifest.Visibility.PUBLIC, 0, 1, "", LabManifest.Feedback.HINT, List.of(), "dev.assay.labs.tiny.T#x1");
+        manifest = manifest.withDeclaredTests(Stream.concat(manifest.tests().stream(), Stream.of(stress)).toList());
+        discovery = new DiscoveredTests(manifest.declaredTests(), Map.of("A", "All"), Map.of(), List.of());
+        String inThirdRun = "under %d X1".formatted(new StressSearch(StressSearch.DEFAULT_SEED, 3, 1).rootSeeds().get(2));
+        flawed("Second", "A2", inThirdRun);
+        unusual("Other", inThirdRun);
+        for (int i = 0; i < SolutionCheck.WORTH_COVERAGE; i++) {
+            write("solutions/tiny/unusual/Same" + i + ".edit", "Differs in a comment.\n" + edit("2 * /* same */ number"));
+        }
+
+        VerifyReport report = verify(VerifyOptions.QUICK.withStress(3));
+
+        assertEquals(Optional.of("1 of 2 buggy solutions (50 %) fail a public test or one of 3 stress runs; not caught: First"),
+                report.stress());
+        assertEquals(List.of("solutions/tiny/unusual/Other.edit: should pass every test, but fails stress run 3:"
+                + " X1 (schedule 7): M1 It broke."), report.problems());
+        // Three runs each for the coverage, the reference, First, Second and Other.
+        assertEquals(15, Collections.frequency(papers, "[X1] x1"));
     }
 
     @Test
