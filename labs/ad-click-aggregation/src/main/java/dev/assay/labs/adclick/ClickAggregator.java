@@ -28,7 +28,8 @@ public interface ClickAggregator {
      * that was not rejected. A key has a row if its count is above 0.
      *
      * <p>The cost of a record must hardly grow with the number of remembered impressions. With 1,200 of them, the tests
-     * allow eight times the instructions of a solution that looks only at the oldest.
+     * allow an average of 32,000 instructions per record, including one snapshot per 1,000 records. That is eight times
+     * the cost of a solution that looks only at the oldest impression.
      *
      * @param record of this aggregator's partition
      * @throws IllegalArgumentException if it is {@code null}, of another partition, or its offset is not larger than

@@ -4,7 +4,6 @@ import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
-import dev.assay.exam.Submission;
 import dev.assay.exam.Work;
 import dev.assay.kit.port.LogEntry;
 import dev.assay.labs.adclick.AdClickSolution;
@@ -368,20 +367,12 @@ final class Windows {
                 }
             }
         });
-        ClickAggregator other = Submission.reference(AdClickSolution.class).aggregator(SMALL, 0);
-        Work reference = Work.of(() -> {
-            for (int i = 0; i < records; i++) {
-                other.accept(log.get(i));
-                if (i % 1_000 == 999) {
-                    StateSize.of(other.snapshot());
-                }
-            }
-        });
         Require.that(
                 "cost",
-                !work.isCounted() || work.stepsPerStepOf(reference) <= 8,
-                "Records cost more than eight times the steps that are needed. A record must not look at every"
-                        + " remembered impression.");
+                work.steps() <= 32_000L * records,
+                "Records cost more than 32,000 instructions on average. A record must not look at every remembered"
+                        + " impression.",
+                "A record costs " + work.steps() / records + " instructions on average, but at most 32,000 are allowed.");
         List<Result> rest = aggregator
                 .accept(new LogEntry<>(
                         0,

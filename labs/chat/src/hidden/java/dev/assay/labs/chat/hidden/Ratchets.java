@@ -162,6 +162,14 @@ final class Ratchets {
         return () -> plainKey(side, draws[0]++);
     }
 
+    private static byte[] plainSecret() {
+        byte[] secret = new byte[Crypto.KEY_BYTES];
+        for (int i = 0; i < secret.length; i++) {
+            secret[i] = (byte) i;
+        }
+        return secret;
+    }
+
     private static byte[] plainKey(int side, int draw) {
         byte[] key = new byte[Crypto.KEY_BYTES];
         for (int i = 0; i < key.length; i++) {
@@ -178,10 +186,7 @@ final class Ratchets {
             hint = "The contract specifies every byte: the labels, the salts, the order of root key and chain key, and"
                     + " the associated data.")
     void vectors(ChatSolution solution) {
-        byte[] secret = new byte[Crypto.KEY_BYTES];
-        for (int i = 0; i < secret.length; i++) {
-            secret[i] = (byte) i;
-        }
+        byte[] secret = plainSecret();
         byte[] bobs = plainKey(9, 0);
         Session alice = made(solution.initiator(CRYPTO, secret, CRYPTO.publicKey(bobs), plainKeys(1)));
         Session bob = made(solution.responder(CRYPTO, secret, bobs, plainKeys(2)));
@@ -296,18 +301,28 @@ final class Ratchets {
                 }
             }
         });
-        longChain(new Pair(solution, reference, Schedule.of(2)));
+        longChain(solution);
     }
 
-    /** Numbers that do not fit into one byte. */
-    private static void longChain(Pair pair) {
-        for (int i = 0; i < 260; i++) {
-            Sealed sealed = pair.seal(0);
-            if (i % 90 == 89 || i == 259) {
-                opens(pair.sides.get(1), sealed,
-                        "The reference's result of decrypt for a message of a long chain of yours");
-            }
+    /**
+     * A number and a previousCount that do not fit into one byte. The expected ciphertexts come from an independent
+     * implementation, so this also works as an open test, where there is no reference.
+     */
+    private static void longChain(ChatSolution solution) {
+        byte[] bobs = plainKey(9, 0);
+        Session alice = made(solution.initiator(CRYPTO, plainSecret(), CRYPTO.publicKey(bobs), plainKeys(1)));
+        Session bob = made(solution.responder(CRYPTO, plainSecret(), bobs, plainKeys(2)));
+        byte[] text = "message".getBytes(StandardCharsets.US_ASCII);
+        String what = "The result of decrypt at the start of a long conversation";
+        opens(bob, new Sealed(sealed(alice, text), text, "the first message"), what);
+        for (int number = 1; number < 259; number++) {
+            sealed(alice, text);
         }
+        Require.equal("vector", "In a known conversation, the ciphertext of a message whose number is above 255",
+                "e5d539eb9125daa3fe381d5b785881f1b7cf6e91109a74", HexFormat.of().formatHex(sealed(alice, text).ciphertext()));
+        opens(alice, new Sealed(sealed(bob, text), text, "the first reply"), what);
+        Require.equal("vector", "In a known conversation, the ciphertext of a message whose previousCount is above 255",
+                "ef53a2579bb1b642ffd0c02e367aeb809aa8908332ff31", HexFormat.of().formatHex(sealed(alice, text).ciphertext()));
     }
 
     @Test
