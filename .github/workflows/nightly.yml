@@ -31,6 +31,7 @@ jobs:
       - run: ./mvnw -B verify -Plong -DexcludedGroups=none
       - run: ./assay verify --seed-factor 10 --root-seed "$GITHUB_RUN_ID"
       - run: ./assay verify --only reference --root-seed "$(seq -s, "${GITHUB_RUN_ID}01" "${GITHUB_RUN_ID}60")"
+      - run: ./assay verify --open-tests
       - run: ./assay verify --mutants --only reference
       - run: ./assay verify --matrix
       - run: git diff --exit-code solutions

@@ -59,8 +59,10 @@ final class SolutionReader {
         Path folder = checkout.resolve(solutions);
         Optional<SubmittedSources> reference = read(Role.REFERENCE, folder.resolve("reference"),
                 solutions + "/reference", "write the reference solution first, because verification needs it");
-        read(Role.SKELETON, checkout.resolve("skeletons").resolve(manifest.id()), "skeletons/" + manifest.id(),
-                "run `assay skeleton %s` to generate it".formatted(manifest.id()));
+        if (!options.hasOpenTests()) {
+            read(Role.SKELETON, checkout.resolve("skeletons").resolve(manifest.id()), "skeletons/" + manifest.id(),
+                    "run `assay skeleton %s` to generate it".formatted(manifest.id()));
+        }
         if (reference.isEmpty()) {
             return reference;
         }

@@ -111,7 +111,8 @@ public final class Verifier {
         }
         Solutions solutions = read(checkout, lab, options, findings);
         // An imported solution may have forbidden places that no test reaches, such as a main method that reads files.
-        SolutionExaminer lenient = new SolutionExaminer(installation, lab, compiler, exam::examine);
+        SolutionExaminer lenient = new SolutionExaminer(installation, lab, compiler,
+                request -> exam.examine(options.hasOpenTests() && !manifest.isJUnit() ? opened(request) : request));
         SolutionExaminer examiner = manifest.isJUnit() ? lenient : lenient.refusingTraps();
         if (options.stressRuns() > 0) {
             Optional<String> line =
@@ -156,6 +157,12 @@ public final class Verifier {
         return new VerifyReport(
                 manifest.id(), manifest.title(), results, matrix, mutants, findings.uncaught, findings.problems,
                 findings.troubles, (System.nanoTime() - begin) / 1_000_000, Optional.empty(), findings.advice);
+    }
+
+    /** The request as {@code check} makes it in a project with open tests, which has no reference solution. */
+    private static ExaminationRequest opened(ExaminationRequest request) {
+        LabManifest opened = request.lab().manifest().withTests(request.tests()).opening(request.tests());
+        return request.withReference(new TreeMap<>()).withTests(opened.tests());
     }
 
     private Optional<DiscoveredTests> discover(Lab lab, VerifyFindings findings) {

@@ -155,6 +155,8 @@ class VerifierTest {
                     .filter(need -> outcomes.stream().anyMatch(one -> one.testId().equals(need) && !one.hasPassed()))
                     .findFirst();
             boolean fails = classes.contains("fails " + test.id())
+                    || test.isHidden() && !paper.reference().isEmpty()
+                            && classes.contains("fails beside the reference " + test.id())
                     || classes.contains("fails under %d %s".formatted(paper.rootSeed(), test.id()));
             outcomes.add(unmet.map(need -> Outcome.skipped(test.id(), need)).orElseGet(() -> new Outcome(
                     test.id(), fails ? Outcome.Status.FAILED : Outcome.Status.PASSED, fails ? "M1" : "",
@@ -215,6 +217,18 @@ class VerifierTest {
                 + " X1 (schedule 7): M1 It broke."), report.problems());
         // Three runs each for the coverage, the reference, First, Second and Other.
         assertEquals(15, Collections.frequency(papers, "[X1] x1"));
+    }
+
+    @Test
+    void open_tests_reveal_a_bug_that_is_caught_only_by_comparing_with_the_reference() throws IOException {
+        flawed("Second", "A2", "beside the reference A2");
+        assertEquals(List.of(), problems());
+
+        VerifyReport report = verify(VerifyOptions.QUICK.withOpenTests());
+
+        assertEquals(1, report.problems().size(), report.text());
+        assertTrue(report.problems().getFirst().startsWith("solutions/tiny/flawed/Second.edit: "), report.text());
+        assertFalse(report.text().contains("skeleton"), report.text());
     }
 
     @Test

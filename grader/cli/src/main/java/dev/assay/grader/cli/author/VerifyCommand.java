@@ -104,6 +104,12 @@ public final class VerifyCommand extends LabCommand {
     private boolean stress;
 
     @Option(
+            names = "--open-tests",
+            description = "Run the graded tests as `assay check` does in a project from `assay publish students"
+                    + " --open-tests`. That project has no reference solution, so tests use only the student's code.")
+    private boolean openTests;
+
+    @Option(
             names = "--runs",
             paramLabel = "N",
             description = "The number of runs per solution (default: ${DEFAULT-VALUE}). This option applies to"
@@ -157,6 +163,9 @@ public final class VerifyCommand extends LabCommand {
         level.validate(spec);
         if (runs < 1 || stress && (matrix || mutants || !onlyMutants.isEmpty())) {
             throw usage("--runs must be at least 1, and --stress cannot be combined with --matrix or --mutants");
+        }
+        if (openTests && (stress || matrix || mutants || !onlyMutants.isEmpty())) {
+            throw usage("--open-tests cannot be combined with --stress, --matrix or --mutants");
         }
         if (check && writeManifest) {
             throw usage("--check writes nothing, so it cannot be combined with --write-manifest");
@@ -218,6 +227,7 @@ public final class VerifyCommand extends LabCommand {
         VerifyOptions options = VerifyOptions.QUICK.withOnly(only).withSeeds(
                 rootSeeds.isEmpty() ? VerifyOptions.QUICK.rootSeeds() : rootSeeds, seedFactor);
         options = matrix ? options.withMatrix() : options;
+        options = openTests ? options.withOpenTests() : options;
         options = stress ? options.withStress(runs) : options;
         return mutants ? options.withMutants(onlyMutants) : options;
     }
