@@ -282,13 +282,24 @@ final class Gateway {
                 shop.runFor(swarm.stop() + RESTART_MILLIS);
             }
             // The audit must hear which of two conflicting requests was stored.
-            for (PaymentRequest request : contested) {
-                Request<PayReply> again = shop.payAt(0, request);
-                shop.world().runUntil(() -> again.state() != Request.State.RUNNING, 120_000);
-            }
+            contested.forEach(request -> payUntilAnswered(shop, request));
             shop.settle(600_000);
             shop.audit().creates(0, shop.config().maxAttempts());
         });
+    }
+
+    /** Retries for up to five minutes, because the instance may still be starting or may abort a transaction. */
+    private static void payUntilAnswered(Shop shop, PaymentRequest checkout) {
+        long end = shop.world().nowMillis() + 300_000;
+        while (true) {
+            Request<PayReply> request = shop.payAt(0, checkout);
+            shop.world().runUntil(() -> request.state() != Request.State.RUNNING, 300_000);
+            if (request.isAnswered() || shop.world().nowMillis() >= end) {
+                Shop.answer(request);
+                return;
+            }
+            shop.world().runFor(2_000);
+        }
     }
 
     private static FaultSwarm swarm(Schedule schedule, RandomStream random) {

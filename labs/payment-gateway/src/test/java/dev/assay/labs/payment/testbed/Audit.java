@@ -326,14 +326,12 @@ public final class Audit {
         return request.state() == Request.State.RUNNING;
     }
 
-    void requireSettled() {
+    /** Returns the {@link #complaint()} after polling every order again, including the final ones. */
+    Violation recheck() {
         hear();
         poll(true);
         chargedOnce();
-        Violation found = complaint();
-        if (found != null) {
-            throw found;
-        }
+        return complaint();
     }
 
     private Violation complaint(Order order) {

@@ -310,17 +310,26 @@ public final class Shop {
      */
     public void settle(long mostMillis) {
         long end = world.nowMillis() + mostMillis;
-        runFor(LOOK_MILLIS);
-        while (audit.complaint() != null && world.nowMillis() < end) {
+        Violation found;
+        do {
             runFor(LOOK_MILLIS);
-            if (end - world.nowMillis() < mostMillis - 90_000) {
-                // Whoever is not done yet is slow, or never will be.
-                servers.forEach(server -> server.tickEvery(10 * TICK_MILLIS));
+            while (audit.complaint() != null && world.nowMillis() < end) {
+                runFor(LOOK_MILLIS);
+                if (end - world.nowMillis() < mostMillis - 90_000) {
+                    // Whoever is not done yet is slow, or never will be.
+                    servers.forEach(server -> server.tickEvery(10 * TICK_MILLIS));
+                }
             }
+            found = audit.recheck();
+            if (found == null) {
+                runFor(LOOK_MILLIS);
+                found = audit.recheck();
+            }
+            // The provider may have just completed a pending payment. The gateway has until the end to catch up.
+        } while (found != null && world.nowMillis() < end);
+        if (found != null) {
+            throw found;
         }
-        audit.requireSettled();
-        runFor(LOOK_MILLIS);
-        audit.requireSettled();
     }
 
     /** Kills every instance. They start again after so many milliseconds. */
