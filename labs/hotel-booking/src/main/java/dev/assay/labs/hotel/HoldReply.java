@@ -42,6 +42,7 @@ public sealed interface HoldReply {
         INVALID,
         /**
          * A different request used this id before. Whether an earlier request that held nothing counts is up to you.
+         * If two different requests with the same id arrive at the same time, only one of them can be held.
          */
         ID_REUSED,
         /** A night has no row in {@link Schema#INVENTORY}. */

@@ -244,7 +244,28 @@ final class Holds {
         });
         for (int call = 0; call < 8; call++) {
             overtaken(solution, call);
+            raceForOneId(solution, call);
         }
+    }
+
+    /** Two requests with the same id share no night, so only the id can keep them apart. One pauses before a call. */
+    private static void raceForOneId(HotelSolution solution, int call) {
+        int[] callsLeft = {-1};
+        Hotel hotel = Scenes.withoutLatency(
+                solution, any -> callsLeft[0]-- == 0 ? new Fault.Pause(60) : Faults.NONE, 1).open();
+        hotel.runFor(100);
+        callsLeft[0] = call;
+        Conversation<HoldReply> slow = hotel.insist(0, at -> hotel.hold(at, Hotel.stay("r", FIRST, 1, 1)));
+        hotel.runFor(20);
+        Conversation<HoldReply> fast = hotel.insist(1, at -> hotel.hold(at, Hotel.stay("r", FIRST.plusDays(2), 1, 1)));
+        List<HoldReply> replies = List.of(hotel.answer("hold", slow), hotel.answer("hold", fast));
+        Require.that(
+                "hold",
+                replies.stream().anyMatch(HoldReply.Held.class::isInstance)
+                        && replies.contains(new HoldReply.Rejected(Code.ID_REUSED)),
+                "Two different requests with the same reservation id arrived at the same time. One had to be held, and"
+                        + " the other rejected as ID_REUSED.",
+                "Two requests for different nights have the same reservation id, and are told " + replies + ".");
     }
 
     /** A request for the last room stands still before one of its calls, and its copy comes to the other instance. */
