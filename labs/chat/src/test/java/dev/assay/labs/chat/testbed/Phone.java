@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -40,6 +41,7 @@ public final class Phone {
     private final Map<String, Integer> timers = new HashMap<>();
     private final List<Frame> frames = new ArrayList<>();
     private final List<Long> beatMillis = new ArrayList<>();
+    private final List<Reply.Head> heads = new ArrayList<>();
     private ChatDevice program;
     private Lease life = new Lease("a life before the first");
     private int lives;
@@ -116,6 +118,14 @@ public final class Phone {
     /** When its latest connection was opened, in virtual milliseconds. */
     long openedMillis() {
         return openedMillis;
+    }
+
+    /** The highest seq that heartbeats on its latest connection reported for a conversation, if they reported any. */
+    OptionalLong reportedHead(String conversation) {
+        return heads.stream()
+                .filter(head -> conversation.equals(head.conversation()))
+                .mapToLong(Reply.Head::lastSeq)
+                .max();
     }
 
     /** When it last made a call other than a heartbeat, in virtual milliseconds. */
@@ -230,6 +240,7 @@ public final class Phone {
         String mine = name() + "-" + Keys.number(++connections).substring(13);
         connection = mine;
         openedMillis = messenger.world().nowMillis();
+        heads.clear();
         messenger.push().connect(mine, frame -> arrived(mine, frame));
         messenger.tell(name() + " connected", service -> service.connected(user, device, mine));
         handle("onOnline", ChatDevice::onOnline);
@@ -361,6 +372,9 @@ public final class Phone {
                 messenger.send(Phone.this, connection, copy, reply -> {
                     if (!mine.isOver() && connection != null && !isAnswered[0]) {
                         isAnswered[0] = true;
+                        if (reply instanceof Reply.Heads reported) {
+                            heads.addAll(reported.heads());
+                        }
                         handle("onReply", () -> " " + id + ": " + words(reply), there -> there.onReply(id, reply));
                     }
                 });

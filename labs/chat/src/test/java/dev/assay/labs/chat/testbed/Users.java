@@ -192,7 +192,10 @@ public final class Users {
 
     /** A phone that has stopped asking has done everything that does not have to wait for the next heartbeat. */
     private void requireCaughtUp(Phone phone, String conversation, List<Message> transcript) {
-        long known = messenger.audit().acceptedBefore(conversation, phone.openedMillis());
+        // Heads may lag behind fan-out. If the push is then lost, only the next heartbeat can tell the device.
+        long known = Math.min(
+                messenger.audit().acceptedBefore(conversation, phone.openedMillis()),
+                phone.reportedHead(conversation).orElse(Long.MAX_VALUE));
         for (Frame frame : phone.frames()) {
             if (frame instanceof Frame.Deliver(Message message)
                     && message.conversation().equals(conversation)) {
