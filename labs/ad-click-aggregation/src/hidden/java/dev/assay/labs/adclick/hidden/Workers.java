@@ -17,6 +17,7 @@ import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Explorer;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
+import dev.assay.simulator.service.Request;
 import dev.assay.simulator.service.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -133,7 +134,48 @@ final class Workers {
                     bothRun(scene, schedule, k, early);
                 }
             }
+            for (int burst : new int[] {37, 41, 47}) {
+                try {
+                    Explorer.tryOne(schedule, () -> takeoverWithOtherBatches(scene, schedule, burst));
+                } catch (Violation violation) {
+                    String situation = "an old owner saved a checkpoint after a newer owner had committed part of its"
+                            + " last batch and crashed";
+                    throw violation.during(situation, situation);
+                }
+            }
         });
+    }
+
+    /**
+     * Records arrive in bursts until the first owner pauses before a save. The second owner finds a backlog, so its
+     * batches end at other offsets. It cannot save, and it crashes after its first commit.
+     */
+    private static void takeoverWithOtherBatches(Scene scene, Schedule schedule, int burst) {
+        boolean[] hasPaused = new boolean[1];
+        Faults faults = call -> {
+            boolean isSave = call.operation().startsWith("save");
+            if (call.instance().equals("second")) {
+                boolean isCommit = call.operation().startsWith("commit ");
+                return isSave ? new Fault.Refused() : isCommit ? new Fault.CrashAfter() : Faults.NONE;
+            }
+            boolean pauses = isSave && !hasPaused[0] && call.instance().equals("first");
+            hasPaused[0] |= pauses;
+            return pauses ? new Fault.Pause(20_000) : Faults.NONE;
+        };
+        Site site = scene.site(new World(Scene.setup(scene.solution(), schedule).withFaults(faults)));
+        site.own(0, "first");
+        List<LogEntry<LogEvent>> log = scene.log();
+        int loaded = 0;
+        for (; !hasPaused[0] && loaded + burst < log.size(); loaded += burst) {
+            site.load(log.subList(loaded, loaded + burst)).runFor(1_500);
+        }
+        Owner second = site.own(0, "second");
+        site.runFor(25_000);
+        if (second.run().state() == Request.State.RUNNING) {
+            second.instance().crash();
+        }
+        site.load(log.subList(loaded, log.size())).own(0, "third");
+        site.awaitConsumed(0, Scene.LONG_ENOUGH);
     }
 
     private static void told(Schedule schedule, int k, String what, Runnable run) {
