@@ -17,9 +17,10 @@ import dev.assay.kit.port.Service;
  * <p><b>Tick</b> is called every second on each instance. It runs the retries that are due, gives up orders that have
  * used all their attempts, and posts outstanding entries. An attempt calls the provider's {@code create}, possibly
  * after a {@code find}. With w = {@code min(cap, base * 2^(n-1))}, attempt n + 1 of an order starts no earlier than
- * w / 2 after attempt n started, and no later than w + 2 s after it ended (plus the lease if the process crashed). An
- * order gets maxAttempts attempts, and {@code create} is never called more often for it. After the last attempt it is
- * NEEDS_REVIEW, and at least one {@link DeadLetter} is on {@link Schema#DLQ}.
+ * w / 2 after attempt n started, and no later than w + 2 s after it ended (plus the lease if the process crashed).
+ * After a crash, it may also start earlier, as soon as the lease has expired. An order gets maxAttempts attempts, and
+ * {@code create} is never called more often for it. After the last attempt it is NEEDS_REVIEW, and at least one
+ * {@link DeadLetter} is on {@link Schema#DLQ}.
  *
  * <p>Every stored order is SUCCESS, FAILED, PENDING or NEEDS_REVIEW at most 5 min after the last fault, even if no
  * client ever comes back. A tick with nothing due costs at most 4 port calls and reads at most 10 rows, however many

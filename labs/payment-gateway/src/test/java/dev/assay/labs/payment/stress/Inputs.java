@@ -57,7 +57,8 @@ final class Inputs {
                 baseMillis,
                 capMillis,
                 maxAttempts,
-                random.nextLong(11_000, 35_000),
+                // With a shorter lease, a retry after a crash could legally come before half of the backoff.
+                Math.max(capMillis / 2, random.nextLong(11_000, 35_000)),
                 SimulatedPsp.KEY_MILLIS,
                 "whsec_" + Draw.text(random, DIGITS, 6),
                 random.nextLong(20_000, 600_000));
