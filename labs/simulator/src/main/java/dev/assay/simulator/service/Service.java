@@ -90,6 +90,11 @@ public final class Service {
     }
 
     boolean isDownAt(long nanos) {
-        return outages.stream().anyMatch(outage -> outage.fromNanos() <= nanos && nanos < outage.toNanos());
+        for (Outage outage : outages) {
+            if (outage.fromNanos() <= nanos && nanos < outage.toNanos()) {
+                return true;
+            }
+        }
+        return false;
     }
 }

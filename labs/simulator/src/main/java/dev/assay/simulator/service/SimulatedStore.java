@@ -70,7 +70,7 @@ public final class SimulatedStore implements Store {
 
             @Override
             public void ended(World.Task task) {
-                if (open.stream().anyMatch(transaction -> transaction.task() == task)) {
+                if (!open.isEmpty() && open.stream().anyMatch(transaction -> transaction.task() == task)) {
                     throw Violation.of(
                             "API",
                             "A request ended with a transaction still open and holding its locks. Close every"
@@ -146,8 +146,11 @@ public final class SimulatedStore implements Store {
     }
 
     Relation relation(Table<?> table) {
-        Relation relation = relations.computeIfAbsent(table.name(), any -> new Relation(table.type()));
-        if (relation.type() != table.type()) {
+        Relation relation = relations.get(table.name());
+        if (relation == null) {
+            relation = new Relation(table.type());
+            relations.put(table.name(), relation);
+        } else if (relation.type() != table.type()) {
             throw new IllegalArgumentException("the table " + table.name() + " holds "
                     + relation.type().getSimpleName() + ", not " + table.type().getSimpleName());
         }
