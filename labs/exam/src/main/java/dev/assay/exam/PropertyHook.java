@@ -2,6 +2,7 @@ package dev.assay.exam;
 
 import dev.assay.kit.Entry;
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.ObjectMethods;
 import dev.assay.simulator.fuel.Statics;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -148,6 +149,7 @@ final class PropertyHook implements AroundPropertyHook, AroundTryHook, ResolvePa
         Throwable thrown;
         int depth = Fuel.depth();
         Statics.restart();
+        ObjectMethods.restart();
         try {
             TryExecutionResult result = executor.execute(parameters);
             if (!result.isFalsified()) {

@@ -2,6 +2,7 @@ package dev.assay.exam;
 
 import dev.assay.simulator.fuel.Chance;
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.ObjectMethods;
 import dev.assay.simulator.fuel.Statics;
 
 /** How far a test has come: which schedule runs, and how many have been begun. */
@@ -16,6 +17,7 @@ final class TestProgress {
         begun++;
         Chance.restart(index);
         Statics.restart();
+        ObjectMethods.restart();
         // What student code held under the schedule before is dropped; the budget bounds what is held, not garbage.
         Fuel.refillMemory(Fuel.DEFAULT_BYTES);
         // No student code is running now; what it threw, and a test caught, has left the depth of its calls behind.

@@ -1,5 +1,6 @@
 package dev.assay.grader.coverage;
 
+import dev.assay.exam.protocol.ExaminationOrder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -181,7 +182,7 @@ final class ProgramBlocks {
     SortedMap<String, byte[]> instrumented() {
         // A probe changes no frame, so the stack maps are copied; making them anew would need every superclass.
         ClassFile files = ClassFile.of(ClassFile.StackMapsOption.DROP_STACK_MAPS);
-        SortedMap<String, byte[]> probed = new TreeMap<>(Map.of(BlockProbe.class.getName(), probeClass()));
+        SortedMap<String, byte[]> probed = new TreeMap<>(Map.of(ExaminationOrder.COVERAGE_PROBE, probeClass()));
         classes.forEach((name, bytes) -> probed.put(name, files.transformClass(files.parse(bytes), (type, element) -> {
             if (element instanceof MethodModel method && method.code().isPresent()) {
                 type.withMethodBody(method.methodName(), method.methodType(), method.flags().flagsMask(),

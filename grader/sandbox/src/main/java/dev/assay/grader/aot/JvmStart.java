@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 public record JvmStart(List<String> flags, List<Path> classPath, String main) {
     /**
      * Flags, to follow all others, for a JVM that works for many seconds. The optimising compiler is on, at ten times its
-     * usual thresholds: it is to spend no time on a solution's classes, which are dropped after each test.
+     * usual thresholds: it is to spend no time on a solution's classes, most of which are soon dropped.
      */
     public static final List<String> LONG_RUN = List.of(
             "-XX:TieredStopAtLevel=4",

@@ -137,6 +137,19 @@ class StaticStateTest {
         assertEquals(expected, actual);
     }
 
+    /** Tests share loaded classes, so the refill that begins each test has to reset their fields. */
+    @Test
+    void each_test_starts_with_fresh_static_fields() throws ReflectiveOperationException {
+        Method use =
+                use(admit(compile("static int n; enum E { IT; int m; } static int use() { return ++n + ++E.IT.m; }"))
+                        .classes());
+        assertEquals(List.of(2, 4), List.of(use.invoke(null), use.invoke(null)));
+
+        refill();
+
+        assertEquals(2, use.invoke(null));
+    }
+
     @Test
     void an_enum_constant_is_the_same_object_in_all_processes() throws ReflectiveOperationException {
         Method use = use(admit(compile("enum E { A; int n; } static Object use() { return E.A; }"))

@@ -31,6 +31,7 @@ public final class ChildMain {
         // JUnit and jqwik log, and what they say would stand among the student's own prints, with a date.
         Logger.getLogger("").setLevel(Level.OFF);
         AtomicBoolean isBusy = new AtomicBoolean();
+        SolutionLoaders loaders = new SolutionLoaders();
         try {
             while (true) {
                 ExaminationOrder order = channel.order();
@@ -42,7 +43,7 @@ public final class ChildMain {
                 Thread.ofPlatform()
                         .name("examination")
                         .stackSize(STACK_BYTES)
-                        .start(() -> serve(order, channel, capture, isBusy));
+                        .start(() -> serve(order, channel, loaders, capture, isBusy));
             }
         } catch (EOFException end) {
             // Nobody listens any more.
@@ -53,12 +54,13 @@ public final class ChildMain {
         }
     }
 
-    private static void serve(ExaminationOrder order, Channel channel, Capture capture, AtomicBoolean isBusy) {
+    private static void serve(
+            ExaminationOrder order, Channel channel, SolutionLoaders loaders, Capture capture, AtomicBoolean isBusy) {
         try {
             switch (order.mode()) {
                 case EXAMINE, REPLAY -> {
                     try (var _ = new CpuBackstop(channel, capture, order.seedFactor())) {
-                        new Examination(order, channel).run();
+                        new Examination(order, channel, loaders).run();
                     }
                     channel.send(capture.printed());
                 }

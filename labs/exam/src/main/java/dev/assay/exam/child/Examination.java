@@ -26,21 +26,23 @@ import java.util.function.Function;
 import org.junit.platform.commons.annotation.Testable;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** Runs the tests of an order in their order, each with fresh classes of the submission and fresh fuel. */
+/** Runs the tests of an order in their order, each with fresh static fields and fresh fuel. */
 final class Examination {
     private static final String SHORT = " This test had a smaller budget than usual, because earlier tests used up"
             + " most of the budget that all tests share.";
 
     private final ExaminationOrder order;
     private final Channel channel;
+    private final SolutionLoaders loaders;
     private final TestRun tests = new TestRun();
     private final FuelBudget ofTests;
     /** Apart from that of the tests: whether failures are recorded must not change how any test ends. */
     private final FuelBudget ofTraces;
 
-    Examination(ExaminationOrder order, Channel channel) {
+    Examination(ExaminationOrder order, Channel channel, SolutionLoaders loaders) {
         this.order = order;
         this.channel = channel;
+        this.loaders = loaders;
         ofTests = new FuelBudget(order.fuelPerTest());
         ofTraces = new FuelBudget(order.fuelPerTest());
     }
@@ -106,14 +108,14 @@ final class Examination {
 
     private TestResult run(ExaminationOrder.Test test, SubmissionClassLoader parent) {
         FaultAttribution attribution = new FaultAttribution(test);
-        SolutionLoader submission = new SolutionLoader(
-                SolutionLoader.SUBMISSION, order.classesFor(test), test.isOwn() ? parent.forOwnTests() : parent);
-        Optional<ClassLoader> reference = order.reference().isEmpty()
+        SolutionLoader submission = loaders.submission(order, test, parent);
+        Optional<SolutionLoader> reference = order.reference().isEmpty()
                 // Students have no reference: their open tests run on their own classes throughout.
-                ? Optional.<ClassLoader>of(submission).filter(own -> !test.isHidden())
-                : Optional.of(new SolutionLoader(SolutionLoader.REFERENCE, order.reference(), parent));
-        TestContext fresh =
-                TestContext.inChild(submission, reference, order.rootSeedOf(test), order.seedFactor(), attribution);
+                ? Optional.of(submission).filter(own -> !test.isHidden())
+                : Optional.of(loaders.reference(order, parent));
+        TestContext fresh = TestContext.inChild(
+                submission, reference.map(ClassLoader.class::cast), order.rootSeedOf(test), order.seedFactor(),
+                attribution);
         Optional<Trial> repeated = order.replay().map(replay -> Trial.recorded(new LinkedHashSet<>(replay.acts())));
         TestContext testContext = repeated
                 .map(trial -> fresh.repeating(Schedule.of(order.replay().orElseThrow().seed(), trial)))
@@ -121,7 +123,11 @@ final class Examination {
         Submission.begin(testContext);
         long budget = ofTests.next();
         Fuel.refill(budget);
-        Optional<Verdict> around = initialized(submission, attribution).or(() -> around(test, submission, attribution));
+        Optional<Verdict> around = initialized(submission, reference, attribution).or(() -> {
+            // A test must cost the same whether or not it was the first to use these classes.
+            Fuel.refill(budget);
+            return around(test, submission, attribution);
+        });
         // A failure that came first stays one, even if shrinking it has used up the fuel; and a test in which student
         // code has swallowed the error that told it to stop has not passed.
         Optional<Verdict> verdict = testContext.verdict()
@@ -192,10 +198,12 @@ final class Examination {
                 order.replay().orElseThrow()));
     }
 
-    /** Makes the submission ready, and judges what its static initialisers throw. */
-    private static Optional<Verdict> initialized(SolutionLoader submission, FaultAttribution attribution) {
+    /** Makes the classes ready, and judges what their static initialisers throw. */
+    private static Optional<Verdict> initialized(
+            SolutionLoader submission, Optional<SolutionLoader> reference, FaultAttribution attribution) {
         try {
             submission.initializeAll();
+            reference.ifPresent(SolutionLoader::initializeAll);
             return Optional.empty();
         } catch (Throwable thrown) {
             return Optional.of(attribution.judge(thrown));

@@ -2,14 +2,12 @@ package dev.assay.exam.child;
 
 import java.io.InputStream;
 import java.net.URL;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.SortedMap;
 
-/**
- * Defines the classes of one solution. There is a new one for every test, so static fields start afresh and a test's
- * verdict cannot depend on the tests before it.
- */
+/** Defines the classes of one solution. {@link SolutionLoaders} decides which tests share a loader. */
 final class SolutionLoader extends ClassLoader {
     /** The name of the loader of the submission; stack frames carry it. */
     static final String SUBMISSION = "submission";
@@ -18,6 +16,7 @@ final class SolutionLoader extends ClassLoader {
     static final String REFERENCE = "reference";
 
     private final SortedMap<String, byte[]> classes;
+    private boolean isInitialized;
 
     SolutionLoader(String name, SortedMap<String, byte[]> classes, SubmissionClassLoader parent) {
         super(name, parent);
@@ -31,6 +30,9 @@ final class SolutionLoader extends ClassLoader {
      * @throws LinkageError or whatever else the first initialiser that fails throws
      */
     void initializeAll() {
+        if (isInitialized) {
+            return;
+        }
         for (String name : classes.keySet()) {
             try {
                 Class.forName(name, true, this);
@@ -38,6 +40,14 @@ final class SolutionLoader extends ClassLoader {
                 throw new IllegalStateException("the submission's own class is not there: " + name, e);
             }
         }
+        isInitialized = true;
+    }
+
+    /** Whether this loader defines exactly these classes and {@link #initializeAll} has succeeded. */
+    boolean hasInitialized(SortedMap<String, byte[]> others) {
+        return isInitialized
+                && classes.size() == others.size()
+                && classes.keySet().stream().allMatch(name -> Arrays.equals(classes.get(name), others.get(name)));
     }
 
     @Override

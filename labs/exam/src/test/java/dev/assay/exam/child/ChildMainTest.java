@@ -21,8 +21,10 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -254,10 +256,32 @@ class ChildMainTest {
     }
 
     @Test
-    @DisplayName("gives every test fresh classes, so a static field carries nothing over")
-    void statics() throws Exception {
-        Answer answer = examine(Pupil.solution("total += number; return ++calls > 2 ? -1 : total;"), "P1", "P1");
-        assertEquals(List.of("P1 PASSED", "P1 PASSED"), statuses(answer));
+    @DisplayName("loads a submission once for public and once for hidden tests, and again when its classes change")
+    void reusedClasses() throws Exception {
+        // These classes are not rewritten, so their static field shows when they were loaded.
+        String announcing = "if (calls++ == 0) { System.out.print(\"%s\"); } return total += number;";
+        SortedMap<String, byte[]> first = Pupil.solution(announcing.formatted("a"));
+        SortedMap<String, byte[]> second = Pupil.solution(announcing.formatted("b"));
+        SortedMap<String, byte[]> probed = new TreeMap<>(second);
+        probed.putAll(Pupil.compile(
+                Map.of(ExaminationOrder.COVERAGE_PROBE, "package dev.assay.grader.coverage; class BlockProbe {}")));
+        List<String> printed = new ArrayList<>();
+        try (LastingChildren single = new LastingChildren(child)) {
+            for (SortedMap<String, byte[]> submission : List.of(first, first, second, probed)) {
+                printed.add(single.answer(child.order(submission, "P1", "H10", "P1", "H10")).printed().text());
+            }
+        }
+        assertEquals(List.of("aa", "", "bb", "bbbb"), printed);
+    }
+
+    @Test
+    @DisplayName("gives objects the same identity hash codes in every schedule, as in a replay of that schedule")
+    void identityHashCodes() throws Exception {
+        String printsHash = "if (total == 0 && number > 0) {"
+                + " System.out.println(dev.assay.simulator.fuel.ObjectMethods.next()); } return total += number;";
+        List<String> hashes = examine(Pupil.solution(printsHash), "H1").printed().text().lines().toList();
+        assertEquals(20, hashes.size());
+        assertEquals(1, hashes.stream().distinct().count(), hashes::toString);
     }
 
     @Test

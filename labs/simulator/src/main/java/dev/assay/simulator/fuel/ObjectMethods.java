@@ -119,7 +119,8 @@ public final class ObjectMethods {
         return next == 0 ? next() : next; // 0 stands for not numbered yet
     }
 
-    static void restart() {
+    /** Called by trusted code when a run begins, so that its objects get the same numbers when it is replayed. */
+    public static void restart() {
         last = 0;
     }
 }
