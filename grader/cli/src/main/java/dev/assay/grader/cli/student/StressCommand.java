@@ -54,6 +54,9 @@ import picocli.CommandLine.Parameters;
 public final class StressCommand extends LabCommand {
     private static final int MAX_RUNS = 1_000_000;
 
+    /** In a shorter search, the JVM's optimizing compiler costs more time than it saves. */
+    private static final int MIN_RUNS_TO_OPTIMIZE = 500;
+
     @Parameters(
             index = "0",
             arity = "0..1",
@@ -103,8 +106,11 @@ public final class StressCommand extends LabCommand {
         }
         FailurePage page = new FailurePage(terminal, OutputFolder.asked(spec, out), out, "stress.html");
         ProgressLine line = new ProgressLine(terminal, false);
-        Examiner examiner = Examiner.forLongRuns(program, line::announce);
-        try (Compiler compiler = new Compiler(AotCaches.postponedIn(program.cache(), line::announce))) {
+        AotCaches caches = AotCaches.postponedIn(program.cache(), line::announce);
+        Examiner examiner = runs < MIN_RUNS_TO_OPTIMIZE
+                ? Examiner.on(program, caches, line::announce).keepingChildren()
+                : Examiner.forLongRuns(program, line::announce);
+        try (Compiler compiler = new Compiler(caches)) {
             line.show("compiling");
             SubmittedSources sources =
                     new Intake().forPackage(lab.manifest().studentPackage()).read(named.path());
