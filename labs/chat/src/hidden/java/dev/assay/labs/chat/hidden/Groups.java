@@ -106,13 +106,15 @@ final class Groups {
                     messenger.world().runUntil(removed::isThere, 10_000); // others may be in its way at first
                     messenger.world().runFor(1_000);
                     if (!isAway) {
-                        List<Phone.Shown> history = guest.history(g);
-                        boolean isTold = !history.isEmpty()
-                                && history.getLast().message().kind() == Kind.LEFT;
+                        // If pushes overtake each other, the contract gives a device two more seconds to fill the gap.
+                        boolean isTold = messenger.world().runUntil(() -> {
+                            List<Phone.Shown> history = guest.history(g);
+                            return !history.isEmpty() && history.getLast().message().kind() == Kind.LEFT;
+                        }, 2_000);
                         Require.that(
                                 "left",
                                 isTold,
-                                "A second after u3 was removed, u3d0, which is online, does not show it.");
+                                "Three seconds after u3 was removed, u3d0, which is online, does not show it.");
                     }
                 }
             }
