@@ -23,7 +23,7 @@ public record StressSearch(long seed, int runs, int atOnce) {
     /** The seed of a search for which none is given. */
     public static final long DEFAULT_SEED = 1;
 
-    /** About 30 seconds on two cores in the labs that come with Assay. */
+    /** Up to about 30 seconds on two cores in the labs that come with Assay. */
     public static final int DEFAULT_RUNS = 100;
 
     /**
