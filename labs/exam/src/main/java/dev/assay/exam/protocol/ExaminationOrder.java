@@ -53,7 +53,7 @@ public record ExaminationOrder(
     /** Marks the classes of a student's own tests among those of the submission; no class name has a colon. */
     public static final String OWN_CLASS = "own:";
 
-    /** The class that the grader adds to a submission to measure coverage. It must be loaded anew for each test. */
+    /** The class that the grader adds to a submission to measure coverage. It must be loaded again for each test. */
     public static final String COVERAGE_PROBE = "dev.assay.grader.coverage.BlockProbe";
 
     /** In a JUnit lab, marks the rewritten classes of the lab's tests among those of the submission. */
