@@ -29,7 +29,6 @@ import dev.assay.grader.score.GradeInputs;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorer;
 import dev.assay.grader.trace.TraceFile;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,6 +59,7 @@ public final class Grader implements AutoCloseable {
     private final List<Thread> preparations = new ArrayList<>();
     private final Object versionLock = new Object();
     private String version;
+    private Optional<RepeatedChecks> repeatedChecks = Optional.empty();
 
     /**
      * A grader of an installation.
@@ -82,24 +82,28 @@ public final class Grader implements AutoCloseable {
         this.examiner = examiner;
     }
 
-    /**
-     * The same for somebody who waits for a first verdict: what only makes later ones faster is made by {@link
-     * #prepareStarts}.
-     */
+    /** A grader that uses existing start-up caches, but does not delay a verdict to build missing ones. */
     public static Grader verdictFirst(Installation installation, Consumer<String> announce) {
         return new Grader(installation, AotCaches.postponedIn(installation.cache(), announce), announce);
     }
 
     /**
-     * Makes what later starts on this machine are faster with, where it is missing. Takes some seconds, once.
-     *
-     * @throws IOException if it cannot be written
+     * Like {@link #verdictFirst}, for one student's repeated checks. {@link #check} keeps its test process until it
+     * crashes or a test exhausts a budget. Grading still starts a new process for every submission.
      */
-    public void prepareStarts() throws IOException {
-        caches.makeMissing();
+    public static Grader forRepeatedChecks(Installation installation, Consumer<String> announce) {
+        Grader grader = verdictFirst(installation, announce);
+        grader.repeatedChecks = Optional.of(new RepeatedChecks(grader.examiner));
+        return grader;
     }
 
-    /** Whether {@link #prepareStarts} has anything to make. */
+    /** Builds the missing start-up caches of the compiler and the lab's test process, unless they are postponed. */
+    public void buildCaches(Lab lab) {
+        compiler.cacheUse();
+        examiner.cacheUse(lab);
+    }
+
+    /** Whether a process had to start without a cache that can be built. */
     public boolean lacksFastStarts() {
         return caches.hasMissing();
     }
@@ -175,6 +179,7 @@ public final class Grader implements AutoCloseable {
             throws Rejected {
         Walk walk = new Walk(lab.withPublicTests(), watcher);
         walk.choice = choice;
+        walk.keptProcess = repeatedChecks;
         return grade(walk, path, earlier);
     }
 
@@ -219,6 +224,7 @@ public final class Grader implements AutoCloseable {
                 Thread.currentThread().interrupt();
             }
         }
+        repeatedChecks.ifPresent(RepeatedChecks::endProcess);
         compiler.close();
     }
 
@@ -267,6 +273,7 @@ public final class Grader implements AutoCloseable {
         private final List<RunReport.Step> steps = new ArrayList<>();
         private EarlierSolution.Built earlier = EarlierSolution.Built.NOTHING;
         private TestChoice choice = TestChoice.ALL;
+        private Optional<RepeatedChecks> keptProcess = Optional.empty();
 
         Walk(Lab lab, Watcher watcher) {
             this.lab = lab;
@@ -352,7 +359,9 @@ public final class Grader implements AutoCloseable {
                     : Optional.of(DesignReview.of(manifest, classes, contract(lab))));
             Thread.ofPlatform().daemon().name("review of the design").start(review);
             TestChoice.Chosen chosen = choice.apply(request, classes, compiler, installation);
-            ExaminationResult examined = in("examine", () -> examiner.examine(chosen.request(), watcher));
+            ExaminationResult examined = in("examine", () -> keptProcess
+                    .map(kept -> kept.examine(chosen.request(), choice.own(), watcher))
+                    .orElseGet(() -> examiner.examine(chosen.request(), watcher)));
             RunReport run = run(Optional.of(submission), Optional.of(examined));
             return switch (examined) {
                 case ExaminationResult.Outcomes outcomes -> {

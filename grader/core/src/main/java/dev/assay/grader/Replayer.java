@@ -57,7 +57,7 @@ public final class Replayer implements AutoCloseable {
         this.earlier = earlier;
         this.installation = installation;
         this.announce = announce;
-        this.caches = AotCaches.in(installation.cache(), announce);
+        this.caches = AotCaches.postponedIn(installation.cache(), announce);
         this.compiler = new Compiler(caches);
     }
 

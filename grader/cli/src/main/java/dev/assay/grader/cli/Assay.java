@@ -1,8 +1,6 @@
 package dev.assay.grader.cli;
 
 import dev.assay.grader.UserFacingException;
-import dev.assay.grader.cli.course.GradeCommand;
-import dev.assay.grader.cli.course.QuestionsCommand;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.examine.DiscoveryFailed;
@@ -14,7 +12,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.file.FileSystemException;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -23,7 +20,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The program that {@code ./assay} starts: finds the command, runs it, and turns what went wrong into an exit code. */
@@ -71,26 +67,7 @@ public final class Assay {
             terminal.say("could not write to standard output; check for a full disk or a closed pipe");
             exitCode = ExitCode.TROUBLE;
         }
-        if (exitCode == ExitCode.HOLDS) {
-            prepareNextStart(all.getParseResult().subcommand(), terminal);
-        }
         System.exit(exitCode);
-    }
-
-    /** When all is said: who has graded a submission, or asked about one, will do so again. */
-    private static void prepareNextStart(ParseResult command, Terminal terminal) {
-        if (command != null
-                && (command.commandSpec().userObject() instanceof GradeCommand
-                        || command.commandSpec().userObject() instanceof QuestionsCommand)
-                && !command.isUsageHelpRequested()) {
-            String labId = command.matchedPositionalValue(0, "");
-            String path = command.matchedPositionalValue(1, "");
-            if (path.startsWith("git:")) {
-                return;
-            }
-            OwnStart.prepare(Installation.fromSystemProperties(), "grade", labId, Path.of(path),
-                    text -> terminal.err().println("assay: " + text));
-        }
     }
 
     /** The commands that make sense where this process was started. */

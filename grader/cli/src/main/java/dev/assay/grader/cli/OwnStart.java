@@ -38,19 +38,17 @@ public final class OwnStart {
     /**
      * Makes the cache where it is missing, damaged, or made for other jars.
      *
-     * @param command {@code grade} or {@code check}
-     * @param labId a lab
-     * @param path a folder or .zip that has just been graded or checked
+     * @param path a submission to train with; a git revision is skipped
      * @param announce told, in a sentence, when it has to be made
      */
-    public static void prepare(Installation installation, String command, String labId, Path path, Consumer<String> announce) {
-        use(AotCaches.in(installation.cache(), announce), installation, command, labId, path);
+    static void prepare(Installation installation, String labId, String path, Consumer<String> announce) {
+        use(AotCaches.in(installation.cache(), announce), installation, labId, path);
     }
 
-    /** Whether {@link #prepare} has anything to make for checks. */
-    public static boolean isMissing(Installation installation, String labId, Path path) {
+    /** Whether {@link #prepare} has anything to make. */
+    static boolean isMissing(Installation installation, String labId, String path) {
         AotCaches caches = AotCaches.postponedIn(installation.cache(), text -> {});
-        use(caches, installation, "check", labId, path);
+        use(caches, installation, labId, path);
         return caches.hasMissing();
     }
 
@@ -63,9 +61,11 @@ public final class OwnStart {
                         installation.home(), labId, pack))));
     }
 
-    private static void use(AotCaches caches, Installation installation, String command, String labId, Path path) {
-        if (Files.exists(path) && Files.exists(installation.labs().resolve(labId))) {
-            use(caches, installation, rehearsal(installation.home(), command, labId, path));
+    private static void use(AotCaches caches, Installation installation, String labId, String path) {
+        if (!path.startsWith("git:") && Files.exists(Path.of(path))
+                && Files.exists(installation.labs().resolve(labId))) {
+            String command = installation.hasHiddenTests() ? "grade" : "check";
+            use(caches, installation, rehearsal(installation.home(), command, labId, Path.of(path)));
         }
     }
 

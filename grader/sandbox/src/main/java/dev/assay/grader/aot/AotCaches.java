@@ -7,12 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +22,7 @@ import java.util.zip.CRC32;
 /**
  * The caches of one folder. The name of each says what it is for ({@code javac}), a digest of all that it depends on,
  * and a checksum of its bytes: {@code javac-0123456789abcdef-89abcdef.aot}. One that is not what its name says is
- * thrown away and made again. Several processes may make the same one at once; whichever is there first is used. Safe
+ * thrown away and made again. If several processes need the same one, one builds it and the others wait. Safe
  * for use by several threads.
  *
  * <p>The system property {@code assay.aot=off} does without, for control runs.
@@ -33,11 +33,14 @@ public final class AotCaches {
     private static final String SUFFIX = ".aot";
     private static final int MOST_REASON_CHARS = 500;
 
+    /** A training run may fail only because it was killed or its input was deleted, so later commands retry it. */
+    static final int MAX_ATTEMPTS = 3;
+
     private final Optional<Path> folder;
     private final Consumer<String> announce;
     private final Map<String, CacheUse> known = new HashMap<>();
     private final boolean postpones;
-    private final Map<String, Missing> missing = new LinkedHashMap<>();
+    private boolean hasMissing;
 
     private AotCaches(Optional<Path> folder, Consumer<String> announce, boolean postpones) {
         this.folder = folder;
@@ -45,7 +48,7 @@ public final class AotCaches {
         this.postpones = postpones;
     }
 
-    /** What {@link #makeMissing} needs to make a cache. */
+    /** What is needed to build a cache. */
     private record Missing(Path folder, String name, JvmStart start, TrainingRun rehearsal) {}
 
     /**
@@ -56,10 +59,7 @@ public final class AotCaches {
         return new AotCaches(Optional.of(folder.toAbsolutePath()), announce, false);
     }
 
-    /**
-     * The same for somebody who waits for a first answer: a cache that is missing is made by {@link #makeMissing}, and
-     * until then there is none.
-     */
+    /** Uses the existing caches and builds none. {@link #hasMissing} tells whether one was missing. */
     public static AotCaches postponedIn(Path folder, Consumer<String> announce) {
         return new AotCaches(Optional.of(folder.toAbsolutePath()), announce, true);
     }
@@ -81,62 +81,74 @@ public final class AotCaches {
             return CacheUse.none("switched off");
         }
         try {
-            String stem = name + "-" + key(start);
-            CacheUse use = known.get(stem);
-            if (use == null) {
-                use = find(folder.get(), name, stem, start, rehearsal);
-                known.put(stem, use);
-            }
-            return use;
+            return known.computeIfAbsent(name + "-" + key(start), stem -> {
+                try {
+                    return find(folder.get(), name, stem, start, rehearsal);
+                } catch (IOException e) {
+                    return unusable(e);
+                }
+            });
         } catch (IOException e) {
-            return CacheUse.none("%s: %s".formatted(folder.get(), e));
+            return unusable(e);
         }
+    }
+
+    private CacheUse unusable(IOException cause) {
+        return CacheUse.none("%s: %s".formatted(folder.orElseThrow(), cause));
     }
 
     private CacheUse find(Path folder, String name, String stem, JvmStart start, TrainingRun rehearsal)
             throws IOException {
         Files.createDirectories(folder);
-        for (Path file : filesOf(folder, stem)) {
-            if (isWhole(file)) {
-                return CacheUse.of(file);
-            }
-            announce.accept("%s is damaged and will be rebuilt".formatted(file));
-            Files.deleteIfExists(file);
-        }
-        Path failure = failureOf(folder, stem);
-        if (Files.exists(failure)) {
-            return CacheUse.none("%s (delete %s to retry)".formatted(
-                    Files.readString(failure).strip(), failure));
+        Optional<CacheUse> earlier = earlierResult(folder, stem);
+        if (earlier.isPresent()) {
+            return earlier.get();
         }
         Missing cache = new Missing(folder, name, start, rehearsal);
         if (postpones) {
-            missing.put(stem, cache);
+            hasMissing = true;
             return CacheUse.none("not built yet");
         }
         return make(stem, cache);
     }
 
-    /** Whether {@link #makeMissing} has anything to make. */
-    public synchronized boolean hasMissing() {
-        return !missing.isEmpty();
+    /** The finished cache, or the recorded reason why it cannot be built. Empty if there is neither. */
+    private Optional<CacheUse> earlierResult(Path folder, String stem) throws IOException {
+        for (Path file : filesOf(folder, stem)) {
+            if (isWhole(file)) {
+                return Optional.of(CacheUse.of(file));
+            }
+            announce.accept("%s is damaged and will be rebuilt".formatted(file));
+            Files.deleteIfExists(file);
+        }
+        Path failure = failureOf(folder, stem);
+        List<String> reasons = Files.exists(failure) ? Files.readAllLines(failure) : List.of();
+        return reasons.size() >= MAX_ATTEMPTS
+                ? Optional.of(CacheUse.none("%s (delete %s to retry)".formatted(reasons.getLast(), failure)))
+                : Optional.empty();
     }
 
-    /** Makes what has been asked for and was not there, each in some seconds; for later starts of this process, too. */
-    public synchronized void makeMissing() throws IOException {
-        for (Map.Entry<String, Missing> one : missing.entrySet()) {
-            known.put(one.getKey(), make(one.getKey(), one.getValue()));
-        }
-        missing.clear();
+    /** Whether a cache was requested whose creation is postponed. */
+    public synchronized boolean hasMissing() {
+        return hasMissing;
     }
 
     private CacheUse make(String stem, Missing cache) throws IOException {
+        try (CacheLock lock = CacheLock.acquire(cache.folder(), cache.name(), announce)) {
+            Optional<CacheUse> earlier = earlierResult(cache.folder(), stem);
+            return earlier.isPresent() ? earlier.get() : train(stem, cache, lock.emptyDraftFolder());
+        }
+    }
+
+    private CacheUse train(String stem, Missing cache, Path drafts) throws IOException {
         Path folder = cache.folder();
         String name = cache.name();
         announce.accept("building a start-up cache (once per machine): " + name);
         try {
-            Path made = new CacheTraining(folder, cache.start()).make(stem, cache.rehearsal());
+            Path made = new CacheTraining(drafts, cache.start()).make(stem, cache.rehearsal());
             Path file = folder.resolve("%s-%s%s".formatted(stem, checksum(made), SUFFIX));
             CacheTraining.publish(made, file);
+            Files.deleteIfExists(failureOf(folder, stem));
             deleteOutdated(folder, name, stem);
             return CacheUse.of(file);
         } catch (CacheTraining.Failed e) {
@@ -144,7 +156,8 @@ public final class AotCaches {
             String cut = reason.substring(0, Math.min(reason.length(), MOST_REASON_CHARS));
             if (!isEnding()) {
                 announce.accept("continuing without a start-up cache (%s): %s".formatted(name, cut));
-                Files.writeString(failureOf(folder, stem), cut + "\n");
+                Files.writeString(failureOf(folder, stem), cut.replaceAll("\\R", " ") + "\n",
+                        StandardOpenOption.CREATE, StandardOpenOption.APPEND);
             }
             return CacheUse.none(cut);
         }

@@ -1,6 +1,7 @@
 package dev.assay.grader.aot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,8 +15,11 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
@@ -92,8 +96,9 @@ class AotCachesTest {
     }
 
     private List<String> files() throws IOException {
-        try (Stream<Path> all = Files.list(folder.resolve("cache"))) {
-            return all.map(file -> file.getFileName().toString()).sorted().toList();
+        try (Stream<Path> all = Files.walk(folder.resolve("cache"))) {
+            return all.filter(Files::isRegularFile).map(file -> file.getFileName().toString())
+                    .filter(name -> !name.endsWith(".lock")).sorted().toList();
         }
     }
 
@@ -103,10 +108,12 @@ class AotCachesTest {
         AotCaches later = AotCaches.postponedIn(folder.resolve("cache"), said::add);
         assertEquals("not built yet", later.use("echo", start(), AotCachesTest::rehearse).reason());
         assertEquals(List.of(), said);
-        later.makeMissing();
-        later.makeMissing();
+        assertTrue(later.hasMissing());
+        CacheUse made = use(start());
         assertEquals(List.of(MADE), said);
-        assertEquals("", later.use("echo", start(), AotCachesTest::rehearse).reason());
+        AotCaches next = AotCaches.postponedIn(folder.resolve("cache"), said::add);
+        assertEquals(made, next.use("echo", start(), AotCachesTest::rehearse));
+        assertFalse(next.hasMissing());
     }
 
     @Test
@@ -175,7 +182,7 @@ class AotCachesTest {
     }
 
     @Test
-    @DisplayName("is done without when it cannot be made, for a reason that is kept, and not tried again")
+    @DisplayName("is done without when it cannot be made, for a reason that is kept, and given up after three attempts")
     void impossible() throws IOException {
         Path place = Files.createDirectory(folder.resolve("classes"));
         JvmStart classes = new JvmStart(FLAGS, List.of(place), Echo.class.getName());
@@ -185,6 +192,9 @@ class AotCachesTest {
         assertEquals(place + " is not a jar", none.reason());
         assertEquals(List.of(MADE, "continuing without a start-up cache (echo): " + place + " is not a jar"), said);
 
+        for (int attempt = 2; attempt <= AotCaches.MAX_ATTEMPTS; attempt++) {
+            assertEquals(none, use(classes));
+        }
         String reason = use(classes).reason();
         assertEquals(List.of(), said);
         assertTrue(reason.startsWith(place + " is not a jar (delete "), reason);
@@ -198,6 +208,33 @@ class AotCachesTest {
         assertTrue(reason.startsWith("the training run failed"), reason);
         assertTrue(reason.contains("no.such.Main"), reason);
         assertEquals(1, files().size(), () -> "only the reason is left");
+    }
+
+    @Test
+    @DisplayName("is built by the next command if its training was killed, and unfinished files are deleted")
+    void killed() throws IOException {
+        Path cache = folder.resolve("cache");
+        assertEquals(Optional.empty(),
+                AotCaches.in(cache, said::add).use("echo", start(), Process::destroyForcibly).file());
+        Files.writeString(cache.resolve("drafts/echo/unfinished.draft"), "half a cache");
+
+        Path file = use(start()).file().orElseThrow();
+
+        assertEquals(List.of(file.getFileName().toString()), files());
+    }
+
+    @Test
+    @DisplayName("is built once if two commands need it at the same time")
+    void concurrent() throws Exception {
+        List<String> messages = Collections.synchronizedList(new ArrayList<>());
+        Callable<CacheUse> command = () ->
+                AotCaches.in(folder.resolve("cache"), messages::add).use("echo", start(), AotCachesTest::rehearse);
+        try (var threads = Executors.newFixedThreadPool(2)) {
+            var both = threads.invokeAll(List.of(command, command));
+
+            assertEquals(both.get(0).get().file().orElseThrow(), both.get(1).get().file().orElseThrow());
+        }
+        assertEquals(1, Collections.frequency(messages, MADE));
     }
 
     @Test

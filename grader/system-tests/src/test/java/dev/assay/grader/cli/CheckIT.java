@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
@@ -160,6 +161,42 @@ class CheckIT {
         } finally {
             process.destroyForcibly();
         }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void watchingKeepsTheTestProcessUntilItCrashesOrExhaustsABudget() throws Exception {
+        Process process = assay.start(List.of(), "check", path(), "--watch");
+        try {
+            awaitErr(process, "Ctrl-C to stop");
+            List<ProcessHandle> first = testProcesses(process);
+            assertFalse(first.isEmpty());
+            project.edited(MAJORITY, ALL);
+            awaitOut(process, "5 of 8 tests passed.", 1);
+            assertEquals(first, testProcesses(process));
+
+            first.forEach(ProcessHandle::destroyForcibly);
+            project.edited(ALL, MAJORITY);
+            awaitOut(process, "All 8 tests passed.", 2);
+            List<ProcessHandle> second = testProcesses(process);
+            assertFalse(second.isEmpty());
+
+            String huge = "new long[1 << 30].length > 0";
+            project.edited(MAJORITY, huge);
+            awaitOut(process, "used up its memory", 1);
+            project.edited(huge, MAJORITY);
+            awaitOut(process, "All 8 tests passed.", 3);
+            assertTrue(Collections.disjoint(second, testProcesses(process)));
+        } finally {
+            process.destroy();
+            process.waitFor();
+        }
+    }
+
+    private static List<ProcessHandle> testProcesses(Process watch) {
+        return watch.descendants()
+                .filter(one -> one.info().commandLine().orElse("").contains("-XX:MaxJavaStackTraceDepth"))
+                .toList();
     }
 
     private void awaitOut(Process process, String text, int times) throws Exception {

@@ -2,6 +2,7 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.Grader;
 import dev.assay.grader.Grader.Graded;
+import dev.assay.grader.cli.BackgroundPreparation;
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.FeedbackOption;
@@ -185,13 +186,17 @@ public final class GradeCommand extends LabCommand {
         // Whatever ends this, nobody takes an earlier submission's grade for this one's.
         forget(folder, Set.of());
         TraceFiles.write(folder, new TreeMap<>());
-        try (Grader grader = new Grader(program, line::announce)) {
+        boolean isCacheMissing;
+        try (Grader grader = BackgroundPreparation.isWanted()
+                ? Grader.verdictFirst(program, line::announce)
+                : new Grader(program, line::announce)) {
             Optional<String> tooLow = level.shortfall(grader::sandboxStatus);
             if (tooLow.isPresent()) {
                 line.announce("nothing was graded: " + tooLow.get());
                 return ExitCode.TROUBLE;
             }
             graded = grader.grade(lab, path, line.watcher());
+            isCacheMissing = grader.lacksFastStarts();
         } catch (Rejected rejected) {
             throw usage(rejected.getMessage());
         } finally {
@@ -228,6 +233,9 @@ public final class GradeCommand extends LabCommand {
                 }
                 tellGitHub(content);
                 written.forEach(file -> terminal.say("wrote " + file));
+                if (card.status() == Scorecard.Status.GRADED) {
+                    BackgroundPreparation.afterCommand(program, lab, isCacheMissing, path, terminal::say);
+                }
                 yield exitCode(card);
             }
         };

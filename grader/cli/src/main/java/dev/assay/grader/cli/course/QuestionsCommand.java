@@ -1,5 +1,6 @@
 package dev.assay.grader.cli.course;
 
+import dev.assay.grader.cli.BackgroundPreparation;
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
@@ -112,6 +113,7 @@ public final class QuestionsCommand extends LabCommand {
         for (var file : files.items().entrySet()) {
             terminal.say("wrote " + folder.write(file.getKey(), file.getValue().bytes()));
         }
+        BackgroundPreparation.afterCommand(program, lab, false, path, terminal::say);
         return ExitCode.HOLDS;
     }
 

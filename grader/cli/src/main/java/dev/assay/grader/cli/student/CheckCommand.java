@@ -6,7 +6,6 @@ import dev.assay.grader.Grader.Graded;
 import dev.assay.grader.OwnTests;
 import dev.assay.grader.TestChoice;
 import dev.assay.grader.cli.BackgroundPreparation;
-import dev.assay.grader.cli.OwnStart;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.OutputFolder;
@@ -115,7 +114,9 @@ public final class CheckCommand extends LabCommand {
         }
         OutputFolder folder = OutputFolder.asked(spec, out);
         ProgressLine line = new ProgressLine(terminal, verbose);
-        try (Grader grader = Grader.verdictFirst(program, line::announce)) {
+        try (Grader grader = watch
+                ? Grader.forRepeatedChecks(program, line::announce)
+                : Grader.verdictFirst(program, line::announce)) {
             if (watch) {
                 return watch(grader, program, subject, folder, line);
             }
@@ -172,27 +173,8 @@ public final class CheckCommand extends LabCommand {
 
     /** When all is said: who has checked once, will check again. */
     private void prepareStarts(Grader grader, Installation program, Subject subject, ProgressLine line) {
-        try {
-            String labId = subject.lab().manifest().id();
-            // In a checkout a grading makes the grader's own cache, which needs more of the program.
-            boolean isStudents = !subject.path().startsWith("git:") && !program.hasHiddenTests();
-            if (isStudents && BackgroundPreparation.isWanted()) {
-                Path project = Path.of(subject.path());
-                if (grader.lacksFastStarts() || OwnStart.isMissing(program, labId, project)) {
-                    BackgroundPreparation.start(program.cache(), labId, project);
-                }
-                return;
-            }
-            line.show("building start-up caches to speed up later checks; press Ctrl-C to skip");
-            grader.prepareStarts();
-            if (isStudents) {
-                OwnStart.prepare(program, "check", labId, Path.of(subject.path()), line::announce);
-            }
-        } catch (IOException e) {
-            line.announce("could not build the start-up caches, so later checks will not be faster: " + e.getMessage());
-        } finally {
-            line.clear();
-        }
+        BackgroundPreparation.afterCommand(
+                program, subject.lab(), grader.lacksFastStarts(), subject.path(), line::announce);
     }
 
     private void tell(Scorecard card, Subject subject) {
@@ -219,7 +201,7 @@ public final class CheckCommand extends LabCommand {
 
     // -------------------------------------------------------------------------------------------------------- watch
 
-    /** Ends only with the process. The grader stays, and with it a compiler that has warmed up. */
+    /** Ends only with the process. The grader stays, and with it a warm compiler and test process. */
     private int watch(Grader grader, Installation program, Subject subject, OutputFolder folder, ProgressLine line)
             throws IOException, InterruptedException {
         try (SourceWatch watched = SourceWatch.of(Path.of(subject.path()))) {

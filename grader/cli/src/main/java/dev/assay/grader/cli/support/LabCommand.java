@@ -12,7 +12,8 @@ public abstract class LabCommand extends AssayCommand {
 
     /** The installation with the lab packs that the user has named. Builds packs that are out of date. */
     protected final Installation program() {
-        try (Compiler compiler = new Compiler(AotCaches.in(installation.get().cache(), terminal::say))) {
+        try (Compiler compiler =
+                new Compiler(AotCaches.postponedIn(installation.get().cache(), terminal::say))) {
             return program(compiler);
         }
     }

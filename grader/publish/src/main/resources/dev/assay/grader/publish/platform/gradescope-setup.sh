@@ -13,6 +13,6 @@ if [ -f "$source/assay/course.key" ]; then chmod 600 "$source/assay/course.key";
 
 # Without this archive Java starts slower, and no worse.
 "$source/assay/jdk/bin/java" -Xshare:dump > "$scratch/shared.log" 2>&1 || cat "$scratch/shared.log"
-"$source/assay/assay" grade @lab.id@ "$source/skeleton" --formats gradescope --out "$scratch"
+ASSAY_CACHES=wait "$source/assay/assay" grade @lab.id@ "$source/skeleton" --formats gradescope --out "$scratch"
 test -s "$scratch/gradescope-results.json"
 echo "@lab.id@: this image can grade."
