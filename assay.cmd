@@ -11,15 +11,15 @@ setlocal EnableExtensions DisableDelayedExpansion
 for %%D in ("%~dp0.") do set "ASSAY_ROOT=%%~fD"
 rem BEGIN CHECKOUT
 set "ASSAY_STAGE=%ASSAY_ROOT%\grader\cli\target\assay"
-set "ASSAY_CACHES=%ASSAY_STAGE%\cache"
+set "ASSAY_CACHE_DIR=%ASSAY_STAGE%\cache"
 set "ASSAY_PLACE=-Dassay.root=%ASSAY_ROOT%"
 set "ASSAY_NAME=assay"
 rem STUDENT: set "ASSAY_STAGE=%ASSAY_ROOT%\.assay"
 rem STUDENT: rem Beside the project, not in it: what Assay makes for this machine would make whoever hands it in wait.
-rem STUDENT: set "ASSAY_CACHES=%LOCALAPPDATA%"
-rem STUDENT: if not defined ASSAY_CACHES set "ASSAY_CACHES=%TEMP%"
-rem STUDENT: if defined ASSAY_CACHES set "ASSAY_CACHES=%ASSAY_CACHES%\assay\@lab.id@"
-rem STUDENT: set "ASSAY_PLACE=-Dassay.cache=%ASSAY_CACHES%"
+rem STUDENT: set "ASSAY_CACHE_DIR=%LOCALAPPDATA%"
+rem STUDENT: if not defined ASSAY_CACHE_DIR set "ASSAY_CACHE_DIR=%TEMP%"
+rem STUDENT: if defined ASSAY_CACHE_DIR set "ASSAY_CACHE_DIR=%ASSAY_CACHE_DIR%\assay\@lab.id@"
+rem STUDENT: set "ASSAY_PLACE=-Dassay.cache=%ASSAY_CACHE_DIR%"
 rem STUDENT: set "ASSAY_NAME=.\assay.cmd"
 rem STUDENT: rem A double click checks the project and leaves the window open.
 rem STUDENT: set "ASSAY_START=%CMDCMDLINE:"=%"
@@ -33,7 +33,7 @@ rem STUDENT:     >&2 echo assay: "%ASSAY_STAGE%" is missing or incomplete. Unpac
 rem STUDENT:     exit /b 4
 rem STUDENT: )
 rem PROGRAM: for %%D in ("%~dp0..") do set "ASSAY_STAGE=%%~fD"
-rem PROGRAM: set "ASSAY_CACHES=%ASSAY_STAGE%\cache"
+rem PROGRAM: set "ASSAY_CACHE_DIR=%ASSAY_STAGE%\cache"
 rem PROGRAM: set "ASSAY_PLACE=-Dassay.root=%ASSAY_STAGE%\share"
 rem PROGRAM: set "ASSAY_NAME=assay"
 rem PROGRAM: if not exist "%ASSAY_STAGE%\lib" (
@@ -71,21 +71,17 @@ if not defined ASSAY_JDK (
 
 :found
 rem BEGIN CHECKOUT
-powershell -NoProfile -NonInteractive -Command ^
-    "$built = Get-Item -LiteralPath ($env:ASSAY_STAGE + '\built') -ErrorAction SilentlyContinue;" ^
-    "if (-not $built) { exit 1 };" ^
-    "$folders = 'labs', 'grader', 'solutions' | ForEach-Object { Join-Path $env:ASSAY_ROOT $_ };" ^
-    "$sources = Get-ChildItem -LiteralPath $folders -Recurse -File;" ^
-    "$sources = @($sources) + (Get-Item -LiteralPath ($env:ASSAY_ROOT + '\pom.xml'));" ^
-    "$newer = $sources | Where-Object { $_.FullName -notmatch '\\(target|flawed|unusual)\\' -and" ^
-    "    $_.LastWriteTimeUtc -gt $built.LastWriteTimeUtc } | Select-Object -First 1;" ^
-    "if ($newer) { exit 1 }"
-if errorlevel 1 call :build || exit /b 4
+rem These commands use only the lab that they name. Every other command gets a full build.
+set "ASSAY_LAB="
+for %%C in (grade start questions) do if "%~1" == "%%C" if exist "%ASSAY_ROOT%\labs\%~2\lab.json" set "ASSAY_LAB=%~2"
+if "%ASSAY_CACHES%" == "wait" set "ASSAY_LAB="
+call :build_if_needed
+if errorlevel 1 exit /b 4
 
 rem END CHECKOUT
 rem What makes a start cheap is made by an earlier one. Java looks whether it is whole and fits, and does without if not.
 set "ASSAY_CACHE="
-for %%F in ("%ASSAY_CACHES%\grader-*.aot") do (
+for %%F in ("%ASSAY_CACHE_DIR%\grader-*.aot") do (
     set ASSAY_CACHE="-XX:AOTCache=%%~fF" -XX:+UnlockDiagnosticVMOptions -XX:+VerifySharedSpaces
 )
 "%ASSAY_JDK%\bin\java.exe" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED %ASSAY_CACHE% ^
@@ -162,19 +158,45 @@ for /f "delims=.-+ " %%V in ("%ASSAY_RELEASE%") do set "ASSAY_RELEASE=%%V"
 exit /b 0
 rem BEGIN CHECKOUT
 
-rem Builds with JDK 25 itself; Maven's output is shown only when it fails.
+rem Succeeds if the stamp in %1 exists and no source is newer.
+:is_current
+set "ASSAY_STAMP=%ASSAY_STAGE%\%~1"
+if not exist "%ASSAY_STAMP%" exit /b 1
+powershell -NoProfile -NonInteractive -Command ^
+    "$built = Get-Item -LiteralPath $env:ASSAY_STAMP -ErrorAction SilentlyContinue;" ^
+    "if (-not $built) { exit 1 };" ^
+    "$folders = 'labs', 'grader', 'solutions' | ForEach-Object { Join-Path $env:ASSAY_ROOT $_ };" ^
+    "$sources = Get-ChildItem -LiteralPath $folders -Recurse -File;" ^
+    "$sources = @($sources) + (Get-Item -LiteralPath ($env:ASSAY_ROOT + '\pom.xml'));" ^
+    "$newer = $sources | Where-Object { $_.FullName -notmatch '\\(target|flawed|unusual)\\' -and" ^
+    "    $_.LastWriteTimeUtc -gt $built.LastWriteTimeUtc } | Select-Object -First 1;" ^
+    "if ($newer) { exit 1 }"
+exit /b %ERRORLEVEL%
+
+rem Builds with JDK 25 itself. Maven's output shows the progress.
+:build_if_needed
+call :is_current built
+if not errorlevel 1 exit /b 0
+set "ASSAY_MODULES=-pl grader/cli"
+if not defined ASSAY_LAB goto :build
+call :is_current "built-%ASSAY_LAB%"
+if not errorlevel 1 exit /b 0
+set ASSAY_MODULES=-Dassay.partial -pl "grader/cli,labs/%ASSAY_LAB%"
 :build
->&2 echo assay: building (about a minute the first time, a few seconds later) ...
+>&2 echo assay: building ...
 if not exist "%ASSAY_ROOT%\target" mkdir "%ASSAY_ROOT%\target"
+> "%ASSAY_ROOT%\target\build.stamp" echo started
 set "ASSAY_MAVEN=%ASSAY_ROOT%\mvnw.cmd"
 where /q mvn.cmd && set "ASSAY_MAVEN=mvn.cmd"
 set "JAVA_HOME=%ASSAY_JDK%"
 pushd "%ASSAY_ROOT%"
-call "%ASSAY_MAVEN%" -q -B -pl grader/cli -am -DskipTests package > "%ASSAY_ROOT%\target\build.log" 2>&1
+call "%ASSAY_MAVEN%" -B -ntp -Pno-unit-tests %ASSAY_MODULES% -am package 1>&2
 set "ASSAY_RESULT=%ERRORLEVEL%"
 popd
-if "%ASSAY_RESULT%" == "0" exit /b 0
->&2 type "%ASSAY_ROOT%\target\build.log"
->&2 echo assay: the build failed. Maven's output is above, and in %ASSAY_ROOT%\target\build.log.
-exit /b 1
+if not "%ASSAY_RESULT%" == "0" (
+    >&2 echo assay: the build failed. Maven's output is above.
+    exit /b 1
+)
+if defined ASSAY_LAB move /y "%ASSAY_ROOT%\target\build.stamp" "%ASSAY_STAGE%\built-%ASSAY_LAB%" > nul
+exit /b 0
 rem END CHECKOUT

@@ -14,7 +14,7 @@
   <parent>
     <groupId>dev.assay</groupId>
     <artifactId>assay</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
     <relativePath>../pom.xml</relativePath>
   </parent>
 
@@ -74,9 +74,23 @@
           </execution>
         </executions>
       </plugin>
+      <!-- A lab's tests are part of the program, so the profile no-unit-tests must not switch these two steps off. -->
+      <plugin>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-testResources</id>
+            <phase>process-test-resources</phase>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
+          <execution>
+            <id>default-testCompile</id>
+            <phase>test-compile</phase>
+          </execution>
           <execution>
             <id>hidden</id>
             <phase>test-compile</phase>
@@ -155,7 +169,8 @@
                   <fileset dir="${project.basedir}" includes="lab.json"/>
                 </copy>
                 <zip if:true="${assay.reference.packed}" destfile="${pack}/reference.jar"
-                     basedir="${project.build.directory}/reference-classes"/>
+                     basedir="${project.build.directory}/reference-classes"
+                     modificationtime="${project.build.outputTimestamp}"/>
               </target>
             </configuration>
           </execution>
@@ -228,6 +243,38 @@
                   <target>
                     <copy file="${project.build.directory}/${project.build.finalName}-run.jar"
                           tofile="${project.build.directory}/pack/run.jar"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- In a partial build, the command line does not wait for the labs, so each lab adds itself to the program. -->
+    <profile>
+      <id>partial</id>
+      <activation>
+        <property>
+          <name>assay.partial</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>stage</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <taskdef file="${project.basedir}/../../.mvn/mirror.xml"/>
+                    <mirror from="${project.build.directory}/pack"
+                            to="${project.basedir}/../../grader/cli/target/assay/labs/${lab.id}"/>
                   </target>
                 </configuration>
               </execution>

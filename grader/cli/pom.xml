@@ -5,7 +5,8 @@
      junit/      the test libraries of JUnit labs
      run/        the further jars of `assay run`
      labs/<id>/  lab.json, contract.jar, public.jar, hidden.jar, and in some labs run.jar
-     built       carries the time at which the build began; the launcher compares sources with it -->
+     built       carries the time at which the build began; the launcher compares sources with it
+     built-*     the same for the parts of a partial build; the launcher writes these -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
@@ -13,7 +14,7 @@
   <parent>
     <groupId>dev.assay</groupId>
     <artifactId>assay</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -43,11 +44,10 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
-    <!-- Labs are taken along as files. This puts them, which solutions/pom.xml lists, before the command line in the
-         build, and on no class path. -->
+    <!-- Only for the build order: the runner is copied to run/, and is on no class path of the grader. -->
     <dependency>
       <groupId>dev.assay</groupId>
-      <artifactId>assay-solutions</artifactId>
+      <artifactId>assay-runner</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>provided</scope>
@@ -154,26 +154,31 @@
               <goal>run</goal>
             </goals>
             <configuration>
-              <target>
+              <target xmlns:unless="ant:unless">
                 <property name="labs" location="${assay.root}/labs"/>
-                <!-- cache/ is this machine's; what lies there is found by digests, so it is never out of date. -->
-                <delete includeemptydirs="true">
-                  <fileset dir="${assay.home}" excludes="cache/**" erroronmissingdir="false"/>
-                </delete>
-                <copy todir="${assay.home}/lib" flatten="true">
+                <property name="next" location="${project.build.directory}/next"/>
+                <taskdef file="${assay.root}/.mvn/mirror.xml"/>
+                <delete dir="${next}"/>
+                <copy todir="${next}/lib" flatten="true">
                   <restrict>
                     <path refid="maven.runtime.classpath"/>
                     <name name="*.jar"/>
                   </restrict>
                   <path location="${project.build.directory}/${project.build.finalName}.jar"/>
                 </copy>
-                <copy todir="${assay.home}/box">
+                <copy todir="${next}/box">
                   <fileset dir="${labs}/exam/target/box"/>
                 </copy>
-                <copy todir="${assay.home}/run">
+                <!-- The poms of lab packs and projects from earlier releases name these jars with their old version. -->
+                <copy todir="${next}">
+                  <fileset dir="${labs}/exam/target" includes="box/assay-*"/>
+                  <fileset dir="${labs}/runner/target" includes="run/assay-*"/>
+                  <globmapper from="*-${project.version}.jar" to="*-0.1.0.jar"/>
+                </copy>
+                <copy todir="${next}/run">
                   <fileset dir="${labs}/runner/target/run"/>
                 </copy>
-                <copy todir="${assay.home}/junit" flatten="true">
+                <copy todir="${next}/junit" flatten="true">
                   <file file="${junit:junit:jar}"/>
                   <file file="${org.junit.vintage:junit-vintage-engine:jar}"/>
                   <file file="${org.hamcrest:hamcrest:jar}"/>
@@ -183,11 +188,17 @@
                   <file file="${com.google.guava:guava:jar}"/>
                   <file file="${com.google.guava:failureaccess:jar}"/>
                 </copy>
-                <copy todir="${assay.home}/labs">
-                  <fileset dir="${labs}" includes="*/target/pack/*"/>
-                  <regexpmapper from="^([^/]+)/target/pack/(.+)$$" to="\1/\2" handledirsep="true"/>
-                </copy>
-                <touch file="${assay.home}/built" datetime="${maven.build.timestamp}" pattern="yyyy-MM-dd'T'HH:mm:ssX"/>
+                <!-- Files in cache/ are found by digests, so they are never out of date. -->
+                <mirror from="${next}" to="${assay.home}" excludes="cache/** labs/** built*"/>
+                <sequential unless:set="assay.partial">
+                  <copy todir="${next}/labs">
+                    <fileset dir="${labs}" includes="*/target/pack/*"/>
+                    <regexpmapper from="^([^/]+)/target/pack/(.+)$$" to="\1/\2" handledirsep="true"/>
+                  </copy>
+                  <mirror from="${next}/labs" to="${assay.home}/labs"/>
+                  <touch file="${assay.home}/built" datetime="${maven.build.timestamp}" pattern="yyyy-MM-dd'T'HH:mm:ssX"/>
+                </sequential>
+                <delete dir="${next}"/>
               </target>
             </configuration>
           </execution>
@@ -213,4 +224,33 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- With -Dassay.partial, the launcher builds the program with only some labs. -->
+    <profile>
+      <id>all-labs</id>
+      <activation>
+        <property>
+          <name>!assay.partial</name>
+        </property>
+      </activation>
+      <dependencies>
+        <!-- Labs are taken along as files. This puts them, which solutions/pom.xml lists, before the command line in the
+             build, and on no class path. -->
+        <dependency>
+          <groupId>dev.assay</groupId>
+          <artifactId>assay-solutions</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>provided</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

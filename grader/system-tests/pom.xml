@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.assay</groupId>
     <artifactId>assay</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -19,6 +19,8 @@
     <assay.home>${project.basedir}/../cli/target/assay</assay.home>
     <!-- Temporary files of the tests, some of which look for what is left behind. -->
     <tests.tmp>${project.build.directory}/tmp</tests.tmp>
+    <!-- How many JVMs share the integration tests. -->
+    <it.forks>2</it.forks>
   </properties>
 
   <dependencies>
@@ -103,7 +105,8 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <argLine>--enable-native-access=ALL-UNNAMED -Djava.io.tmpdir="${tests.tmp}"</argLine>
+          <forkCount>${it.forks}</forkCount>
+          <argLine>${test.jvm} --enable-native-access=ALL-UNNAMED -Djava.io.tmpdir="${tests.tmp}"</argLine>
           <environmentVariables>
             <!-- What attacks may never get to see. -->
             <ASSAY_CANARY>the secret of the environment</ASSAY_CANARY>

@@ -226,7 +226,7 @@ public final class Skeleton {
             String there = present.get(path);
             if (there == null) {
                 differences.add(place(path) + " is missing");
-            } else if (!there.equals(text)) {
+            } else if (!there.equals(text) && !isPomOfEarlierRelease(path, there, text)) {
                 differences.add("%s differs in line %d".formatted(place(path), firstDifference(there, text)));
             }
         });
@@ -237,6 +237,12 @@ public final class Skeleton {
             differences.add("run `assay skeleton %s` to regenerate it".formatted(labId));
         }
         return differences;
+    }
+
+    /** A pack's CI must not fail after an upgrade: the program still has its jars under the version number 0.1.0. */
+    private boolean isPomOfEarlierRelease(String path, String present, String wanted) {
+        return path.equals("pom.xml") && !isInAssaysCheckout()
+                && present.equals(wanted.replaceFirst("<assay\\.version>[^<]*", "<assay.version>0.1.0"));
     }
 
     private static int firstDifference(String one, String other) {

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The script {@code assay} in an otherwise empty checkout, with JDKs and a Maven that only tell how they are used. */
 @DisabledOnOs(OS.WINDOWS)
@@ -162,6 +164,59 @@ class LauncherTest {
         assertFalse(Files.exists(checkout.resolve("target/building")));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            grade chat paxos.zip    | -Dassay.partial -pl grader/cli,labs/chat
+            verify chat paxos       | -Dassay.partial -pl grader/cli,labs/chat,labs/paxos
+            --help                  | -Dassay.partial -pl grader/cli
+            verify                  | -pl grader/cli
+            grade chatt .           | -pl grader/cli
+            check chat . --on other | -pl grader/cli
+            publish students chat   | -pl grader/cli
+            """)
+    void buildsOnlyWhatTheCommandNeeds(String command, String modules) throws Exception {
+        twoLabsThatAreNotBuilt();
+        start(checkout.resolve("assay"), Map.of("ASSAY_JAVA_HOME", jdk25.toString()), command.split(" "));
+        assertEquals(List.of(modules), builds());
+    }
+
+    @Test
+    void addsToAPartialBuildAndRepeatsItAfterAnEdit() throws Exception {
+        twoLabsThatAreNotBuilt();
+        Path launcher = checkout.resolve("assay");
+        for (String lab : List.of("chat", "chat", "paxos", "chat")) {
+            start(launcher, Map.of("ASSAY_JAVA_HOME", jdk25.toString()), "grade", lab, ".");
+        }
+        start(launcher, Map.of("ASSAY_JAVA_HOME", jdk25.toString(), "ASSAY_CACHES", "wait"), "grade", "chat", ".");
+        Files.setLastModifiedTime(checkout.resolve("pom.xml"), FileTime.from(Instant.now().plusSeconds(60)));
+        start(launcher, Map.of("ASSAY_JAVA_HOME", jdk25.toString()), "grade", "chat", ".");
+        String withChat = "-Dassay.partial -pl grader/cli,labs/chat";
+        assertEquals(List.of(withChat, "-Dassay.partial -pl labs/paxos", "-pl grader/cli", withChat), builds());
+    }
+
+    @Test
+    void discardsTheOutputOfABuildThatWasKilled() throws Exception {
+        Files.delete(built);
+        Path jar = Files.createFile(checkout.resolve("grader/cli/target/half-written.jar"));
+        Path launcher = checkout.resolve("assay");
+        assertEquals(4, start(launcher, Map.of("ASSAY_JAVA_HOME", jdk25.toString(), "EXIT", "137")).exitCode());
+        assertEquals(0, start(launcher, Map.of("ASSAY_JAVA_HOME", jdk25.toString())).exitCode());
+        assertFalse(Files.exists(jar));
+    }
+
+    private void twoLabsThatAreNotBuilt() throws IOException {
+        Files.delete(built);
+        for (String lab : List.of("chat", "paxos")) {
+            Files.createFile(Files.createDirectory(checkout.resolve("labs").resolve(lab)).resolve("lab.json"));
+        }
+    }
+
+    private List<String> builds() throws IOException {
+        return Files.readAllLines(checkout.resolve("maven-calls")).stream()
+                .map(call -> call.replaceFirst(".* -Pno-unit-tests (.*) -am package", "$1"))
+                .toList();
+    }
+
     @Test
     void doesNotBuildWhenOnlyOutputsAreNewer() throws Exception {
         Path output = Files.createDirectories(checkout.resolve("labs/kit/target/classes")).resolve("A.class");
@@ -215,7 +270,7 @@ class LauncherTest {
         List<String> command = new ArrayList<>(List.of(launcher.toString()));
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
-        builder.environment().keySet().removeIf(name -> name.contains("JAVA"));
+        builder.environment().keySet().removeIf(name -> name.contains("JAVA") || name.equals("ASSAY_CACHES"));
         builder.environment().put("PATH", bin + ":/usr/bin:/bin");
         builder.environment().putAll(environment);
         Process process = builder.start();

@@ -26,6 +26,7 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
     private static final String HOME_PROPERTY = "assay.home";
     private static final String ROOT_PROPERTY = "assay.root";
     private static final String CACHE_PROPERTY = "assay.cache";
+    private static final Pattern ALIAS = Pattern.compile("(assay-[a-z]+-)0\\.1\\.0\\.jar");
 
     /** Copies the list. */
     public Installation {
@@ -84,13 +85,33 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
 
     /** Jars of the child that examines a submission, in alphabetical order, without those of the lab. */
     public List<Path> childJars() {
-        return jars(jars().resolve("box"));
+        return withoutAliases(jars(jars().resolve("box")));
+    }
+
+    /**
+     * Copies of Assay's jars in box/ and run/ under the version number 0.1.0, which the poms of older lab packs and
+     * projects name. Assay itself never loads them.
+     */
+    public List<Path> aliasJars() {
+        List<Path> all = Stream.of("box", "run").map(home::resolve).filter(Files::isDirectory)
+                .flatMap(folder -> jars(folder).stream()).toList();
+        return all.stream().filter(jar -> isAlias(jar, all)).toList();
+    }
+
+    private static List<Path> withoutAliases(List<Path> all) {
+        return all.stream().filter(jar -> !isAlias(jar, all)).toList();
+    }
+
+    private static boolean isAlias(Path jar, List<Path> all) {
+        Matcher name = ALIAS.matcher(jar.getFileName().toString());
+        return name.matches() && all.stream()
+                .anyMatch(other -> !other.equals(jar) && other.getFileName().toString().startsWith(name.group(1)));
     }
 
     /** The jars that only {@code assay run} needs, in alphabetical order. Empty in packages that leave them out. */
     public List<Path> runnerJars() {
         Path folder = home.resolve("run");
-        return Files.isDirectory(folder) ? jars(folder) : List.of();
+        return Files.isDirectory(folder) ? withoutAliases(jars(folder)) : List.of();
     }
 
     /** The test libraries for JUnit labs, in alphabetical order. A package has only those that its labs need. */

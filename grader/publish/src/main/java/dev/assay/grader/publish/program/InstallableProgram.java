@@ -55,6 +55,9 @@ public final class InstallableProgram {
                 Launcher.forProgram("assay.cmd", Files.readString(checkout.resolve("assay.cmd")), "\r\n"));
         ProgramFiles program = new ProgramFiles(bundle, "");
         program.addAllJars(installation);
+        for (Path alias : installation.aliasJars()) {
+            bundle.add(alias.getParent().getFileName() + "/" + alias.getFileName(), Files.readAllBytes(alias));
+        }
         for (String id : installation.labFolders().ids()) {
             program.addWhole(installation.labFolders().lab(id));
         }
