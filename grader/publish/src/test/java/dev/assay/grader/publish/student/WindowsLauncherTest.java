@@ -1,5 +1,6 @@
 package dev.assay.grader.publish.student;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -85,7 +86,7 @@ class WindowsLauncherTest {
         Files.writeString(project.resolve("assay.cmd"), Launcher.forStudents("assay.cmd", launcher, "\r\n"));
         Files.writeString(
                 project.resolve("session.cmd"),
-                SESSION.replaceAll("# (.*)", "endlocal\necho === $1\nsetlocal").replace("\n", "\r\n"));
+                SESSION.replaceAll("# (.*)", "endlocal\necho === $1\nsetlocal\nset CASE=$1").replace("\n", "\r\n"));
 
         ProcessBuilder wine = new ProcessBuilder("wine", "cmd", "/c", "session.cmd")
                 .directory(project.toFile())
@@ -105,7 +106,8 @@ class WindowsLauncherTest {
     private void jdk(String name, String version, boolean compiler) throws IOException {
         Path bin = Files.createDirectories(folder.resolve(name).resolve("bin"));
         Files.writeString(bin.resolveSibling("release"), "IMPLEMENTOR=\"N\"\nJAVA_VERSION=\"%s\"\n".formatted(version));
-        Files.writeString(bin.resolve("java.exe"), "#!/bin/sh\nprintf '%s\\n' \"$0\" \"$@\"\n");
+        Files.writeString(bin.resolve("java.exe"),
+                "#!/bin/sh\nprintf '%s\\n' \"$0\" \"$@\" > \"" + folder + "/$CASE.txt\"\n");
         Files.setPosixFilePermissions(bin.resolve("java.exe"), PosixFilePermissions.fromString("rwxr-xr-x"));
         if (compiler) {
             Files.createFile(bin.resolve("javac.exe"));
@@ -118,6 +120,11 @@ class WindowsLauncherTest {
     }
 
     private List<String> linesOf(String title) {
+        // Wine does not wait for a shell script, so the script's output would mix with that of the next case.
+        Path started = folder.resolve(title + ".txt");
+        if (Files.exists(started)) {
+            return assertDoesNotThrow(() -> Files.readAllLines(started));
+        }
         int start = output.indexOf("=== " + title + "\n");
         assertTrue(start >= 0, output);
         int end = output.indexOf("=== ", start + 1);
