@@ -16,6 +16,14 @@ jobs:
   build:
     runs-on: ubuntu-latest
     timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        # Together, these are all steps of .ci/run.
+        steps:
+          - build contracts gradescope workflows
+          - long
+          - generated labs
     steps:
       - uses: actions/checkout@v7
         with:
@@ -29,9 +37,9 @@ jobs:
           cache: maven
       # Without root .ci/run installs nothing. The machine has PostgreSQL, npm and a browser.
       - run: sudo apt-get update -qq && sudo apt-get install -y -qq redis-server nats-server
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.steps }}
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: test-reports
+          name: test-reports-${{ strategy.job-index }}
           path: '**/target/*-reports/'

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** The built program, run as a user runs it: a process of its own, judged by its exit code and by what it prints. */
 final class Program {
@@ -56,13 +57,16 @@ final class Program {
 
     /** Starts {@code assay} and leaves it running. */
     Process start(List<String> options, String... arguments) throws IOException {
-        Path home = Path.of(System.getProperty("assay.home"));
+        Path home = Path.of(System.getProperty("assay.home")).toRealPath();
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED",
                 "-Dassay.home=" + home,
                 "-Dassay.root=" + Checkout.root(),
                 "-Dassay.terminals="));
+        if (options.stream().allMatch(option -> option.startsWith("-Dassay."))) {
+            command.addAll(cacheFlags(home));
+        }
         command.addAll(options);
         command.addAll(List.of("-cp", home.resolve("lib") + "/*", "dev.assay.grader.cli.Assay"));
         command.addAll(List.of(arguments));
@@ -78,6 +82,16 @@ final class Program {
         Files.move(out, scratch.resolve("out." + process.pid()));
         Files.move(err, scratch.resolve("err." + process.pid()));
         return process;
+    }
+
+    /** Like the launcher, uses the grader's start-up cache if there is one. CI builds it before these tests. */
+    private static List<String> cacheFlags(Path home) throws IOException {
+        try (Stream<Path> files = Files.list(Files.createDirectories(home.resolve("cache")))) {
+            return files.filter(file -> file.getFileName().toString().matches("grader-.*\\.aot"))
+                    .findFirst()
+                    .map(cache -> List.of("-XX:AOTCache=" + cache, "-Xlog:disable"))
+                    .orElse(List.of());
+        }
     }
 
     /** What a running process has printed so far. */

@@ -1,0 +1,56 @@
+package dev.assay.grader.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The scripts in {@code .ci} must not leave out a check without saying so. */
+@DisabledOnOs(OS.WINDOWS)
+class ChecksSelectionTest {
+    @ParameterizedTest
+    @CsvSource({
+        "labs/chat/lab.json, lab chat, lab paxos",
+        "solutions/raft-log/reference/A.java, lab raft-key-value, all",
+        "labs/map-reduce/lab.json, step contracts, test ClassIT",
+        "grader/course/src/main/java/A.java, test TermIT, step labs",
+        "labs/simulator/src/main/java/A.java, all, lab simulator",
+        "grader/course/pom.xml, all, step labs",
+        "an unknown file, all, step labs"
+    })
+    void aChangeSelectsWhatItCanAffect(String path, String selected, String leftOut) throws Exception {
+        List<String> checks =
+                shell(0, "echo '" + path + "' | .ci/affected").lines().toList();
+
+        assertTrue(checks.contains(selected) && !checks.contains(leftOut), checks::toString);
+    }
+
+    @Test
+    void theWorkflowsJobsCoverAllSteps() throws Exception {
+        String ofJobs = shell(0, ".ci/run --dry-run $(sed -n 's/^          - //p' .github/workflows/build.yml)");
+
+        assertEquals(Set.of(shell(0, ".ci/run --dry-run").split(" ", -1)), Set.of(ofJobs.split(" ", -1)));
+    }
+
+    @Test
+    void theStyleCheckFailsInCiWithoutTheHistory() throws Exception {
+        assertTrue(shell(1, "CI=true GIT_DIR=missing .ci/style").contains("git fetch --unshallow"));
+    }
+
+    private static String shell(int exitCode, String command) throws Exception {
+        Process process = new ProcessBuilder("sh", "-c", command)
+                .directory(Checkout.root().toFile())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(exitCode, process.waitFor(), output);
+        return output;
+    }
+}
