@@ -22,6 +22,7 @@ import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.platform.engine.TestExecutionResult;
@@ -275,6 +276,7 @@ class OnClassPathTest {
 
     @Test
     @DisplayName("shrinking ends after a number of tries, with the student's own exception")
+    @Tag("slow")
     void boundedShrinking() {
         Throwable thrown = run(Endless.class, "neverGetsSmall");
         assertEquals("too many odd ones", thrown.getMessage());

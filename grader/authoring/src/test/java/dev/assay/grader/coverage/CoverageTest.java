@@ -27,10 +27,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Test selection on a small program that is compiled, metered and run for real. Test {@code An} doubles n. */
+@Tag("slow")
 class CoverageTest {
     private static final String SOURCE = """
             package tiny;

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -124,6 +125,7 @@ class MutantsTest {
             """;
 
     @Test
+    @Tag("slow")
     void every_mutant_of_ordinary_code_compiles_and_no_two_are_the_same(@TempDir Path temp) {
         SubmittedSources sources = TinyLab.withMembers(ALL_SORTS);
         List<Mutant> mutants = Mutants.of(sources);

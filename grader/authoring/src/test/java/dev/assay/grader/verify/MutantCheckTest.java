@@ -22,10 +22,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Mutants of a small program, which are compiled, admitted and run for real, in this JVM. */
+@Tag("slow")
 class MutantCheckTest {
     private static final SubmittedSources REFERENCE = TinyLab.submission(Map.of("tiny/Solution.java", """
             package tiny;

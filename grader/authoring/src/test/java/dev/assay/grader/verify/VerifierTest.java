@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What is said of sound labs and of others. Solutions are really compiled and admitted; the examination is played by
  * one that fails a test when the solution has the text {@code fails ID} in it.
  */
+@Tag("slow")
 class VerifierTest {
     @TempDir
     static Path shared;

@@ -24,6 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
@@ -144,6 +145,7 @@ class ClassStoreTest {
     @ParameterizedTest
     @MethodSource("places")
     @DisplayName("can be opened for the first time by many at once")
+    @Tag("slow")
     void together(String place) throws Exception {
         for (int round = 0; round < ROUNDS; round++) {
             String fresh = folder.resolve("together" + round + ".db").toString();
@@ -226,6 +228,7 @@ class ClassStoreTest {
 
     @Test
     @DisplayName("that cannot be opened says which one, why, and no password")
+    @Tag("slow")
     void trouble() throws Exception {
         Files.writeString(folder.resolve("text.db"), "This is no database, but a text of some length.".repeat(20));
         String message = assertThrows(

@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,6 +112,7 @@ class GradingQueueTest {
     @MethodSource("dev.assay.grader.course.ClassStoreTest#places")
     @Timeout(60)
     @DisplayName("keeps what needs another version for a worker that has it")
+    @Tag("slow")
     void versions(String place) throws Exception {
         Kind newer = new Kind("raft", "lab", "0.2.0+abc", RAFT.jdk());
         GradingQueue asked = new GradingQueue(open(place), List.of(newer));
@@ -141,6 +143,7 @@ class GradingQueueTest {
     @MethodSource("dev.assay.grader.course.ClassStoreTest#places")
     @Timeout(60)
     @DisplayName("keeps what nobody here can grade, however long it waits")
+    @Tag("slow")
     void patience(String place) throws Exception {
         Kind chat = new Kind("chat", "lab", RAFT.graderVersion(), RAFT.jdk());
         ClassStore store = open(place);

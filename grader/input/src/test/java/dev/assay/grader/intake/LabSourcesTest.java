@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +68,7 @@ class LabSourcesTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void links_and_many_files_in_an_archive_are_ignored(ArchiveBuilder.Kind kind) throws Exception {
         ArchiveBuilder archive = kind.builder();
         archive.link("venv/lib64", "lib");
@@ -80,6 +82,7 @@ class LabSourcesTest {
     }
 
     @Test
+    @Tag("slow")
     void a_video_in_a_nested_archive_is_ignored() throws Exception {
         ArchiveBuilder inner = ArchiveBuilder.Kind.TAR.builder();
         inner.file("demo.mp4", new byte[40 << 20]);

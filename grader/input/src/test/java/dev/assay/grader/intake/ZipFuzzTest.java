@@ -17,9 +17,11 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterProperty;
 
 /** Whatever is done to an archive, intake says what it is: a submission, or nothing that can be graded. */
+@Tag("slow")
 class ZipFuzzTest {
     private static final String SEED = "20260101";
     private static final int HONEST = 0;

@@ -58,6 +58,7 @@ class InjectionTest {
     }
 
     @Test
+    @Tag("slow")
     void noneOfTheKnownTricksBreaksOutOfAnyFormat() {
         tricks().stream().filter(text -> text.length() < LONG_CHARS).forEach(InjectionTest::assertHarmless);
     }
@@ -69,6 +70,7 @@ class InjectionTest {
     }
 
     @Property(tries = 100)
+    @net.jqwik.api.Tag("slow")
     void noTextBreaksOutOfAnyFormat(@ForAll("texts") String text) {
         assertHarmless(text);
     }
@@ -171,6 +173,7 @@ class InjectionTest {
     }
 
     @Test
+    @Tag("slow")
     void tenMillionCharactersAreCutEverywhere() {
         String much = "0123456789".repeat(1_000_000);
         for (Scorecard card : List.of(SampleCards.graded(much), SampleCards.ungradable(much))) {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -213,6 +214,7 @@ class AdmissionCheckTest {
                 "Object o = (Timer) null;",
                 "Runnable r = (Runnable & java.io.Serializable) () -> {};"
             })
+    @Tag("slow")
     void what_is_not_on_the_list_is_refused_with_its_line_and_something_better(String statement) {
         List<Refusal> refusals = refusals(admitMembers("void run() throws Throwable {\n" + statement + "\n}"));
         assertFalse(refusals.isEmpty());

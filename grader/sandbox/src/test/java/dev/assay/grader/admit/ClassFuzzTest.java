@@ -39,6 +39,7 @@ import net.jqwik.api.statistics.StatisticsReport;
  * Whatever is done to class files, the gate answers, and what it lets through is sound or is refused by the JVM. Only
  * our own compiler's class files come to the gate; this is for the day when it has a defect.
  */
+@Tag("slow")
 class ClassFuzzTest {
     private static final String SEED = "20260104";
 
@@ -82,14 +83,12 @@ class ClassFuzzTest {
     }
 
     @StatisticsReport(StatisticsReport.StatisticsReportMode.OFF)
-    @Tag("slow")
     @Property(tries = 1_000, seed = SEED, edgeCases = EdgeCasesMode.NONE)
     void editedBytes(@ForAll("classes") String name, @ForAll("edits") List<Edit> edits) {
         take(name, Edit.all(edits, honest.bytes().get(name)));
     }
 
     @StatisticsReport(StatisticsReport.StatisticsReportMode.OFF)
-    @Tag("slow")
     @Property(tries = 500, seed = SEED, edgeCases = EdgeCasesMode.NONE)
     void editedConstants(@ForAll("classes") String name, @ForAll("edits") List<Edit> edits) {
         byte[] bytes = honest.bytes().get(name);
@@ -103,7 +102,6 @@ class ClassFuzzTest {
     }
 
     @StatisticsReport(StatisticsReport.StatisticsReportMode.OFF)
-    @Tag("slow")
     @Property(tries = 400, seed = SEED, edgeCases = EdgeCasesMode.NONE)
     void editedCode(@ForAll("classes") String name, @ForAll("places") int method, @ForAll("places") int at,
             @ForAll("places") int other) {

@@ -8,9 +8,11 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever work on a submission does, its caller gets an answer. */
+@Tag("slow")
 class WorkLimitTest {
     private static String exceeded(WorkLimit limit, Callable<?> work) {
         return assertThrows(WorkLimit.Exceeded.class, () -> limit.run("work", work))

@@ -164,6 +164,7 @@ class JvmChildProcessTest {
 
     @Test
     @DisplayName("that floods its output with noise is our trouble at once")
+    @Tag("slow")
     void floods() {
         ExaminationResult.Trouble trouble = assertInstanceOf(ExaminationResult.Trouble.class, examine("floods", LONG));
         assertTrue(trouble.message().contains("sent a malformed message"), trouble.message());

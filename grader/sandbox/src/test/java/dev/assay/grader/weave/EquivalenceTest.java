@@ -12,16 +12,11 @@ import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
 
 /** Random programs mean the same after rewriting. A program is found again by its number in what is printed. */
+@Tag("slow")
 class EquivalenceTest {
     private static final String SEED = "20260105";
     private static final String PLENTY = "2000000000";
 
-    @Property(tries = 1, seed = SEED, edgeCases = EdgeCasesMode.NONE, shrinking = ShrinkingMode.OFF)
-    void aRandomProgramGivesTheSameAnswersWoven(@ForAll long seed) throws Exception {
-        assertSameAnswers(seed, 50);
-    }
-
-    @Tag("slow")
     @Property(tries = 2, seed = SEED, edgeCases = EdgeCasesMode.NONE, shrinking = ShrinkingMode.OFF)
     void manyRandomProgramsGiveTheSameAnswersWoven(@ForAll long seed) throws Exception {
         assertSameAnswers(seed, 200);

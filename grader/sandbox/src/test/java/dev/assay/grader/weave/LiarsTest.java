@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Collections of a student's own that lie about their size, never end or loop when they are compared. */
+@Tag("slow")
 class LiarsTest {
     private static final String SOME = "20000000";
 

@@ -10,10 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The programs that measure the figures of docs/performance.md belong to no module, so no build compiles them. */
+@Tag("slow")
 class FigureProgramsTest {
     @Test
     void they_compile_against_the_grader(@TempDir Path classes) throws IOException {

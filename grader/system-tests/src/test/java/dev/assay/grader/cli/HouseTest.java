@@ -20,10 +20,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The map of the house: who may know whom. Labs are read as files, for they are on no class path of the grader. */
 @DisplayName("In this house")
+@Tag("slow")
 class HouseTest {
     /** The line of the grader: a submission walks through these rooms from left to right. */
     private static final List<String> LINE =

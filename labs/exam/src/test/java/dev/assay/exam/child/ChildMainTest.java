@@ -37,6 +37,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @DisplayName("The child that examines a submission")
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class ChildMainTest {
     private static final String[] ALL = {"P1", "H1", "H2", "H3", "H10"};
 
@@ -115,7 +116,6 @@ class ChildMainTest {
 
     @Test
     @DisplayName("gives the same answer to the same order, to the byte, and other schedules under another root seed")
-    @Tag("slow")
     void pure() throws Exception {
         SortedMap<String, byte[]> flawed = Pupil.solution("return total += (number == 42 ? 41 : number);");
         Answer first = examine(flawed, ALL);
@@ -286,7 +286,6 @@ class ChildMainTest {
 
     @Test
     @DisplayName("answers one order after another as a fresh child would, whatever the submission before it has done")
-    @Tag("slow")
     void manyOrders() throws Exception {
         SortedMap<String, byte[]> endless = Pupil.solution("return add(number) + 1;");
         List<SortedMap<String, byte[]>> submissions = List.of(

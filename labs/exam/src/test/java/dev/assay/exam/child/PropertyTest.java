@@ -24,11 +24,13 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(Quiet.class)
 @DisplayName("A property in the child")
+@Tag("slow")
 class PropertyTest {
     private static final int MOST_SHRINKING_TRIES = 2_000;
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -115,6 +116,7 @@ final class FibersTest {
     }
 
     @Test
+    @Tag("slow")
     void abandonedFibersLeaveNoMemoryBehind() {
         Fibers fibers = Fibers.probed();
         // 100,000 fibers, each holding 100 KB while it stands: ten gigabytes, many times the heap of the tests.

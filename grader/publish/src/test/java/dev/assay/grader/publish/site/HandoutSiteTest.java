@@ -17,6 +17,7 @@ import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -217,6 +218,7 @@ class HandoutSiteTest {
 
     @Test
     @DisplayName("has labs of other projects too, with their pictures and contracts")
+    @Tag("slow")
     void otherProjects(@TempDir Path pack) throws IOException {
         Files.createDirectories(pack.resolve("handouts"));
         Files.writeString(pack.resolve("handouts/drums.md"), """
