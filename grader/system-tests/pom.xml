@@ -19,8 +19,8 @@
     <assay.home>${project.basedir}/../cli/target/assay</assay.home>
     <!-- Temporary files of the tests, some of which look for what is left behind. -->
     <tests.tmp>${project.build.directory}/tmp</tests.tmp>
-    <!-- How many JVMs share the integration tests. -->
-    <it.forks>2</it.forks>
+    <!-- How many JVMs share the integration tests. AttackBankIT needs 1, because it watches the temporary folder. -->
+    <it.forks>1</it.forks>
   </properties>
 
   <dependencies>
@@ -114,6 +114,8 @@
           <systemPropertyVariables>
             <assay.home>${assay.home}</assay.home>
             <assay.root>${assay.root}</assay.root>
+            <!-- A grader inside a test has other jars than the program, so each would replace the other's caches. -->
+            <assay.cache>${project.build.directory}/cache</assay.cache>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -51,7 +51,10 @@ class TutorialsIT {
         Files.createSymbolicLink(clone.resolve("docs"), Checkout.root().resolve("docs"));
         Path launcher = Files.writeString(clone.resolve("assay"), """
                 #!/bin/sh
-                exec "$ASSAY_JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \\
+                unset JDK_JAVA_OPTIONS
+                for cache in "$BUILT"/cache/grader-*.aot; do [ -r "$cache" ] || cache=''; done
+                exec "$ASSAY_JAVA_HOME/bin/java" ${cache:+"-XX:AOTCache=$cache"} -Xlog:disable \\
+                    -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \\
                     --enable-native-access=ALL-UNNAMED -Dassay.home="$BUILT" -Dassay.root="$CHECKOUT" \\
                     -Dassay.name=assay -Dassay.terminals= -cp "$BUILT/lib/*" dev.assay.grader.cli.Assay "$@"
                 """);
@@ -174,7 +177,7 @@ class TutorialsIT {
         String output = Files.readString(log);
         // Exit code 1 reports a failed test, which the student's tutorial is about.
         assertTrue(process.exitValue() <= 1, command + ": " + output);
-        return output.replaceAll("(?m)^(NOTE: Picked up|assay: preparing) .*\n", "");
+        return output.replaceAll("(?m)^(NOTE: Picked up|assay: (preparing|.*building a start-up)) .*\n", "");
     }
 
     /** Masks what changes with the machine or the build: durations, sizes and digests. */

@@ -87,7 +87,7 @@ class UnearnedPointsIT {
     @BeforeAll
     static void before() {
         stage = Installation.fromSystemProperties();
-        grader = new Grader(stage, text -> {});
+        grader = Grader.verdictFirst(stage, text -> {});
     }
 
     @AfterAll

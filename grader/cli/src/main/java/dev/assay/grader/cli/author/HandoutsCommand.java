@@ -1,10 +1,13 @@
 package dev.assay.grader.cli.author;
 
 import dev.assay.grader.Grader;
+import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.LabNames;
 import dev.assay.grader.cli.terminal.ProgressLine;
+import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.handout.Handout;
 import dev.assay.grader.handout.HandoutRuns;
 import dev.assay.grader.handout.MalformedHandout;
@@ -48,7 +51,10 @@ public final class HandoutsCommand extends LabCommand {
         List<String> meant = LabNames.writtenHere(spec, program, labIds);
         ProgressLine line = new ProgressLine(terminal, false);
         boolean holds = true;
-        try (Grader grader = new Grader(program, line::announce)) {
+        AotCaches caches = AotCaches.postponedIn(program.cache(), line::announce);
+        // Handouts show runs of the lab's own solutions, which may share a test process as they do in `verify`.
+        Examiner examiner = Examiner.on(program, caches, line::announce).keepingChildren();
+        try (Grader grader = new Grader(program, caches, new Compiler(caches), examiner)) {
             HandoutRuns trials = HandoutRuns.by(grader, program);
             for (String id : meant) {
                 line.show(id);
@@ -57,6 +63,7 @@ public final class HandoutsCommand extends LabCommand {
                 }
             }
         } finally {
+            examiner.endIdleChildren();
             line.clear();
         }
         return holds ? ExitCode.HOLDS : ExitCode.DOES_NOT_HOLD;
