@@ -8,13 +8,15 @@ import java.lang.constant.MethodTypeDesc;
 /** In a JUnit lab, passes the result of each of the submission's {@code equals} methods through a guard. */
 record GuardedEquals(MethodPlan plan) {
     private static final ClassDesc GUARD = ClassDesc.ofInternalName(JUnitMetering.RUNTIME + "EqualsGuard");
+    private static final MethodTypeDesc ASK =
+            MethodTypeDesc.of(ConstantDescs.CD_Object, ConstantDescs.CD_Object, ConstantDescs.CD_Object);
     private static final MethodTypeDesc CONFIRM = MethodTypeDesc.of(
             ConstantDescs.CD_boolean, ConstantDescs.CD_boolean, ConstantDescs.CD_Object, ConstantDescs.CD_Object);
 
-    /** Saves the argument, because the method could assign another value to its parameter. */
+    /** Asks the argument before the student's code can look at it, and saves the answer. */
     void enter(CodeBuilder code) {
         if (applies()) {
-            code.aload(1).astore(plan.equalsArgumentSlot());
+            code.aload(0).aload(1).invokestatic(GUARD, "ask", ASK).astore(plan.equalsArgumentSlot());
         }
     }
 

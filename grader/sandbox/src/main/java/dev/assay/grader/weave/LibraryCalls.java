@@ -58,6 +58,12 @@ record LibraryCalls(MethodPlan plan) {
             return false;
         }
         String name = call.name().stringValue();
+        if (owner.startsWith("org/assertj/") && (owner + name).contains("Recursive")) {
+            code.invokestatic(
+                    ClassDesc.ofInternalName(JUnitMetering.RUNTIME + "RecursiveComparisons"),
+                    "prepare",
+                    ConstantDescs.MTD_void);
+        }
         boolean isTimeoutAssertion =
                 owner.equals("org/junit/jupiter/api/Assertions") && name.startsWith("assertTimeout");
         boolean isTimeoutRule = owner.startsWith("org/junit/rules/Timeout");

@@ -69,7 +69,7 @@ record MethodPlan(
         return firstSlot + 1;
     }
 
-    /** Where {@link GuardedEquals} keeps the argument. Student code never pauses, so it can use the same slot. */
+    /** Where {@link GuardedEquals} keeps the argument's answer. Student code never pauses, so it can use the same slot. */
     int equalsArgumentSlot() {
         return pauseSlot();
     }

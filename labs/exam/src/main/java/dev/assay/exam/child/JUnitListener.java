@@ -34,7 +34,12 @@ final class JUnitListener implements TestExecutionListener {
     private boolean hasPassed;
     private boolean isDecided;
     private long fuelSpent;
-    private Optional<Verdict> verdict = Optional.empty();
+
+    /** JUnit swallows what a listener throws, so a result that was not taken in completely counts as a failure. */
+    private int unconfirmedResults;
+
+    /** Only a recorded success empties this. It is allocated in advance, because the heap may be full later. */
+    private Optional<Verdict> verdict = Optional.of(JUnitVerdicts.unexplained());
 
     /** The listener runs {@code refill} to give a test method its budgets. */
     JUnitListener(ExaminationOrder.Test test, JUnitVerdicts verdicts, Runnable refill) {
@@ -65,19 +70,36 @@ final class JUnitListener implements TestExecutionListener {
 
     @Override
     public void executionFinished(TestIdentifier node, TestExecutionResult result) {
+        unconfirmedResults++;
         boolean isOtherTest = running != null && !method(running).orElseThrow().equals(wanted);
         if (!isOtherTest) {
             hasPassed |= node.isTest() && result.getStatus() == TestExecutionResult.Status.SUCCESSFUL;
             result.getThrowable().ifPresent(thrown -> failed(thrown, invocation(node)));
         }
+        if (isOtherTest || result.getStatus() == TestExecutionResult.Status.SUCCESSFUL) {
+            unconfirmedResults--;
+        }
         if (node.equals(running)) {
             running = null;
             if (!isOtherTest && (--unfinished == 0 || Fuel.tripped())) {
-                decide(Optional::empty);
+                decide(this::atEnd);
             } else if (!isDecided) {
                 refill();
             }
         }
+    }
+
+    @Override
+    public void testPlanExecutionFinished(TestPlan plan) {
+        decide(this::atEnd);
+    }
+
+    /** The only way to pass: the test has ended, at least one case has succeeded, and nothing else has happened. */
+    private Optional<Verdict> atEnd() {
+        if (unconfirmedResults > 0) {
+            return verdict;
+        }
+        return hasPassed ? Optional.empty() : Optional.of(JUnitVerdicts.notRun());
     }
 
     /** Notes a failure, unless the test is already decided. */
@@ -87,7 +109,6 @@ final class JUnitListener implements TestExecutionListener {
 
     /** The verdict, after JUnit has finished; empty if the test has passed. */
     Optional<Verdict> verdict() {
-        decide(Optional::empty);
         return verdict;
     }
 
@@ -103,9 +124,7 @@ final class JUnitListener implements TestExecutionListener {
         isDecided = true;
         fuelSpent = Fuel.spent();
         // A library may have caught the error that stopped the test, so the counter is asked first.
-        verdict = Fuel.tripped()
-                ? Optional.of(verdicts.stopped())
-                : failure.get().or(() -> hasPassed ? Optional.empty() : Optional.of(JUnitVerdicts.notRun()));
+        verdict = Fuel.tripped() ? Optional.of(verdicts.stopped()) : failure.get();
         // Whatever JUnit still runs can no longer change the verdict, so it may as well stop at once.
         Fuel.refill(1);
     }

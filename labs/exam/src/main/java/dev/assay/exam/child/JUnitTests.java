@@ -68,8 +68,12 @@ final class JUnitTests {
         try {
             launch(test, listener);
         } catch (Throwable thrown) {
+            if (thrown instanceof OutOfMemoryError) {
+                releaseClasses();
+            }
             listener.failed(thrown, "");
         } finally {
+            releaseClasses();
             System.setIn(InputStream.nullInputStream());
             System.setOut(out);
             System.setErr(err);
@@ -98,12 +102,18 @@ final class JUnitTests {
                         new Finished(test.id(), Finished.Status.PASSED, "", "", "", 0, -1, 1, listener.fuelSpent()));
     }
 
+    /** Lets the collector free what the test's static fields hold, which may be the whole heap. */
+    private static void releaseClasses() {
+        Thread.currentThread().setContextClassLoader(JUnitTests.class.getClassLoader());
+        RunningTest.end();
+    }
+
     private void launch(ExaminationOrder.Test test, JUnitListener listener)
             throws ReflectiveOperationException, IOException {
         JUnitLoader loader = new JUnitLoader(order.submission(), test.isOwn());
         Thread.currentThread().setContextClassLoader(loader);
         listener.refill();
-        RunningTest.begin(loader);
+        RunningTest.begin(loader, order.submission().keySet());
         loader.initializeProbes();
         String[] typesAndName = test.method().split("#", 2);
         List<Class<?>> types = new ArrayList<>();

@@ -26,6 +26,9 @@ final class JUnitVerdicts {
     /** Reading an exception can call student code, such as an overridden {@code getMessage}. */
     private static final long FUEL_TO_EXPLAIN = 10_000_000;
 
+    /** Small, because the exception may still hold all the memory that the test was allowed. */
+    private static final long BYTES_TO_EXPLAIN = 8 << 20;
+
     /** Libraries quote stack traces in their messages. Frames of the JDK differ between runs. */
     private static final Pattern STACK_FRAME =
             Pattern.compile("(?m)^[ \t]*(at \\S+\\(.*\\)|\\.\\.\\. ?\\(?\\d+ .*)(\\n|$)");
@@ -36,6 +39,11 @@ final class JUnitVerdicts {
 
     JUnitVerdicts(long byteBudget) {
         this.byteBudget = byteBudget;
+    }
+
+    /** The verdict with which every test starts. */
+    static Verdict unexplained() {
+        return fixed("This test failed, but the explanation is missing. Your code may have used up all memory.");
     }
 
     /** The verdict on a test in which JUnit ran nothing. */
@@ -68,7 +76,7 @@ final class JUnitVerdicts {
      * @param invocation the name of the failing case of a parameterized test, or empty
      */
     Verdict of(Throwable thrown, String invocation) {
-        Fuel.refill(FUEL_TO_EXPLAIN);
+        Fuel.refill(FUEL_TO_EXPLAIN, BYTES_TO_EXPLAIN);
         try {
             Verdict verdict = explain(causes(thrown));
             return invocation.isEmpty() || verdict.kind() == Verdict.Kind.SPENT

@@ -74,7 +74,13 @@ final class TestRun {
     /** Sees that the test has run, and the first thing that went wrong. */
     private static final class Witness implements TestExecutionListener {
         private boolean hasRun;
+        private int withoutSuccess;
         private Optional<Throwable> first = Optional.empty();
+
+        @Override
+        public void executionStarted(TestIdentifier test) {
+            withoutSuccess++;
+        }
 
         @Override
         public void executionSkipped(TestIdentifier test, String reason) {
@@ -84,7 +90,9 @@ final class TestRun {
         @Override
         public void executionFinished(TestIdentifier test, TestExecutionResult result) {
             hasRun |= test.isTest();
-            if (result.getStatus() != TestExecutionResult.Status.SUCCESSFUL) {
+            if (result.getStatus() == TestExecutionResult.Status.SUCCESSFUL) {
+                withoutSuccess--;
+            } else {
                 note(result.getThrowable().orElseGet(() -> new LabMismatch("JUnit says " + result.getStatus())));
             }
         }
@@ -96,6 +104,9 @@ final class TestRun {
         Optional<Throwable> trouble() {
             if (!hasRun) {
                 note(new LabMismatch("JUnit finds no test there; is @Test or @Property missing?"));
+            }
+            if (withoutSuccess > 0) {
+                note(new LabMismatch("JUnit started the test, but did not report that it succeeded"));
             }
             return first;
         }

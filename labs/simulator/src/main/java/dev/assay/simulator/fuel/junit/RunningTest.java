@@ -3,19 +3,35 @@ package dev.assay.simulator.fuel.junit;
 import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
 import java.util.Optional;
+import java.util.Set;
 
 /** The state of the running test of a JUnit lab. It is static because rewritten code has to reach it. */
 public final class RunningTest {
     private static ClassLoader loader;
+    private static Set<String> submitted = Set.of();
     private static String obstacle;
 
     private RunningTest() {}
 
-    /** Starts a test whose classes, and those of the submission, come from this loader. */
-    public static void begin(ClassLoader classes) {
+    /**
+     * Starts a test whose classes, and those of the submission, come from this loader.
+     *
+     * @param submittedClasses contains the binary names of the submission's classes, and of no test
+     */
+    public static void begin(ClassLoader classes, Set<String> submittedClasses) {
         loader = classes;
+        submitted = submittedClasses;
         obstacle = null;
         VirtualClock.restart();
+    }
+
+    /** Drops the reference to the test's classes. */
+    public static void end() {
+        loader = null;
+    }
+
+    static boolean isSubmitted(Class<?> type) {
+        return submitted.contains(type.getName());
     }
 
     /** The loader of the test's and the submission's classes. */
