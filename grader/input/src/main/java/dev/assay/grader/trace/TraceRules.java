@@ -102,12 +102,12 @@ public final class TraceRules {
             throws MalformedTrace {
         Set<Integer> ids = new HashSet<>();
         int before = -1;
-        long time = 0;
         for (int i = 0; i < events.size(); i++) {
             Event event = events.get(i);
             String place = "events[" + i + "]";
             number(place + ".id", event.id(), before + 1, MOST_STEPS);
-            number(place + ".time", event.timeNanos(), time, Long.MAX_VALUE);
+            // When a scheduler reorders events, each node has its own clock, so times may decrease.
+            number(place + ".time", event.timeNanos(), 0, Long.MAX_VALUE);
             reference(place + ".lane", event.lane(), lanes, "lane");
             require(
                     event.lane().isPresent() || event.kind() == EventKind.FAULT,
@@ -119,7 +119,6 @@ public final class TraceRules {
             lines(place + ".remarks", event.remarks());
             fields(place + ".changes", event.changes());
             before = event.id();
-            time = event.timeNanos();
             ids.add(before);
         }
         return ids;

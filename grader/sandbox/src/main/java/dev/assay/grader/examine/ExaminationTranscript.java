@@ -229,6 +229,11 @@ final class ExaminationTranscript {
         try {
             outcomes.set(outcomes.size() - 1, last.with(FailedRunReader.of(traced, last)));
         } catch (MalformedTrace e) {
+            if (recorded == Recorded.FAILURES) {
+                outcomes.set(outcomes.size() - 1,
+                        last.saying("%s%s (%s)".formatted(last.message(), Finished.TRACE_MISSING, e.getMessage())));
+                return;
+            }
             throw new Nonsense("sent an invalid \"Traced\" message for test %s: %s".formatted(
                     last.testId(), e.getMessage()));
         }

@@ -86,6 +86,13 @@ public record Outcome(
                 Optional.of(recording), statement, hint);
     }
 
+    /** The same outcome with another message. */
+    Outcome saying(String other) {
+        return new Outcome(
+                testId, status, rule, other, file, line, schedule, schedulesRun, fuelSpent, unmetNeed, trace, statement,
+                hint);
+    }
+
     /** Whether it has passed. */
     public boolean hasPassed() {
         return status == Status.PASSED;

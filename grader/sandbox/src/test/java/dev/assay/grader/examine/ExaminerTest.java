@@ -291,7 +291,7 @@ class ExaminerTest {
     }
 
     @Test
-    @DisplayName("believes no recording that nobody ordered, that comes at another time, or that makes no sense")
+    @DisplayName("believes no recording that nobody ordered, or that comes at another time")
     void falseRecordings() throws IOException {
         Traced sound = traced("A1", 1, event(1, 0, -1));
         assertTrue(troubleOf(afterA1(sound)).contains("twice"), "nobody ordered it");
@@ -304,6 +304,19 @@ class ExaminerTest {
             afterA1(traced("P1", 1, event(1, 0, -1))), // another test
             afterA1(sound, sound),
             afterA1(new Skipped("A2", "A1"), sound),
+        };
+        for (Frame[] lie : lies) {
+            ExaminationResult.Trouble trouble = assertInstanceOf(
+                    ExaminationResult.Trouble.class, examineTracing(lie), () -> Arrays.toString(lie));
+            assertTrue(trouble.message().contains("Traced"), Arrays.toString(lie) + " gave " + trouble.message());
+        }
+    }
+
+    @Test
+    @DisplayName("keeps the verdict of a test whose recording is invalid, and says that the trace is missing")
+    void invalidRecordings() throws IOException {
+        Traced sound = traced("A1", 1, event(1, 0, -1));
+        Frame[][] invalid = {
             afterA1(traced("A1", 7, event(1, 0, -1))), // fails in an event that is not there
             afterA1(traced("A1", -2, event(1, 0, -1))),
             afterA1(traced("A1", 1, event(1, 3, -1))), // on a lane that is not there
@@ -317,10 +330,15 @@ class ExaminerTest {
                     new Finished("A1", Status.FAILED, "", "", "", 0, 2, 3, 100), // a trace without a rule
                     sound),
         };
-        for (Frame[] lie : lies) {
-            ExaminationResult.Trouble trouble = assertInstanceOf(
-                    ExaminationResult.Trouble.class, examineTracing(lie), () -> Arrays.toString(lie));
-            assertTrue(trouble.message().contains("Traced"), Arrays.toString(lie) + " gave " + trouble.message());
+        for (Frame[] start : invalid) {
+            List<Frame> frames = new ArrayList<>(List.of(start));
+            frames.addAll(List.of(new Skipped("A2", "A1"), new Started("B1"), passed("B1"), new Started("B2"),
+                    passed("B2"), PRINTED, new Done()));
+            ExaminationResult result = examineTracing(frames.toArray(Frame[]::new));
+            Outcome outcome = assertInstanceOf(ExaminationResult.Outcomes.class, result).of("A1").orElseThrow();
+            assertEquals(Outcome.Status.FAILED, outcome.status());
+            assertEquals(Optional.empty(), outcome.trace());
+            assertTrue(outcome.message().contains(Finished.TRACE_MISSING), outcome.message());
         }
     }
 

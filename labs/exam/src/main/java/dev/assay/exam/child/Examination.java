@@ -134,7 +134,16 @@ final class Examination {
                 .or(() -> Fuel.tripped() ? Optional.of(FaultAttribution.spent()) : around);
         Finished finished = finished(test, testContext, verdict.map(one -> explained(one, budget)));
         ofTests.spent(finished.fuelSpent());
-        return repeated.isPresent() ? repeated(finished, repeated.get()) : traced(finished, testContext);
+        if (repeated.isPresent()) {
+            return repeated(finished, repeated.get());
+        }
+        try {
+            return traced(finished, testContext);
+        } catch (Throwable thrown) {
+            channel.complain("test %s could not be traced".formatted(test.id()),
+                    new IllegalStateException(FaultAttribution.describe(thrown)));
+            return new TestResult(finished.saying(finished.message() + Finished.TRACE_MISSING), Optional.empty());
+        }
     }
 
     /** Whoever reads that a test had too little has to know that it had less than others. */

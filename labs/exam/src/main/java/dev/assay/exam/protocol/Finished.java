@@ -28,6 +28,10 @@ public record Finished(
         String statement,
         String hint)
         implements Frame {
+    /** Ends the message of a failure that Assay could not shrink or record because of a bug of its own. */
+    public static final String TRACE_MISSING =
+            " The trace of this failure is missing because of an error in Assay. The verdict is not affected.";
+
     /** A result without a statement and a hint. */
     public Finished(
             String testId, Status status, String rule, String message, String file, int line, int schedule,

@@ -32,7 +32,14 @@ final class FailureSections {
 
     private Element told(TestScore test, String file, TraceFile trace) {
         String command = trace.run().replay().isPresent() ? file : "";
-        Element story = new FailureSection(test.id(), trace.run()).told(chars == 0, command);
+        Element story;
+        try {
+            story = new FailureSection(test.id(), trace.run()).told(chars == 0, command);
+        } catch (RuntimeException e) {
+            return Element.of("p", "quiet")
+                    .text("The diagram is missing because of an error in Assay (%s). The trace is in ".formatted(e))
+                    .text("code", "", file).text(".");
+        }
         if (!command.isEmpty() && !trace.test().isHidden() && !test.id().startsWith(ExaminationOrder.OWN_PREFIX)) {
             story.add(Element.of("p", "again")
                     .text("Step through it in the browser and try other schedules: ")
