@@ -1,6 +1,7 @@
 package dev.assay.exam;
 
 import dev.assay.simulator.ProcessProxy;
+import dev.assay.simulator.Violation;
 import dev.assay.simulator.fuel.Statics;
 import java.io.PrintStream;
 import java.lang.reflect.Array;
@@ -13,11 +14,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Currency;
 import java.util.Date;
 import java.util.Deque;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,8 +32,8 @@ import java.util.Set;
  */
 public final class Footprint {
     private static final String METERED_LIBRARY = "dev.assay.lib.";
-    /** Larger than any honest object; the walk ends here. */
-    private static final long MOST_SLOTS = 10_000_000;
+    /** Visiting more objects would take too much of the heap. */
+    private static final int MAX_OBJECTS = 2_000_000;
 
     /** JDK classes whose fields are not followed: they lead to caches and other objects that the whole JVM shares. */
     private static final Set<Class<?>> SHARED = Set.of(Class.class, Enum.class, Thread.class, Throwable.class,
@@ -66,40 +65,40 @@ public final class Footprint {
      *
      * @param given an object of a student's class
      * @return the number; empty where student code uses the JDK's own collections, which do not let us look (in an IDE)
+     * @throws Violation if more than two million objects can be reached
      */
     public static OptionalLong slots(Object given) {
         Object root = ProcessProxy.unwrap(given);
-        ClassLoader students = root.getClass().getClassLoader();
-        boolean isMetered = students != null && students.getClass() != ClassLoader.getSystemClassLoader().getClass();
-        if (!isMetered) {
+        // A student may also return an object of the JDK or of the contract, which must not go unmeasured.
+        if (!isSubmitted(root.getClass()) && !Submission.testContext().isJudged()) {
             return OptionalLong.empty();
         }
-        long own = count(root, students);
+        long own = count(root);
         Statics process = ProcessProxy.processOf(given).orElse(null);
         if (process == null) {
             return OptionalLong.of(own);
         }
         // Static fields count as far as they have grown since their initialization, so constant tables are free.
-        long withStatics = count(new Object[] {root, process.fields().toArray()}, students);
-        long initial = count(new Object[] {null, process.initialFields().toArray()}, students);
+        long withStatics = count(new Object[] {root, process.fields().toArray()});
+        long initial = count(new Object[] {null, process.initialFields().toArray()});
         return OptionalLong.of(Math.max(own, withStatics - initial));
     }
 
-    private static long count(Object root, ClassLoader students) {
-        Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    private static long count(Object root) {
+        VisitedObjects seen = new VisitedObjects();
         Deque<Object> open = new ArrayDeque<>();
         open.add(root);
         seen.add(root);
         long slots = 0;
-        while (!open.isEmpty() && slots < MOST_SLOTS) {
+        while (!open.isEmpty()) {
             Object object = open.remove();
-            slots += object.getClass().isArray() ? elements(object, seen, open) : fields(object, students, seen, open);
+            slots += object.getClass().isArray() ? elements(object, seen, open) : fields(object, seen, open);
             slots += object instanceof Throwable thrown ? told(thrown, seen, open) : content(object, seen, open);
         }
         return slots;
     }
 
-    private static long elements(Object array, Set<Object> seen, Deque<Object> open) {
+    private static long elements(Object array, VisitedObjects seen, Deque<Object> open) {
         if (array instanceof Object[] objects) {
             for (Object element : objects) {
                 reach(element, seen, open);
@@ -108,10 +107,10 @@ public final class Footprint {
         return Array.getLength(array);
     }
 
-    private static long fields(Object object, ClassLoader students, Set<Object> seen, Deque<Object> open) {
+    private static long fields(Object object, VisitedObjects seen, Deque<Object> open) {
         long slots = 0;
         for (Class<?> type = object.getClass(); type != null; type = type.getSuperclass()) {
-            if (!isCounted(type, students)) {
+            if (!isCounted(type)) {
                 if (type.getClassLoader() == null && !isOpaque(object)) {
                     JDK_REFERENCES.get(type).forEach(field -> reach(value(field, object), seen, open));
                 }
@@ -131,7 +130,7 @@ public final class Footprint {
     }
 
     /** What the JDK keeps to itself of data that student code can put there and get back. */
-    private static long content(Object object, Set<Object> seen, Deque<Object> open) {
+    private static long content(Object object, VisitedObjects seen, Deque<Object> open) {
         if (object.getClass().getClassLoader() != null) {
             return 0; // fields say it all, and no method of a student's is called
         }
@@ -162,7 +161,7 @@ public final class Footprint {
     }
 
     /** What an exception carries besides its own fields, without asking methods that a student can override. */
-    private static long told(Throwable thrown, Set<Object> seen, Deque<Object> open) {
+    private static long told(Throwable thrown, VisitedObjects seen, Deque<Object> open) {
         Throwable[] suppressed = thrown.getSuppressed();
         elements(suppressed, seen, open);
         for (Field field : CARRIED) {
@@ -183,7 +182,7 @@ public final class Footprint {
         }
     }
 
-    private static Object value(Field field, Object object) {
+    static Object value(Field field, Object object) {
         try {
             field.setAccessible(true);
             return field.get(object);
@@ -192,15 +191,23 @@ public final class Footprint {
         }
     }
 
-    private static void reach(Object reached, Set<Object> seen, Deque<Object> open) {
+    private static void reach(Object reached, VisitedObjects seen, Deque<Object> open) {
         Object object = ProcessProxy.unwrap(reached);
         if (object != null && seen.add(object)) {
             open.add(object);
         }
+        if (seen.size() > MAX_OBJECTS) {
+            throw Violation.of("memory", "Your code keeps more than two million objects, which is too many to measure.");
+        }
     }
 
-    private static boolean isCounted(Class<?> type, ClassLoader students) {
-        return type.getClassLoader() == students
+    private static boolean isSubmitted(Class<?> type) {
+        ClassLoader loader = type.getClassLoader();
+        return !type.getModule().isNamed() && loader.getClass() != ClassLoader.getSystemClassLoader().getClass();
+    }
+
+    private static boolean isCounted(Class<?> type) {
+        return isSubmitted(type)
                 || type.getName().startsWith(METERED_LIBRARY)
                 || (type.isRecord() || Throwable.class.isAssignableFrom(type)) && type.getClassLoader() != null;
     }
