@@ -6,11 +6,16 @@ import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.Label;
 import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
 import java.lang.classfile.instruction.ExceptionCatch;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LocalVariable;
 import java.lang.classfile.instruction.LocalVariableType;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
+import java.lang.reflect.AccessFlag;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -84,11 +89,32 @@ final class Traps {
                 Label label = code.newLabel();
                 code.exceptionCatch(handler.tryStart(), handler.tryEnd(), label, handler.catchType());
                 handlers.add(() -> trap(code.labelBinding(label).lineNumber(line)));
+            } else if (isSwitchTable(method)) {
+                skipEnum(code, element);
             } else {
                 trap(code);
             }
         }
         handlers.forEach(Runnable::run);
+    }
+
+    private boolean isSwitchTable(MethodModel method) {
+        return model.flags().has(AccessFlag.SYNTHETIC) && method.methodName().equalsString("<clinit>");
+    }
+
+    /**
+     * javac fills the tables of all enum switches of a class at once, so a trap here would fail tests that never reach
+     * the forbidden switch. Its table gets one unused entry instead. The switch itself has its own trap.
+     */
+    private static void skipEnum(CodeBuilder code, CodeElement element) {
+        switch (element) {
+            case InvokeInstruction call
+            when call.name().equalsString("values") -> code.iconst_1().newarray(TypeKind.INT);
+            case InvokeInstruction call
+            when call.name().equalsString("ordinal") -> code.pop().iconst_0();
+            case FieldInstruction constant when constant.opcode() == Opcode.GETSTATIC -> code.aconst_null();
+            default -> trap(code);
+        }
     }
 
     private static void trap(CodeBuilder code) {

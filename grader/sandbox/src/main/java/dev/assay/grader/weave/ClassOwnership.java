@@ -71,6 +71,11 @@ record ClassOwnership(
         if (type.isInterface()) {
             return ClassHierarchyInfo.ofInterface();
         }
-        return ClassHierarchyInfo.ofClass(type.parent() == null ? null : desc(type.parent()));
+        if (type.parent() == null) {
+            return ClassHierarchyInfo.ofClass(null);
+        }
+        // A class of the JDK that is used as it is, such as SecureRandom, extends the original and not the copy.
+        return ClassHierarchyInfo.ofClass(
+                Hierarchy.isJdk(descriptor.substring(1)) ? ClassDesc.ofInternalName(type.parent()) : desc(type.parent()));
     }
 }

@@ -42,6 +42,20 @@ final class Counter {
         code.invokestatic(FUEL, "caught", MethodTypeDesc.of(VOID, ConstantDescs.CD_Throwable, INT));
     }
 
+    /** In place of the instruction athrow in the metered library. */
+    static void throwFromLibrary(CodeBuilder code) {
+        code.dup()
+                .invokestatic(ClassDesc.of("dev.assay.simulator.fuel.LibraryExceptions"), "throwing",
+                        MethodTypeDesc.of(VOID, ConstantDescs.CD_Throwable))
+                .athrow();
+    }
+
+    /** The trap for code that may not run. */
+    static void trap(CodeBuilder code) {
+        code.invokestatic(FUEL, "forbidden", MethodTypeDesc.of(ClassDesc.of("dev.assay.simulator.fuel.Exhausted")))
+                .athrow();
+    }
+
     /** An array is about to be made. Takes its length and the bytes of an element. */
     static void array(CodeBuilder code) {
         code.invokestatic(FUEL, "array", MethodTypeDesc.of(VOID, INT, INT));

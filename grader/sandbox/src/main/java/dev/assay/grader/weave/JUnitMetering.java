@@ -75,7 +75,8 @@ public final class JUnitMetering {
         unlisted.forEach(relocation::keepOriginal);
         List<ClassModel> models = new TreeMap<>(classes)
                 .values().stream().map(ClassFile.of()::parse).toList();
-        return new Weaver(new ClassOwnership(hierarchy, relocation, substitutes, owner, all.keySet())).weave(models);
+        return new Weaver(new ClassOwnership(hierarchy, relocation, substitutes, owner, all.keySet()))
+                .weave(models, owner == CodeOwner.JUNIT_TEST ? Set.of() : unlisted);
     }
 
     /** Whether rewritten code uses a metered copy in place of this class, provided that it is on the allow-list. */

@@ -50,6 +50,6 @@ public final class Metering {
         sorted.forEach((name, bytes) -> models.add(ClassFile.of().parse(bytes)));
         Weaver weaver = new Weaver(
                 new ClassOwnership(hierarchy, relocation, substitutes, CodeOwner.STUDENT, sorted.keySet()));
-        return new TreeMap<>(weaver.weave(models));
+        return new TreeMap<>(weaver.weave(models, unlisted));
     }
 }

@@ -21,6 +21,7 @@ import java.lang.classfile.instruction.NewPrimitiveArrayInstruction;
 import java.lang.classfile.instruction.NewReferenceArrayInstruction;
 import java.lang.classfile.instruction.OperatorInstruction;
 import java.lang.classfile.instruction.ReturnInstruction;
+import java.lang.classfile.instruction.ThrowInstruction;
 import java.lang.classfile.instruction.TypeCheckInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
@@ -100,6 +101,7 @@ final class MethodWeaver {
                 code.checkcast(ownership.desc(check.type().asInternalName()));
             case TypeCheckInstruction check -> code.instanceOf(ownership.desc(check.type().asInternalName()));
             case MonitorInstruction monitor -> monitors.write(code, monitor);
+            case ThrowInstruction _ when !ownership.isStudent() -> Counter.throwFromLibrary(code);
             case ReturnInstruction back -> {
                 equality.leave(code);
                 monitors.leave(code);

@@ -25,6 +25,7 @@ import java.lang.classfile.instruction.NewObjectInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,10 +67,8 @@ public final class ProcessStatics {
         SortedMap<String, ClassModel> models = new TreeMap<>();
         classes.forEach((name, bytes) -> models.put(name, writer.parse(bytes)));
         StaticLayout layout = new StaticLayout(models);
-        boolean entryHasFields = layout.model(entry).stream()
-                .flatMap(layout::lineage)
-                .flatMap(model -> model.fields().stream())
-                .anyMatch(field -> !field.flags().has(AccessFlag.STATIC));
+        boolean entryHasFields =
+                layout.model(entry).stream().flatMap(layout::lineage).anyMatch(model -> !isStateless(model, layout));
         SortedMap<String, byte[]> rewritten = new TreeMap<>(classes);
         if (!layout.hasState() && !entryHasFields) {
             return rewritten;
@@ -94,6 +93,13 @@ public final class ProcessStatics {
                         builder -> builder.withFlags(
                                 ClassFile.ACC_INTERFACE | ClassFile.ACC_ABSTRACT | ClassFile.ACC_SYNTHETIC)));
         return rewritten;
+    }
+
+    /** Whether a class neither declares an instance field nor extends a class outside the submission that could. */
+    private static boolean isStateless(ClassModel model, StaticLayout layout) {
+        String parent = model.superclass().orElseThrow().asInternalName();
+        return model.fields().stream().allMatch(field -> field.flags().has(AccessFlag.STATIC))
+                && (parent.equals("java/lang/Object") || layout.model(parent).isPresent());
     }
 
     private List<FieldModel> movedFields(ClassModel model) {
@@ -150,14 +156,14 @@ public final class ProcessStatics {
                     name, method.methodTypeSymbol(), method.flags().flagsMask(), code -> {
                         if (initializesClass(model, method)) {
                             firstLine(code, method);
-                            initializeNearest(code, layout.lineage(model).toList());
+                            initialize(code, layout.initializedWith(model));
                         }
                         body(code, model, method);
                     });
         }
     }
 
-    /** Whether a call of a method initializes its class (JLS 12.4.1). javac's shared tables call {@code values()}. */
+    /** Whether a call of a method initializes its class (JLS 12.4.1). {@link EnumUses} covers {@code values()}. */
     private static boolean initializesClass(ClassModel model, MethodModel method) {
         if (method.flags().has(AccessFlag.SYNTHETIC)
                 || (StaticLayout.isEnum(model) && method.methodName().equalsString("values"))) {
@@ -166,12 +172,8 @@ public final class ProcessStatics {
         return method.flags().has(AccessFlag.STATIC) || method.methodName().equalsString(INIT_NAME);
     }
 
-    private void initializeNearest(CodeBuilder code, List<ClassModel> lineage) {
-        lineage.stream()
-                .map(StaticLayout::name)
-                .filter(layout::hasState)
-                .findFirst()
-                .ifPresent(name -> StaticHolders.load(code, layout.home(name)).pop());
+    private static void initialize(CodeBuilder code, Collection<String> classes) {
+        classes.forEach(name -> StaticHolders.load(code, name).pop());
     }
 
     private static void firstLine(CodeBuilder code, MethodModel method) {
@@ -186,7 +188,7 @@ public final class ProcessStatics {
         String name = StaticLayout.name(model);
         Optional<MethodModel> original = StaticLayout.initializer(model);
         original.ifPresent(method -> firstLine(code, method));
-        initializeNearest(code, layout.lineage(model).skip(1).toList());
+        initialize(code, layout.initializedBefore(model));
         for (FieldModel field : movedFields(model)) {
             if (!field.flags().has(AccessFlag.STATIC)) {
                 StaticHolders.load(code, name)
@@ -265,7 +267,9 @@ public final class ProcessStatics {
     private void body(CodeBuilder code, ClassModel model, MethodModel method) {
         Checkpoint.pass();
         CodeAttribute original = (CodeAttribute) method.code().orElseThrow();
+        EnumUses enums = new EnumUses(original);
         for (CodeElement element : original) {
+            initialize(code, enums.listedBy(element).filter(this::isRebuiltEnum).toList());
             switch (element) {
                 case FieldInstruction use -> field(code, model, use, original.maxLocals());
                 case NewObjectInstruction made

@@ -15,6 +15,7 @@ import java.lang.reflect.AccessFlag;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -146,6 +147,36 @@ final class StaticLayout {
     Stream<ClassModel> lineage(ClassModel model) {
         return Stream.iterate(Optional.of(model), Optional::isPresent, at -> at.flatMap(this::parent))
                 .map(Optional::orElseThrow);
+    }
+
+    /** The classes with state whose initialization amounts to initializing this class. */
+    Set<String> initializedWith(ClassModel model) {
+        return hasState(name(model)) ? Set.of(home(name(model))) : initializedBefore(model);
+    }
+
+    /** The same for a class's superclass and its superinterfaces with default methods, in order (JLS 12.4.2). */
+    Set<String> initializedBefore(ClassModel model) {
+        Set<String> names = new LinkedHashSet<>();
+        if (!model.flags().has(AccessFlag.INTERFACE)) {
+            parent(model).map(this::initializedWith).ifPresent(names::addAll);
+            addInterfaces(model, new HashSet<>(), names);
+        }
+        return names;
+    }
+
+    private void addInterfaces(ClassModel model, Set<String> visited, Set<String> names) {
+        for (ClassEntry entry : model.interfaces()) {
+            ClassModel parent = classes.get(entry.asInternalName());
+            if (parent != null && visited.add(name(parent))) {
+                addInterfaces(parent, visited, names);
+                if (hasState(name(parent))
+                        && parent.methods().stream()
+                                .anyMatch(method -> method.code().isPresent()
+                                        && !method.flags().has(AccessFlag.STATIC))) {
+                    names.add(name(parent));
+                }
+            }
+        }
     }
 
     /** The declaration of a field that an instruction uses (JVMS 5.4.3.2), if it is the submission's. */

@@ -87,6 +87,14 @@ final class Weaver {
         return woven;
     }
 
+    /** The same for a submission that may name forbidden types, given by their internal names. */
+    Map<String, byte[]> weave(List<ClassModel> models, Set<String> forbidden) {
+        Map<String, byte[]> woven = weave(models);
+        ForbiddenValues values = new ForbiddenValues(classFile, forbidden);
+        woven.replaceAll((_, bytes) -> values.trapUnverifiable(bytes));
+        return woven;
+    }
+
     /** A class whose code has been read once. Elements are kept, for labels and lambdas go by identity. */
     private record Source(ClassModel model, Map<MethodModel, List<CodeElement>> code, Lambdas lambdas) {}
 

@@ -16,7 +16,7 @@ public final class StringBuffers {
     }
 
     public static StringBuffer append(StringBuffer text, CharSequence more, int start, int end) {
-        return text.append(Texts.valueOf(more).substring(start, end));
+        return text.append(Texts.append(new StringBuilder(), more, start, end).toString());
     }
 
     public static StringBuffer insert(StringBuffer text, int at, Object value) {
