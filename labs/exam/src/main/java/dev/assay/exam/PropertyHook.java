@@ -159,8 +159,8 @@ final class PropertyHook implements AroundPropertyHook, AroundTryHook, ResolvePa
         } catch (Throwable uncaught) {
             thrown = uncaught;
         }
-        Fuel.restore(depth);
         Throwable judged = Submission.testContext().judged(thrown);
+        Fuel.restore(depth);
         if (!run.isShrinking()) {
             run.first = judged;
         } else if (!run.isSameMistake(judged)) {

@@ -3,7 +3,9 @@ package dev.assay.simulator;
 import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Says where in the student's code an exception came from, without calling anything that the student could have
@@ -13,6 +15,7 @@ public final class Blame {
     private static final StackTraceElement[] NO_FRAMES = {};
     private static final String METERED_LIBRARY = "dev.assay.simulator.fuel.";
     private static final int MOST_CHARS = 300;
+    private static final int MAX_CAUSES = 16;
 
     private static final List<Class<?>> COMMON = List.of(
             NullPointerException.class,
@@ -60,15 +63,31 @@ public final class Blame {
         String name = thrown instanceof Lease.Ended
                 ? IllegalStateException.class.getName() + " (" + thrown.getMessage() + ")"
                 : thrown.getClass().getName();
-        String said = said(
-                frames(thrown, studentPackage), thrown, frame -> isStudents(frame.getClassName(), studentPackage));
-        return (place.isEmpty() ? name : name + " at " + place) + said;
+        Predicate<StackTraceElement> isStudents = frame -> isStudents(frame.getClassName(), studentPackage);
+        return (place.isEmpty() ? name : name + " at " + place)
+                + said(frames(thrown), thrown, isStudents)
+                + causedBy(thrown, isStudents);
+    }
+
+    /**
+     * Names the root cause of an exception.
+     *
+     * @return for example {@code , caused by java.lang.NumberFormatException at raft/Log.java:7}; empty without a cause
+     */
+    public static String causedBy(Throwable thrown, Predicate<StackTraceElement> isStudents) {
+        return Stream.iterate(cause(thrown), Optional::isPresent, outer -> outer.flatMap(Blame::cause))
+                .limit(MAX_CAUSES)
+                .flatMap(Optional::stream)
+                .reduce((_, inner) -> inner)
+                .map(root -> ", caused by " + root.getClass().getName()
+                        + studentFrame(root, isStudents).map(frame -> " at " + text(frame)).orElse(""))
+                .orElse("");
     }
 
     /**
      * What an exception says, if a port or the contract refused student code's call with it: these words are the lab's.
      *
-     * @param stack its stack, or nothing if its class is a student's
+     * @param stack its {@link #frames}
      * @param isStudents whether a frame is student code
      * @return for example {@code : the key k1 was used with another amount}; empty if student code threw it, or the JDK
      */
@@ -78,7 +97,8 @@ public final class Blame {
             if (isOfLibrary) {
                 continue;
             }
-            if (isStudents.test(frame) || thrown instanceof Lease.Ended || thrown.getMessage() == null) {
+            if (isStudents.test(frame) || thrown instanceof Lease.Ended || isSubmitted(thrown.getClass())
+                    || thrown.getMessage() == null) {
                 return "";
             }
             String text = thrown.getMessage().strip();
@@ -94,19 +114,18 @@ public final class Blame {
      * @return for example {@code raft/RaftServer.java:42}, or an empty string when it cannot be known
      */
     public static String place(Throwable thrown, String studentPackage) {
-        for (StackTraceElement frame : frames(thrown, studentPackage)) {
-            if (isStudents(frame.getClassName(), studentPackage)) {
-                String file = frame.getFileName() == null ? frame.getClassName() : frame.getFileName();
-                String folder = frame.getClassName().contains(".")
-                        ? frame.getClassName()
-                                        .substring(0, frame.getClassName().lastIndexOf('.'))
-                                        .replace('.', '/')
-                                + "/"
-                        : "";
-                return folder + file + ":" + frame.getLineNumber();
-            }
-        }
-        return "";
+        return studentFrame(thrown, frame -> isStudents(frame.getClassName(), studentPackage)).map(Blame::text).orElse("");
+    }
+
+    /** The innermost frame of student code that has a line number. Methods that the grader generates have none. */
+    public static Optional<StackTraceElement> studentFrame(Throwable thrown, Predicate<StackTraceElement> isStudents) {
+        return Stream.of(frames(thrown)).filter(isStudents).filter(frame -> frame.getLineNumber() > 0).findFirst();
+    }
+
+    private static String text(StackTraceElement frame) {
+        String type = frame.getClassName();
+        return type.substring(0, type.lastIndexOf('.') + 1).replace('.', '/')
+                + (frame.getFileName() == null ? type : frame.getFileName()) + ":" + frame.getLineNumber();
     }
 
     /** Whether a class, by its full name, is the student's. */
@@ -114,12 +133,25 @@ public final class Blame {
         return className.startsWith(studentPackage + ".");
     }
 
-    private static StackTraceElement[] frames(Throwable thrown, String studentPackage) {
-        for (Class<?> type = thrown.getClass(); type != Throwable.class; type = type.getSuperclass()) {
-            if (isStudents(type.getName(), studentPackage)) {
-                return NO_FRAMES; // its getStackTrace could be the student's own
-            }
+    /** The stack trace of an exception; empty if its class overrides {@code getStackTrace}. */
+    public static StackTraceElement[] frames(Throwable thrown) {
+        return overrides(thrown, "getStackTrace") ? NO_FRAMES : thrown.getStackTrace();
+    }
+
+    /** The cause of an exception; empty if it has none, or if a class outside the JDK overrides {@code getCause}. */
+    public static Optional<Throwable> cause(Throwable thrown) {
+        return overrides(thrown, "getCause") ? Optional.empty() : Optional.ofNullable(thrown.getCause());
+    }
+
+    private static boolean overrides(Throwable thrown, String method) {
+        try {
+            return thrown.getClass().getMethod(method).getDeclaringClass().getClassLoader() != null;
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException("Throwable has no method " + method, e);
         }
-        return thrown.getStackTrace();
+    }
+
+    private static boolean isSubmitted(Class<?> type) {
+        return type.getClassLoader() != null && type.getClassLoader() != Blame.class.getClassLoader();
     }
 }

@@ -24,7 +24,8 @@ final class Observation<M> {
     /** Null unless somebody wants to know what happened. */
     private final Recording recording;
 
-    private Violation violation;
+    /** A {@link Violation} or a {@link LabCrash}; null until the run has failed. */
+    private Error violation;
 
     Observation(Timeline<M> timeline, Recording recording) {
         this.timeline = timeline;
@@ -101,7 +102,22 @@ final class Observation<M> {
             monitor.sent(from, to, message);
         } catch (Violation broken) {
             keep(broken);
+        } catch (RuntimeException thrown) {
+            monitorThrew(thrown, message);
         }
+    }
+
+    /**
+     * A monitor may trip over a value that breaks the contract: a null, an index out of range, or a student's record
+     * whose methods throw. That exception goes to the sender. Any other is a bug in the monitor.
+     */
+    private void monitorThrew(RuntimeException thrown, Object value) {
+        if (thrown instanceof IndexOutOfBoundsException || thrown instanceof IllegalArgumentException
+                || thrown instanceof ArithmeticException || !MessageText.isFreeOfStudentCode(value)
+                || String.valueOf(value).contains("null")) {
+            throw thrown;
+        }
+        keep(new LabCrash(thrown));
     }
 
     void fate(int recorded, Recording.Fate fate) {
@@ -173,7 +189,11 @@ final class Observation<M> {
         if (recording != null) {
             recording.effect(what);
         }
-        look(monitor -> monitor.effect(id, what));
+        try {
+            look(monitor -> monitor.effect(id, what));
+        } catch (RuntimeException thrown) {
+            monitorThrew(thrown, what);
+        }
         stopIfBroken();
     }
 
@@ -202,7 +222,7 @@ final class Observation<M> {
      * look at the node again, until one shows its state. If that fails, the state is unknown from now on.
      */
     void showAgain(int id) {
-        Violation first = violation;
+        Error first = violation;
         violation = null;
         recording.reviseState(id, () -> {
             try {
@@ -241,7 +261,7 @@ final class Observation<M> {
     }
 
     /** Keeps a broken rule, if it is the first. */
-    void keep(Violation broken) {
+    void keep(Error broken) {
         if (violation == null) {
             violation = broken;
         }

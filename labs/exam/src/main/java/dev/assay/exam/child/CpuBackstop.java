@@ -3,6 +3,7 @@ package dev.assay.exam.child;
 import com.sun.management.OperatingSystemMXBean;
 import dev.assay.exam.protocol.Done;
 import dev.assay.exam.protocol.Overrun;
+import dev.assay.simulator.fiber.RealMonitors;
 import dev.assay.simulator.fiber.RunningFiber;
 import dev.assay.simulator.fuel.CountedWork;
 import java.io.IOException;
@@ -44,7 +45,18 @@ final class CpuBackstop implements AutoCloseable {
         this.capture = capture;
         Duration allowance = Duration.ofSeconds(Math.max(1, Integer.getInteger(PROPERTY, DEFAULT_SECONDS)))
                 .multipliedBy(seedFactor);
-        watchdog = Thread.ofPlatform().daemon().name("CPU backstop").start(() -> watch(allowance));
+        watchdog = Thread.ofPlatform().daemon().name("CPU backstop").start(() -> keepWatching(allowance));
+    }
+
+    private void keepWatching(Duration allowance) {
+        while (true) {
+            try {
+                watch(allowance);
+                return;
+            } catch (OutOfMemoryError full) {
+                // The test that filled the heap fails by itself. The later tests still need the backstop.
+            }
+        }
     }
 
     private void watch(Duration allowance) {
@@ -55,7 +67,8 @@ final class CpuBackstop implements AutoCloseable {
                     allowance, MachineSpeed.slowdown(), system.getProcessCpuTime(), CountedWork.steps());
             do {
                 Thread.sleep(INTERVAL);
-            } while (!bucket.isExceededAt(system.getProcessCpuTime(), CountedWork.steps()));
+            } while (!bucket.isExceededAt(system.getProcessCpuTime(), CountedWork.steps())
+                    && !RealMonitors.isDeadlocked(examination));
             stop();
         } catch (InterruptedException closed) {
             // The examination has ended by itself.

@@ -7,6 +7,7 @@ import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.kit.port.PortException;
 import dev.assay.kit.port.TxAborted;
 import dev.assay.simulator.Blame;
+import dev.assay.simulator.LabCrash;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
@@ -21,7 +22,7 @@ import java.util.regex.Pattern;
 import org.opentest4j.AssertionFailedError;
 
 /**
- * Says whose fault it is when a test throws. It never calls a method of a throwable whose class is the student's, for
+ * Says whose fault it is when a test throws. It never calls a throwable's method that the student has written, for
  * such a method can lie, loop or throw; and it believes in a verdict only where it comes from a class that students
  * cannot name.
  */
@@ -71,6 +72,9 @@ final class FaultAttribution implements Judge {
         if (Fuel.tripped()) {
             return spent();
         }
+        if (thrown instanceof LabCrash && !test.isOwn()) {
+            return Verdict.of(Verdict.Kind.TROUBLE, "", describe(thrown.getCause()));
+        }
         Throwable cause = thrown;
         for (int depth = 0; cause != null && depth < MOST_CAUSES; depth++) {
             Optional<Verdict> verdict = judgeAlone(cause);
@@ -79,16 +83,32 @@ final class FaultAttribution implements Judge {
             }
             cause = cause.getCause();
         }
+        if (leftSubmission(thrown)) {
+            return threw(thrown, Optional.empty());
+        }
         // A student's own test that cannot run is the student's to fix, not the lab author's.
         return test.isOwn()
                 ? Verdict.of(Verdict.Kind.FAILED, API, "The test could not run: " + describe(thrown))
                 : Verdict.of(Verdict.Kind.TROUBLE, "", describe(thrown));
     }
 
+    /**
+     * Whether an exception whose stack trace shows no student code still came out of a call into the submission. The
+     * trace may be cut off or missing, but a method that ends by an exception leaves the call depth raised. Short methods
+     * do not count depth; they can hide only by throwing one of the contract's exceptions, which have no stack trace.
+     */
+    private boolean leftSubmission(Throwable thrown) {
+        StackTraceElement[] frames = Blame.frames(thrown);
+        String testClass = test.method().replaceFirst("#.*", "");
+        boolean showsOrigin = Arrays.stream(frames).anyMatch(frame ->
+                SolutionLoader.REFERENCE.equals(frame.getClassLoaderName()) || frame.getClassName().equals(testClass));
+        return !showsOrigin && !(thrown instanceof LabMismatch) && (Fuel.depth() > 0 || frames.length == 0);
+    }
+
     /** The verdict on a throwable without its causes. If there is none, the class of the throwable can be trusted. */
     private Optional<Verdict> judgeAlone(Throwable thrown) {
         if (isStudents(thrown.getClass())) {
-            return Optional.of(threw(thrown, Optional.empty()));
+            return Optional.of(threw(thrown, studentFrame(thrown)));
         }
         return switch (thrown) {
             case Violation violation ->
@@ -155,12 +175,7 @@ final class FaultAttribution implements Judge {
 
     /** The innermost frame of student code. */
     static Optional<StackTraceElement> studentFrame(Throwable thrown) {
-        for (StackTraceElement frame : thrown.getStackTrace()) {
-            if (isStudents(frame)) {
-                return Optional.of(frame);
-            }
-        }
-        return Optional.empty();
+        return Blame.studentFrame(thrown, FaultAttribution::isStudents);
     }
 
     /** Whether an assertion failed in a test, and not in student code, in JUnit or in the exam. */
@@ -210,8 +225,8 @@ final class FaultAttribution implements Judge {
         String file = frame.map(FaultAttribution::file).orElse("");
         int line = frame.map(StackTraceElement::getLineNumber).filter(number -> number > 0).orElse(0);
         String place = file.isEmpty() ? "" : line == 0 ? " at " + file : " at " + file + ":" + line;
-        // Without a frame of student code its class is a student's: nothing of it is asked.
-        String said = frame.isEmpty() ? "" : Blame.said(thrown.getStackTrace(), thrown, FaultAttribution::isStudents);
+        String said = (frame.isEmpty() ? "" : Blame.said(Blame.frames(thrown), thrown, FaultAttribution::isStudents))
+                + Blame.causedBy(thrown, FaultAttribution::isStudents);
         return new Verdict(
                 Verdict.Kind.FAILED,
                 API,

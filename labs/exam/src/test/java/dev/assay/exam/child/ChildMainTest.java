@@ -198,7 +198,7 @@ class ChildMainTest {
         assertEquals("API", asserted.finished("P1").rule());
         Answer named =
                 examine(Pupil.solution("throw new Violation();", "class Violation extends Error {}"), "P1");
-        assertEquals("Your code threw pupil.Violation.", named.finished("P1").message());
+        assertEquals("Your code threw pupil.Violation at pupil/Sum.java:10.", named.finished("P1").message());
     }
 
     @Test

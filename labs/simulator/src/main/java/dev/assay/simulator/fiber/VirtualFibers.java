@@ -1,5 +1,6 @@
 package dev.assay.simulator.fiber;
 
+import dev.assay.simulator.fuel.Fuel;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InaccessibleObjectException;
 import java.util.Optional;
@@ -85,9 +86,13 @@ final class VirtualFibers implements Fibers {
      * A virtual thread also gives up its carrier when it needs a lock that another thread holds, such as the JDK's
      * reference handler. The simulation must not go on meanwhile: the fiber would be lost, depending on the load.
      */
-    private void runUntilYield() {
+    private void runUntilYield(Thread fiber) {
         while (!hasYielded) {
             for (long waitedNanos = 0; runnable == null; waitedNanos += POLL_NANOS) {
+                if (RealMonitors.isDeadlocked(fiber)) {
+                    RunningFiber.set(null);
+                    throw Fuel.deadlock();
+                }
                 if (waitedNanos > MAX_BLOCKED_NANOS) {
                     throw new IllegalStateException("a fiber is blocked by a lock that is never released");
                 }
@@ -128,7 +133,7 @@ final class VirtualFibers implements Fibers {
             }
             hasYielded = false;
             RunningFiber.set(thread);
-            runUntilYield();
+            runUntilYield(thread);
             RunningFiber.set(null);
         }
 

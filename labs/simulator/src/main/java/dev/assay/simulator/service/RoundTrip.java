@@ -118,7 +118,9 @@ record RoundTrip<R>(
             return fault instanceof Fault.Damaged damage ? damaged.apply(answer, damage.bit()) : answer;
         } catch (RuntimeException thrown) {
             world.chronicle().answered(task, world.chronicle().answers(task, port.name(), event, thrown));
-            throw thrown;
+            throw world.throwAtCaller(task, port, thrown);
+        } catch (Throwable thrown) {
+            throw world.throwAtCaller(task, port, thrown);
         }
     }
 }

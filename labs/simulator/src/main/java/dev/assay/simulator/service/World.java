@@ -18,6 +18,7 @@ import dev.assay.simulator.fuel.Monitors;
 import dev.assay.simulator.fuel.Statics;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
@@ -94,6 +95,9 @@ public final class World {
     private Task current;
     private boolean isInScript;
     private Throwable end;
+
+    /** What the latest script threw. A script belongs to the calling process, so this needs no copy. */
+    private Throwable scriptFailure;
 
     /** Something that will happen: an action of the world, or a fiber that goes on. */
     private record Step(long timeNanos, long order, Task task, Runnable action) implements Comparable<Step> {
@@ -335,7 +339,13 @@ public final class World {
     <R> Request<R> begin(Instance instance, String what, Callable<R> body) {
         Request<R> request = new Request<>(what, nowNanos);
         Task task = new Task(instance, instance.life(), request);
-        task.fiber = fibers.fiber(() -> serve(task, request, body));
+        task.fiber = fibers.fiber(() -> {
+            try {
+                serve(task, request, body);
+            } catch (Throwable thrown) {
+                end = thrown; // such as a failed check in a callback of the test, which would vanish with the fiber
+            }
+        });
         instance.began(request);
         queue.add(new Step(nowNanos, nextOrder++, task, null));
         return request;
@@ -543,9 +553,26 @@ public final class World {
         isInScript = true;
         try {
             return script.get();
+        } catch (Throwable thrown) {
+            scriptFailure = thrown;
+            throw thrown;
         } finally {
             isInScript = false;
         }
+    }
+
+    /** Throws the caller's copy of what a service has thrown. If there can be none, the run ends here. */
+    RuntimeException throwAtCaller(Task task, Service port, Throwable thrown) {
+        Optional<Throwable> copy = thrown == scriptFailure ? Optional.of(thrown) : ExceptionCopies.of(thrown);
+        if (copy.isEmpty()) {
+            end = Violation.of(
+                    "API",
+                    FixedText.of("Your code threw ", Blame.kind(thrown), " while it served a request."),
+                    "A call to " + port.name() + " threw " + Blame.describe(thrown, setup.studentPackage())
+                            + ". Errors and your own exception classes cannot be sent to another process.");
+            waitFor(task);
+        }
+        throw World.<RuntimeException>asIs(copy.orElse(end));
     }
 
     /** Where the process pauses before a call leaves it, lets that pass. */

@@ -5,6 +5,7 @@ import dev.assay.grader.Grader.Graded;
 import dev.assay.grader.StressSearch;
 import dev.assay.grader.admit.Admission;
 import dev.assay.grader.admit.AdmissionCheck;
+import dev.assay.grader.admit.Refusal;
 import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
@@ -125,7 +126,7 @@ public final class StressCommand extends LabCommand {
                 line.clear();
                 return stop.isEmpty()
                         ? reportNothing(lab, page)
-                        : report(stop.get(), program, named.path(), sources, page);
+                        : report(stop.get(), program, named.path(), sources, fit.trapped(), page);
             }
         } catch (Rejected rejected) {
             if (rejected.kind() == Rejected.Kind.USAGE) {
@@ -161,7 +162,12 @@ public final class StressCommand extends LabCommand {
     }
 
     private int report(
-            StressSearch.Stop stop, Installation program, String path, SubmittedSources sources, FailurePage page) {
+            StressSearch.Stop stop,
+            Installation program,
+            String path,
+            SubmittedSources sources,
+            List<Refusal> trapped,
+            FailurePage page) {
         if (!(stop.result() instanceof ExaminationResult.Outcomes outcomes)) {
             terminal.say("internal error in run %d (not a problem with your code): %s"
                     .formatted(stop.run(), ((ExaminationResult.Trouble) stop.result()).message()));
@@ -171,7 +177,7 @@ public final class StressCommand extends LabCommand {
         // A trace carries its own seed, so it names the lab as every other run does.
         ExaminationRequest standard = stop.request().withSeed(ExaminationRequest.STANDARD_ROOT_SEED, 1);
         Scorer scorer = new Scorer(lab.manifest(), GradeInputs.of(GradeInputs.graderVersion(program), standard), 1);
-        var card = scorer.graded(sources, List.of(), outcomes);
+        var card = scorer.graded(sources, List.of(), trapped, outcomes);
         terminal.out().print(TerminalCard.render(card, terminal.style().of(path, out.toString())));
         terminal.out()
                 .println(("Run %d found this failure. `%s stress --seed %d --runs %d` repeats the search up to that"

@@ -286,7 +286,8 @@ public final class RaftCluster {
 
         @Override
         public long term(int id) {
-            return statuses[id].term();
+            // A server may send from start(), before it has been asked for its status.
+            return statuses[id] == null ? 0 : statuses[id].term();
         }
 
         @Override
@@ -296,7 +297,7 @@ public final class RaftCluster {
 
         @Override
         public boolean isCandidate(int id) {
-            return statuses[id].role() == Role.CANDIDATE;
+            return statuses[id] != null && statuses[id].role() == Role.CANDIDATE;
         }
 
         @Override
