@@ -1,0 +1,66 @@
+package dev.assay.grader.cli;
+
+import dev.assay.grader.SolutionExaminer;
+import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.examine.ExaminationProgress;
+import dev.assay.grader.examine.ExaminationRequest;
+import dev.assay.grader.examine.ExaminationResult;
+import dev.assay.grader.examine.Examiner;
+import dev.assay.grader.intake.Intake;
+import dev.assay.grader.intake.Rejected;
+import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** Runs many variants of one lab's reference solution with a warm compiler and test process. */
+final class LabRuns implements AutoCloseable {
+    private final Lab lab;
+    private final SubmittedSources reference;
+    private final Examiner examiner;
+    private final SolutionExaminer solutions;
+    private final SortedMap<String, byte[]> referenceClasses;
+
+    LabRuns(Installation program, String labId, Compiler compiler, Examiner keepingChildren) throws Rejected {
+        lab = program.labFolders().lab(labId);
+        reference = new Intake()
+                .forLab(lab.manifest())
+                .read(program.checkout(labId)
+                        .resolve("solutions/" + labId + "/reference")
+                        .toString());
+        examiner = keepingChildren;
+        solutions = new SolutionExaminer(
+                program, lab, compiler, request -> examiner.examine(request, ExaminationProgress.NONE));
+        referenceClasses = solutions.reference();
+    }
+
+    Lab lab() {
+        return lab;
+    }
+
+    SubmittedSources reference() {
+        return reference;
+    }
+
+    /** Runs some tests with tracing, regardless of what they depend on. Empty if the variant does not compile. */
+    Optional<ExaminationResult> run(SubmittedSources variant, List<LabManifest.Test> tests) {
+        return Optional.of(solutions.classes(variant))
+                .filter(classes -> !classes.isEmpty())
+                .map(classes -> examiner.examine(
+                        ExaminationRequest.of(lab, classes)
+                                .withReference(referenceClasses)
+                                .withTests(tests.stream()
+                                        .map(LabManifest.Test::withoutNeeds)
+                                        .toList())
+                                .tracing(),
+                        ExaminationProgress.NONE));
+    }
+
+    @Override
+    public void close() {
+        examiner.endIdleChildren();
+    }
+}

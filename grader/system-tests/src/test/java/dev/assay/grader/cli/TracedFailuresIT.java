@@ -1,0 +1,123 @@
+package dev.assay.grader.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.grader.aot.AotCaches;
+import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.examine.ExaminationResult;
+import dev.assay.grader.examine.Examiner;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.report.ReportContent;
+import dev.assay.grader.report.ReportFormat;
+import dev.assay.grader.score.Audience;
+import dev.assay.grader.score.GradeInputs;
+import dev.assay.grader.score.Scorer;
+import dev.assay.grader.verify.Overlay;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A failure that cannot be traced still gets its verdict. These tests keep that fallback from hiding Assay's bugs. */
+class TracedFailuresIT {
+    private static final long SEED = Long.getLong("assay.fuzz.seed", 1);
+    private static final int SOLUTIONS_PER_LAB = Integer.getInteger("assay.fuzz.cases", 3);
+    private static final Installation PROGRAM = Installation.fromSystemProperties();
+    private static final Compiler COMPILER = new Compiler();
+    private static final Examiner EXAMINER =
+            Examiner.on(PROGRAM, AotCaches.none(), _ -> {}).keepingChildren();
+
+    @AfterAll
+    static void end() {
+        COMPILER.close();
+    }
+
+    static List<String> labs() {
+        return PROGRAM.labFolders().ids();
+    }
+
+    @ParameterizedTest
+    @MethodSource("labs")
+    @DisplayName("the failures of a random sample of buggy solutions can be traced and drawn")
+    void sample(String labId) throws Exception {
+        List<String> names = new ArrayList<>(List.of(Checkout.root()
+                .resolve("solutions/" + labId + "/flawed")
+                .toFile()
+                .list()));
+        Collections.sort(names);
+        Collections.shuffle(names, new Random(SEED));
+        try (LabRuns runs = new LabRuns(PROGRAM, labId, COMPILER, EXAMINER)) {
+            LabManifest lab = runs.lab().manifest();
+            Scorer scorer = new Scorer(lab, new GradeInputs("0".repeat(64), "test", "25"), 1);
+            for (String name : names.stream().limit(SOLUTIONS_PER_LAB).toList()) {
+                Overlay buggy = Overlay.flawed(Checkout.root(), labId, name.replace(".edit", ""));
+                ExaminationResult result = runs.run(
+                                buggy.submission(),
+                                List.of(lab.test(buggy.caughtBy().getFirst()).orElseThrow()))
+                        .orElseThrow();
+                var outcomes = assertInstanceOf(ExaminationResult.Outcomes.class, result, () -> name + ": " + result);
+                ReportContent content = new ReportContent(
+                        scorer.graded(buggy.submission(), List.of(), outcomes),
+                        buggy.submission().files(),
+                        scorer.traces(outcomes),
+                        Audience.INSTRUCTOR,
+                        "",
+                        Optional.empty());
+                for (ReportFormat format : List.of(ReportFormat.JSON, ReportFormat.HTML, ReportFormat.GRADESCOPE)) {
+                    String report = new String(format.bytes(content), StandardCharsets.UTF_8);
+                    assertFalse(
+                            report.contains("an error in Assay"),
+                            () -> name + ": " + outcomes.outcomes().getFirst().message());
+                }
+            }
+        }
+    }
+
+    @Test
+    @DisplayName("a failure has a trace under every exploration strategy")
+    void strategies(@TempDir Path folder) throws Exception {
+        List<String> strategies = List.of("timed", "walk", "pct", "exhaustive");
+        String tests =
+                strategies.stream().map(strategy -> """
+                @Test @Check(id = "%1$s", title = "%1$s") @Explore(%1$s = 200)
+                void %1$s(RaftSolution solution, Schedules schedules) {
+                    schedules.forEach(schedule -> new RaftCluster(solution, 5, schedule).boot().runFor(3_000));
+                }
+                """.formatted(strategy)).collect(Collectors.joining());
+        StudentProject.in(folder)
+                .edited("votes.size() > ctx.clusterSize() / 2", "votes.size() >= 2")
+                .file("src/test/java/Strategies.java", """
+                        import dev.assay.exam.*;
+                        import dev.assay.labs.raft.*;
+                        import dev.assay.labs.raft.testbed.*;
+                        import org.junit.jupiter.api.Test;
+                        @Part(id = "T", title = "Strategies") class Strategies { %s }
+                        """.formatted(tests));
+
+        Program.Result result = new Program(folder).run("check", "raft-election", ".");
+
+        assertEquals(1, result.exitCode(), result.out() + result.err());
+        for (String strategy : strategies) {
+            assertTrue(
+                    Files.exists(
+                            folder.resolve("assay-out/traces/" + ExaminationOrder.OWN_PREFIX + strategy + ".json")),
+                    result.out());
+        }
+    }
+}

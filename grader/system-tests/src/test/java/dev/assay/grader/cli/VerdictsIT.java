@@ -1,0 +1,152 @@
+package dev.assay.grader.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.Grader;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.LabPack;
+import dev.assay.grader.score.Scorecard;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Unusual submissions, each an overlay in {@code verdicts/} on a reference solution, and the verdicts they must get. */
+class VerdictsIT {
+    private static final Path SAMPLES = JUnitProject.RESOURCES.resolve("verdicts");
+
+    @TempDir
+    static Path folder;
+
+    private static Installation program;
+    private static Grader grader;
+
+    @BeforeAll
+    static void importLabs() throws Exception {
+        Program assay = new Program(folder);
+        for (Program.Result result : List.of(
+                assay.run(
+                        "new-lab",
+                        "lru",
+                        "--from",
+                        SAMPLES + "/junit-labs/lru",
+                        "--dir",
+                        "pack",
+                        "--hidden",
+                        "*Grading*"),
+                assay.run("new-lab", "ledger", "--from", SAMPLES + "/junit-labs/ledger", "--dir", "pack"))) {
+            assertEquals(0, result.exitCode(), result.out() + result.err());
+        }
+        program = Installation.fromSystemProperties()
+                .with(List.of(LabPack.in(folder.resolve("pack")).orElseThrow()));
+        grader = Grader.verdictFirst(program, _ -> {});
+    }
+
+    @AfterAll
+    static void end() {
+        grader.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "enum-registers, key-value-server, 100",
+        "static-table, key-value-server, 100",
+        "switch-on-forbidden-enum, key-value-server, 100",
+        "unused-token-helper, key-value-server, 100",
+        "recursive-comparison, ledger, 100",
+        "full-heap-passes, lru, 0"
+    })
+    void scores(String sample, String lab, int points) throws Exception {
+        Scorecard card = grade(sample, lab);
+
+        assertEquals(
+                points * 100,
+                card.score(),
+                () -> card.tests().stream()
+                        .flatMap(test -> test.message().stream())
+                        .toList()
+                        .toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "deep-library-exception, key-value-server, A1, IllegalStateException at keyvalue/VersionedStore.java:\\d",
+        "line-minus-one, key-value-server, P2, Clerk.java:\\d",
+        "real-monitor, key-value-server, D3, deadlock",
+        "solution-is-a-set, key-value-server, C2, lock",
+        "exception-carries-state, key-value-server, P2, cannot be sent to another process",
+        "list-copies-expected, lru, B1, changed one of the objects"
+    })
+    void fails(String sample, String lab, String testId, String message) throws Exception {
+        Scorecard.TestScore test = grade(sample, lab).tests().stream()
+                .filter(one -> one.id().equals(testId))
+                .findFirst()
+                .orElseThrow();
+
+        assertEquals(Scorecard.TestStatus.FAILED, test.status(), test::toString);
+        assertTrue(
+                Pattern.compile(message).matcher(test.message().orElseThrow()).find(), test::toString);
+    }
+
+    @Test
+    void ownTestsCannotReadHiddenResources() throws Exception {
+        String out = new Program(folder)
+                .run("check", "lru", project("own-test-reads-hidden", "lru"), "--labs", "pack")
+                .out();
+
+        assertTrue(out.contains("5 of 6 tests passed") && !out.contains("CANARY"), out);
+    }
+
+    @Test
+    void stressListsForbiddenUsesAndNamesCauses() throws Exception {
+        String out = new Program(folder)
+                .run("stress", project("stress-omits-traps", "key-value-server"), "--runs", "1")
+                .out();
+
+        assertTrue(out.contains("may not be used") && out.contains("NumberFormatException"), out);
+    }
+
+    @Test
+    void aRaftServerMaySendWhileItStarts() throws Exception {
+        StudentProject.in(folder.resolve("eager")).edited("votedFor = kept.votedFor();", "campaign();");
+
+        Program.Result result = new Program(folder).run("stress", "eager", "--runs", "1");
+
+        assertTrue(
+                result.exitCode() <= 1 && !result.out().contains("NullPointerException"), result.out() + result.err());
+    }
+
+    private static Scorecard grade(String sample, String lab) throws Exception {
+        Grader.Graded graded = grader.grade(program.labFolders().lab(lab), project(sample, lab), Grader.Watcher.NOBODY);
+        Scorecard card = assertInstanceOf(Grader.Graded.Verdict.class, graded, graded::toString)
+                .card();
+        assertFalse(card.dependsOnMachine());
+        return card;
+    }
+
+    private static String project(String sample, String lab) throws IOException {
+        for (Path layer :
+                List.of(program.checkout(lab).resolve("solutions/" + lab + "/reference"), SAMPLES.resolve(sample))) {
+            try (Stream<Path> files = Files.walk(layer)) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    JUnitProject.write(
+                            folder.resolve(sample),
+                            Map.of(layer.relativize(file).toString(), Files.readString(file)));
+                }
+            }
+        }
+        return folder.resolve(sample).toString();
+    }
+}
