@@ -170,6 +170,8 @@ class LauncherTest {
             verify chat paxos       | -Dassay.partial -pl grader/cli,labs/chat,labs/paxos
             --help                  | -Dassay.partial -pl grader/cli
             verify                  | -pl grader/cli
+            grade                   | -Dassay.partial -pl grader/cli
+            class grade --help      | -Dassay.partial -pl grader/cli
             grade chatt .           | -pl grader/cli
             check chat . --on other | -pl grader/cli
             publish students chat   | -pl grader/cli
