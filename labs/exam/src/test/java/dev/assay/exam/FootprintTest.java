@@ -1,15 +1,19 @@
 package dev.assay.exam;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.simulator.Schedule;
+import dev.assay.simulator.Violation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Memory is measured by what can be kept in it, wherever that is. */
@@ -59,6 +63,13 @@ final class FootprintTest {
         assertEquals(1 + 250, slots("x".repeat(1_000)));
         assertEquals(1 + 250, slots(new StringBuilder("x".repeat(999))));
         assertEquals(1 + 2 + 1 + 250, slots(new Object[] {7L, "x", "x".repeat(1_000)}) - 1);
+    }
+
+    @Test
+    @Tag("slow")
+    void aMeasurementThatReachesItsCapFails() {
+        Object[] numbers = IntStream.range(0, 2_000_001).boxed().toArray();
+        assertEquals("memory", assertThrows(Violation.class, () -> slots(numbers)).rule());
     }
 
     @Test

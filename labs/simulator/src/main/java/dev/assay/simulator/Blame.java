@@ -33,6 +33,10 @@ public final class Blame {
             UnsupportedOperationException.class,
             AssertionError.class);
 
+    /** What the lab's code may throw because of either a bad argument or a bug of its own. */
+    private static final List<Class<?>> ACCIDENTS = List.of(NullPointerException.class, IndexOutOfBoundsException.class,
+            ClassCastException.class, NoSuchElementException.class, ArithmeticException.class);
+
     /** The kit, the built-in labs, and the labs of packs. */
     private static final List<String> CONTRACT_PACKAGES = List.of("dev.assay.kit.", "dev.assay.labs.", "labs.");
 
@@ -103,6 +107,10 @@ public final class Blame {
             }
             String text = thrown.getMessage().strip();
             String cut = text.length() <= MOST_CHARS ? text : text.substring(0, MOST_CHARS) + "...";
+            if (isOfLab(frame) && ACCIDENTS.stream().anyMatch(type -> type.isInstance(thrown))) {
+                cut = cut.replaceFirst("\\.$", "") + ". The lab's code threw this during your call, so check the arguments."
+                        + " If they follow the contract, tell your instructor";
+            }
             return cut.isEmpty() ? "" : ": " + (cut.endsWith(".") ? cut.substring(0, cut.length() - 1) : cut);
         }
         return "";
@@ -131,6 +139,13 @@ public final class Blame {
     /** Whether a class, by its full name, is the student's. */
     public static boolean isStudents(String className, String studentPackage) {
         return className.startsWith(studentPackage + ".");
+    }
+
+    /** Whether a frame belongs to the simulator, the kit or a lab, and not to the JDK or its metered copy. */
+    static boolean isOfLab(StackTraceElement frame) {
+        String type = frame.getClassName();
+        return !type.startsWith(METERED_LIBRARY)
+                && (type.startsWith("dev.assay.simulator.") || CONTRACT_PACKAGES.stream().anyMatch(type::startsWith));
     }
 
     /** The stack trace of an exception; empty if its class overrides {@code getStackTrace}. */

@@ -174,6 +174,7 @@ final class Nodes<M, N extends Node<M, C>, C extends Context<M>> {
             asking = false;
             throw (Error) thrown; // resources: the referee's affair, not the network's
         }
+        LabCrash.of(thrown, setup.studentPackage()).ifPresent(observation::keep);
         if (!machine.struck) {
             misuse(
                     machine.id,

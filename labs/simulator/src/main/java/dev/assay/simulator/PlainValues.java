@@ -1,5 +1,6 @@
 package dev.assay.simulator;
 
+import dev.assay.simulator.fuel.Statics;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -44,6 +45,14 @@ public final class PlainValues {
             Float.class,
             LocalDate.class);
 
+    /**
+     * The processes in which the methods of a student's records run: one for the original and one for the copy. In the
+     * sender's process, a constructor could keep a part of the copy in a static field. Null until they are needed.
+     */
+    private Statics reading;
+
+    private Statics building;
+
     private PlainValues() {}
 
     /**
@@ -68,8 +77,9 @@ public final class PlainValues {
 
     @SuppressWarnings("unchecked")
     private static <T> T copy(T value, Declared declared, String border) {
+        Statics caller = Statics.current();
         try {
-            return (T) copy(value, declared, 0);
+            return (T) new PlainValues().copy(value, declared, 0);
         } catch (NoValue refused) {
             // No exception that student code would expect: who tries again whatever is thrown would try for ever.
             throw Violation.of(
@@ -77,11 +87,13 @@ public final class PlainValues {
                     "Your code passed an object that is not plain data (records, enums, strings, numbers and"
                             + " collections of these) to the network, a store or another process.",
                     refused.getMessage() + " cannot cross " + border + ": " + refused.instead + ".");
+        } finally {
+            Statics.enter(caller);
         }
     }
 
     /** Collections may be a student's own: they are asked for elements, and get nothing that they could keep. */
-    private static Object copy(Object value, Declared declared, int depth) {
+    private Object copy(Object value, Declared declared, int depth) {
         if (depth > DEEPEST) {
             throw new NoValue("Data nested more than " + DEEPEST + " deep", "make it flatter");
         }
@@ -119,7 +131,10 @@ public final class PlainValues {
                 Declared elements = declared.argument(0);
                 Set<Object> copy = new LinkedHashSet<>();
                 for (Object element : set) {
-                    copy.add(copy(element, elements, depth + 1));
+                    Object copied = copy(element, elements, depth + 1);
+                    Statics outside = enterBuilding();
+                    copy.add(copied);
+                    Statics.enter(outside);
                 }
                 yield Collections.unmodifiableSet(copy);
             }
@@ -128,7 +143,11 @@ public final class PlainValues {
                 Declared values = declared.argument(1);
                 Map<Object, Object> copy = new LinkedHashMap<>();
                 for (Map.Entry<?, ?> entry : map.entrySet()) {
-                    copy.put(copy(entry.getKey(), keys, depth + 1), copy(entry.getValue(), values, depth + 1));
+                    Object key = copy(entry.getKey(), keys, depth + 1);
+                    Object copied = copy(entry.getValue(), values, depth + 1);
+                    Statics outside = enterBuilding();
+                    copy.put(key, copied);
+                    Statics.enter(outside);
                 }
                 yield Collections.unmodifiableMap(copy);
             }
@@ -268,18 +287,34 @@ public final class PlainValues {
                         || component.isRecord() && isFlat(component, path));
     }
 
-    private static Object copyOf(Record row, Declared outer, int depth) {
+    /** Enters the process for code that sees the copy, and returns the previous one. */
+    private Statics enterBuilding() {
+        return building == null ? Statics.current() : Statics.enter(building);
+    }
+
+    private Object copyOf(Record row, Declared outer, int depth) {
         Shape shape = Shape.OF.get(row.getClass());
         if (shape.isFlat()) {
             return row; // nobody can tell it from its copy by changing one of them
         }
         Declared known = outer.type == row.getClass() ? outer : Declared.ANYTHING;
         Object[] values = new Object[shape.accessors().length];
+        Statics outside = Statics.current();
+        if (row.getClass().getClassLoader() != PlainValues.class.getClassLoader()) {
+            if (reading == null) {
+                reading = Statics.temporary();
+                building = Statics.temporary();
+            }
+            Statics.enter(reading);
+        }
         try {
             for (int i = 0; i < values.length; i++) {
                 values[i] = copy(shape.accessors()[i].invoke(row), shape.declared()[i].within(known), depth + 1);
             }
-            return shape.constructor().newInstance(values);
+            enterBuilding();
+            Object copy = shape.constructor().newInstance(values);
+            Statics.enter(outside);
+            return copy;
         } catch (InvocationTargetException e) {
             if (e.getCause() instanceof RuntimeException thrown) {
                 throw thrown;

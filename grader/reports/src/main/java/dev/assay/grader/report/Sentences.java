@@ -124,7 +124,12 @@ final class Sentences {
         if (trace == null || !test.isHidden() || content.audience() != Audience.STUDENT_FULL) {
             return "";
         }
-        String steps = TraceText.render(trace.run(), TerminalCard.Style.DEFAULT);
+        String steps;
+        try {
+            steps = TraceText.render(trace.run(), TerminalCard.Style.DEFAULT);
+        } catch (RuntimeException e) {
+            steps = "The steps are missing because of an error in Assay (%s).".formatted(e);
+        }
         return "\n\n" + (steps.length() <= MAX_STEPS_CHARS ? steps : cut(steps, MAX_STEPS_CHARS) + "...");
     }
 

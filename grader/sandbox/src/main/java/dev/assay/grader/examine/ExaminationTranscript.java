@@ -12,6 +12,7 @@ import dev.assay.exam.protocol.Ready;
 import dev.assay.exam.protocol.Skipped;
 import dev.assay.exam.protocol.Started;
 import dev.assay.exam.protocol.Traced;
+import dev.assay.exam.protocol.Working;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.trace.MalformedTrace;
@@ -40,6 +41,7 @@ final class ExaminationTranscript {
     private Optional<Ready> ready = Optional.empty();
     private Optional<Printed> printed = Optional.empty();
     private boolean isRunning;
+    private boolean isTracing;
     private boolean isOverrun;
     private boolean isDone;
 
@@ -95,6 +97,7 @@ final class ExaminationTranscript {
         switch (frame) {
             case Ready first -> ready = Optional.of(first);
             case Started started -> start(started);
+            case Working working -> isTracing |= working == Working.TRACING && recorded == Recorded.FAILURES;
             case Finished finished -> finish(finished);
             case Traced traced -> trace(traced);
             case Skipped skipped -> skip(skipped);
@@ -173,6 +176,7 @@ final class ExaminationTranscript {
             throw nonsense(finished);
         }
         isRunning = false;
+        isTracing = false;
         String message = PrintableText.lines(finished.message(), MOST_MESSAGE_CHARS);
         if (finished.status() == Finished.Status.TROUBLE) {
             brokenTests.add("test %s (%s), method %s: %s".formatted(
@@ -259,6 +263,11 @@ final class ExaminationTranscript {
     /** Whether the CPU-time backstop has ended the examination, and with it the child. */
     boolean isOverrun() {
         return isOverrun;
+    }
+
+    /** Whether the child has begun to trace a failure and has not reported it. */
+    boolean isTracing() {
+        return isTracing;
     }
 
     boolean isDone() {

@@ -4,6 +4,7 @@ import dev.assay.exam.protocol.ChildFailed;
 import dev.assay.exam.protocol.Discovered;
 import dev.assay.exam.protocol.Done;
 import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.protocol.Frame;
 import dev.assay.exam.protocol.FrameCodec;
 import dev.assay.exam.protocol.MalformedFrame;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -153,12 +155,18 @@ public final class Examiner {
 
     private ExaminationResult examine(ExaminationRequest request, ExaminationOrder order,
             ExaminationTranscript.Recorded recorded, ExaminationProgress progress) {
+        List<ExaminationTranscript> attempts = new ArrayList<>();
         Result<ExaminationTranscript> result =
                 talk(request.lab(), request.seedFactor(), progress, (child, patience) -> {
             ExaminationTranscript transcript = new ExaminationTranscript(request.tests(), recorded, progress);
-            converse(child, patience, order, transcript);
-            return transcript;
-        });
+            attempts.add(transcript);
+                    converse(child, patience, order, transcript);
+                    return transcript;
+                });
+        if (!attempts.isEmpty() && attempts.getLast().isTracing()) {
+            progress.again("ended while tracing a failure");
+            return examineWithoutTraces(request, progress);
+        }
         return switch (result) {
             case Result.Nothing<ExaminationTranscript> nothing -> new ExaminationResult.Trouble(nothing.why(), nothing.facts());
             case Result.Answer<ExaminationTranscript>(ExaminationTranscript transcript, ExaminationResult.Facts facts) -> {
@@ -170,6 +178,19 @@ public final class Examiner {
                         : new ExaminationResult.Trouble(brokenTests(request.lab(), transcript.brokenTests()), known);
             }
         };
+    }
+
+    /** A crash or the CPU time limit during tracing must not change any verdict. */
+    private ExaminationResult examineWithoutTraces(ExaminationRequest request, ExaminationProgress progress) {
+        ExaminationResult result = examine(new ExaminationRequest(request.lab(), request.tests(), request.submission(),
+                request.reference(), request.rootSeed(), request.seedFactor(), false), progress);
+        if (!(result instanceof ExaminationResult.Outcomes run)) {
+            return result;
+        }
+        List<Outcome> outcomes = run.outcomes().stream()
+                .map(one -> one.status() == Outcome.Status.FAILED ? one.saying(one.message() + Finished.TRACE_MISSING) : one)
+                .toList();
+        return new ExaminationResult.Outcomes(outcomes, run.printed(), run.printedDroppedChars(), run.facts());
     }
 
     private static String brokenTests(Lab lab, List<String> brokenTests) {

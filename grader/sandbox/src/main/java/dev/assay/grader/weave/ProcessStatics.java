@@ -173,7 +173,7 @@ public final class ProcessStatics {
     }
 
     private static void initialize(CodeBuilder code, Collection<String> classes) {
-        classes.forEach(name -> StaticHolders.load(code, name).pop());
+        classes.forEach(name -> StaticHolders.touch(code, name));
     }
 
     private static void firstLine(CodeBuilder code, MethodModel method) {

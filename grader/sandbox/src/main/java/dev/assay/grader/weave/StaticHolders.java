@@ -61,6 +61,12 @@ final class StaticHolders {
                 .checkcast(descFor(owner));
     }
 
+    /** Initializes a class in the current process, as a call of one of its methods does. */
+    static void touch(CodeBuilder code, String owner) {
+        code.getstatic(descFor(owner), KEY, FIELDS)
+                .invokestatic(STATICS, "touch", MTD_void.insertParameterTypes(0, FIELDS));
+    }
+
     /** Writes the holder for a class with these fields. */
     static void write(ClassBuilder builder, ClassModel owner, List<FieldModel> fields) {
         ClassDesc self = descFor(StaticLayout.name(owner));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.compile.TinyLab;
+import dev.assay.simulator.PlainValues;
 import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.Statics;
@@ -21,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,6 +38,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Isolated("the fuel counter and the current process are static")
 @Tag("slow")
 class StaticStateTest {
+    /** Makes an initializer expensive enough for a snapshot. */
+    private static final String SLOW = "static { for (int i = 0; i < 20_000; i++) {} } ";
+
     @TempDir
     static Path temp;
 
@@ -90,6 +96,15 @@ class StaticStateTest {
     @ValueSource(
             strings = {
                 "static int n; static int use() { return ++n; }",
+                SLOW + "static int[][] a = {{1}, {2}}; static int use() { return a[1][0]++; }",
+                SLOW + "static int[] a = {1}, b = a; static int use() { a[0]++; return b[0]; }",
+                SLOW
+                        + "static java.util.List<int[]> a = java.util.List.of(new int[1]); static int use() { return a.get(0)[0]++; }",
+                SLOW
+                        + "static java.util.List<String> a = new java.util.ArrayList<>(), b = java.util.Collections.unmodifiableList(a); static int use() { a.add(null); return b.size(); }",
+                SLOW
+                        + "static java.util.Map<Integer, Integer> a = new java.util.HashMap<>(64); static Object use() { a.put(17, a.size()); a.put(2, 0); return a.toString(); }",
+                SLOW + "static class Log { static int n; } static { Log.n++; } static int use() { return Log.n++; }",
                 "static long a = 5; static double b; static Object use() { b += a++; return b; }",
                 "static final int[] A = {1}; static int use() { return A[0]++; }",
                 "static final class One { static final One IT = new One(); int n; } static int use() { return"
@@ -124,19 +139,64 @@ class StaticStateTest {
             })
     void each_process_sees_what_its_own_jvm_would(String members) throws ReflectiveOperationException {
         Compiled.Classes compiled = compile(members);
-        List<Method> jvms = List.of(use(compiled.bytes()), use(compiled.bytes()));
+        List<Method> jvms =
+                List.of(use(compiled.bytes()), use(compiled.bytes()), use(compiled.bytes()), use(compiled.bytes()));
         Method simulated = use(admit(compiled).classes());
-        List<Statics> processes = List.of(new Statics(), new Statics());
+        List<Statics> processes =
+                Stream.generate(Statics::new).limit(jvms.size()).toList();
         List<Object> expected = new ArrayList<>();
         List<Object> actual = new ArrayList<>();
 
-        for (int process : new int[] {0, 0, 1, 0, 1}) {
+        for (int process : new int[] {0, 0, 1, 0, 1, 2, 2, 3}) {
             expected.add(outcome(jvms.get(process)));
             Statics.enter(processes.get(process));
             actual.add(outcome(simulated));
         }
 
         assertEquals(expected, actual);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "new int[9][9]",
+                "java.util.List.of(new R(1))",
+                "java.util.Map.of(1, new R(1))",
+                "new java.util.HashMap<>(java.util.Map.of(1, 2))",
+                "java.util.Collections.unmodifiableList(new java.util.ArrayList<>(java.util.Set.of(1)))"
+            })
+    void later_processes_do_not_compute_a_table_again(String table) throws ReflectiveOperationException {
+        Method use = use(admit(compile(SLOW + "record R(Object a) {} static Object t = " + table
+                        + "; static Object use() { return t; }"))
+                .classes());
+        long spentBefore = 0;
+        for (int process = 0; process < 3; process++) {
+            spentBefore = Fuel.spent();
+            Statics.enter(new Statics());
+            assertNotNull(use.invoke(null));
+        }
+        assertTrue(Fuel.spent() - spentBefore < 1_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "R { kept = bytes; }",
+                "R { bytes = kept; }",
+                "public int hashCode() { kept = bytes; return 0; }",
+                "public byte[] bytes() { return kept = bytes; }",
+                "R { bytes = kept; } public byte[] bytes() { return kept = bytes; }"
+            })
+    void a_record_cannot_keep_a_part_of_its_copy(String members) throws ReflectiveOperationException {
+        Method use = use(admit(compile("static byte[] kept = {0}; record R(byte[] bytes) { " + members
+                        + " public String toString() { return String.valueOf(bytes[0]); } }"
+                        + " static Object use() { kept[0]++; return java.util.Set.of(new R(kept)); }"))
+                .classes());
+        Object stored = PlainValues.copy(use.invoke(null), "a port");
+        Object read = PlainValues.copy(stored, "a port");
+        String before = stored + " " + read;
+        use.invoke(null);
+        assertEquals(before, stored + " " + read);
     }
 
     /** Tests share loaded classes, so the refill that begins each test has to reset their fields. */

@@ -29,6 +29,7 @@ import dev.assay.exam.protocol.ReplayOrder;
 import dev.assay.exam.protocol.Skipped;
 import dev.assay.exam.protocol.Started;
 import dev.assay.exam.protocol.Traced;
+import dev.assay.exam.protocol.Working;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.SampleLab;
 import dev.assay.grader.trace.FailedRun;
@@ -184,6 +185,23 @@ class ExaminerTest {
         assertTrue(outcomes.get(1).message().startsWith("Your code was stopped at sample/Solution.java:12 because"));
         verify(child).kill();
         verify(progress, never()).again(any());
+    }
+
+    @Test
+    @DisplayName("grades again without traces if the child dies or exceeds its CPU time while tracing")
+    void tracingEndsTheChild() throws IOException {
+        Frame[] dies = afterP1(new Started("A1"), Working.TRACING);
+        Frame[] overruns = afterP1(new Started("A1"), Working.TRACING, new Overrun("", 0), PRINTED, new Done());
+        Frame[] untraced = afterP1(new Started("A1"), Working.COMPUTING, failed("A1", Status.FAILED, "Wrong."),
+                new Skipped("A2", "A1"), new Started("B1"), passed("B1"), new Started("B2"), passed("B2"), PRINTED, new Done());
+        var children = List.of(child(dies), child(dies), child(untraced), child(overruns), child(untraced)).iterator();
+        when(source.start(eq(SampleLab.LAB), anyBoolean())).thenAnswer(_ -> children.next());
+
+        while (children.hasNext()) {
+            var run = assertInstanceOf(ExaminationResult.Outcomes.class, examiner.examine(PAPER.tracing(), progress));
+            assertEquals("Wrong." + Finished.TRACE_MISSING, run.of("A1").orElseThrow().message());
+            assertTrue(run.of("B2").orElseThrow().hasPassed());
+        }
     }
 
     @Test

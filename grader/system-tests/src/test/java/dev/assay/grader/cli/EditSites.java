@@ -3,6 +3,7 @@ package dev.assay.grader.cli;
 import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.ExpressionStatementTree;
 import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
@@ -29,10 +30,15 @@ import javax.tools.ToolProvider;
  * @param bodies the starts of methods, constructors and lambdas
  * @param members the ends of classes, where initializers can be added
  * @param values the arguments of calls, and returned expressions
+ * @param calls statements that call a method
  */
-record EditSites(List<Site> bodies, List<Site> members, List<Site> values) {
+record EditSites(List<Site> bodies, List<Site> members, List<Site> values, List<Site> calls) {
     /** A range of characters in a source file. */
     record Site(SourceFile file, int start, int end) {
+        String text() {
+            return file.text().substring(start, end);
+        }
+
         SourceFile replacedBy(String code) {
             return SourceFile.of(
                     file.path(),
@@ -43,14 +49,12 @@ record EditSites(List<Site> bodies, List<Site> members, List<Site> values) {
         public String toString() {
             return "%s:%d [%s]"
                     .formatted(
-                            file.path(),
-                            file.text().substring(0, start).lines().count(),
-                            file.text().substring(start, end));
+                            file.path(), file.text().substring(0, start).lines().count(), text());
         }
     }
 
     static EditSites of(List<SourceFile> files) throws IOException {
-        EditSites sites = new EditSites(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        EditSites sites = new EditSites(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         for (SourceFile file : files) {
             sites.add(file);
         }
@@ -86,6 +90,8 @@ record EditSites(List<Site> bodies, List<Site> members, List<Site> values) {
                         members.add(at.apply(whole.apply(type).end() - 1));
                     case MethodInvocationTree call ->
                         call.getArguments().stream().map(whole).forEach(values::add);
+                    case ExpressionStatementTree statement
+                    when statement.getExpression() instanceof MethodInvocationTree -> calls.add(whole.apply(statement));
                     case NewClassTree call ->
                         call.getArguments().stream().map(whole).forEach(values::add);
                     case ReturnTree result

@@ -101,8 +101,8 @@ class MetamorphicIT {
                 Optional<ExaminationResult> result = runs.run(
                         SubmittedSources.of(files, List.of()),
                         Stream.generate(() -> any(tests)).limit(3).distinct().toList());
-                // Only an unusual value may have the wrong type.
-                assertTrue(result.isPresent() || UNUSUAL_VALUES.contains(edit.code()), edit + " does not compile");
+                // An unusual value may have the wrong type, and a moved call may lack its variables.
+                assertTrue(result.isPresent() || !edit.code().contains("Extra)"), edit + " does not compile");
                 result.flatMap(run -> finding(edit, run, lab))
                         .ifPresent(finding -> findings.add(edit + ": " + finding));
                 done += result.isPresent() ? 1 : 0;
@@ -112,7 +112,15 @@ class MetamorphicIT {
     }
 
     private Edit draw(EditSites sites, List<String> methods, int index) {
-        if (index % 2 == 1) {
+        if (index % 4 == 3) {
+            // A call at an unusual moment.
+            EditSites.Site call = any(sites.calls());
+            EditSites.Site place = any(Stream.concat(sites.bodies().stream(), sites.calls().stream())
+                    .filter(site -> site.file().equals(call.file()))
+                    .toList());
+            return new Edit(place, call.text() + place.text(), Expectation.ANY_VERDICT);
+        }
+        if (index % 4 == 1) {
             return new Edit(any(sites.values()), any(UNUSUAL_VALUES), Expectation.ANY_VERDICT);
         }
         String method = any(methods);

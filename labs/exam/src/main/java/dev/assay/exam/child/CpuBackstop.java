@@ -3,6 +3,7 @@ package dev.assay.exam.child;
 import com.sun.management.OperatingSystemMXBean;
 import dev.assay.exam.protocol.Done;
 import dev.assay.exam.protocol.Overrun;
+import dev.assay.exam.protocol.Working;
 import dev.assay.simulator.fiber.RealMonitors;
 import dev.assay.simulator.fiber.RunningFiber;
 import dev.assay.simulator.fuel.CountedWork;
@@ -27,6 +28,7 @@ final class CpuBackstop implements AutoCloseable {
     private static final int QUIET_FRACTION = 4;
 
     private static final Duration INTERVAL = Duration.ofMillis(250);
+    private static final Duration HEARTBEAT_CPU_TIME = Duration.ofSeconds(2);
     private static final int MAX_STACK_SAMPLES = 2_000;
     private static final Duration STACK_INTERVAL = Duration.ofMillis(1);
 
@@ -65,8 +67,13 @@ final class CpuBackstop implements AutoCloseable {
             OperatingSystemMXBean system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
             CpuAllowance bucket = new CpuAllowance(
                     allowance, MachineSpeed.slowdown(), system.getProcessCpuTime(), CountedWork.steps());
+            long reportedCpuNanos = system.getProcessCpuTime();
             do {
                 Thread.sleep(INTERVAL);
+                if (system.getProcessCpuTime() - reportedCpuNanos > HEARTBEAT_CPU_TIME.toNanos()) {
+                    reportedCpuNanos = system.getProcessCpuTime();
+                    sendHeartbeat();
+                }
             } while (!bucket.isExceededAt(system.getProcessCpuTime(), CountedWork.steps())
                     && !RealMonitors.isDeadlocked(examination));
             stop();
@@ -74,6 +81,14 @@ final class CpuBackstop implements AutoCloseable {
             // The examination has ended by itself.
         } catch (IOException | RuntimeException | LinkageError e) {
             channel.complain("the CPU-time backstop has failed; only the silence timeout can end this examination", e);
+        }
+    }
+
+    private void sendHeartbeat() throws IOException {
+        synchronized (channel) {
+            if (!Thread.currentThread().isInterrupted()) {
+                channel.send(Working.COMPUTING);
+            }
         }
     }
 

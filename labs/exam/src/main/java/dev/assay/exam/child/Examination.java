@@ -10,6 +10,7 @@ import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.protocol.Skipped;
 import dev.assay.exam.protocol.Started;
 import dev.assay.exam.protocol.Traced;
+import dev.assay.exam.protocol.Working;
 import dev.assay.kit.Entry;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Trial;
@@ -173,12 +174,15 @@ final class Examination {
     }
 
     /** A failure with its small form. Whoever reads the sentence sees the small run, so the sentence is that run's. */
-    private TestResult traced(Finished finished, TestContext testContext) {
-        Optional<Traced> traced = testContext.failedSchedule()
+    private TestResult traced(Finished finished, TestContext testContext) throws IOException {
+        Optional<FailedSchedule> traceable = testContext.failedSchedule()
                 .filter(failed -> order.withTraces()
                         && finished.status() == Finished.Status.FAILED
-                        && finished.rule().equals(failed.violation().rule()))
-                .flatMap(failed -> trace(finished.testId(), failed));
+                        && finished.rule().equals(failed.violation().rule()));
+        if (traceable.isPresent()) {
+            channel.send(Working.TRACING);
+        }
+        Optional<Traced> traced = traceable.flatMap(failed -> trace(finished.testId(), failed));
         return new TestResult(traced.map(one -> finished.saying(one.message())).orElse(finished), traced);
     }
 

@@ -33,6 +33,8 @@ public final class FrameCodec {
     private static final int DONE = 9;
     private static final int TRACED = 10;
     private static final int OVERRUN = 11;
+    private static final int COMPUTING = 12;
+    private static final int TRACING = 13;
 
     private FrameCodec() {}
 
@@ -82,6 +84,7 @@ public final class FrameCodec {
             case Discovered discovered -> discovered(sink, discovered);
             case ChildFailed trouble -> sink.type(TROUBLE).text(trouble.text(), MOST_MESSAGE_CHARS);
             case Done done -> sink.type(DONE);
+            case Working working -> sink.type(working == Working.TRACING ? TRACING : COMPUTING);
             case Overrun overrun -> sink.type(OVERRUN).text(overrun.file(), MOST_NAME_CHARS).count(overrun.line());
             case Traced traced -> TracedCodec.write(sink.type(TRACED), traced);
         }
@@ -192,6 +195,8 @@ public final class FrameCodec {
             case PRINTED -> new Printed(source.text(Printed.MOST_CHARS), source.number());
             case DISCOVERED -> discovered(source);
             case TROUBLE -> new ChildFailed(source.text(MOST_MESSAGE_CHARS));
+            case COMPUTING -> Working.COMPUTING;
+            case TRACING -> Working.TRACING;
             case DONE -> new Done();
             case OVERRUN -> new Overrun(source.text(MOST_NAME_CHARS), source.count());
             case TRACED -> traced(source);

@@ -7,6 +7,7 @@ import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.protocol.Frame;
 import dev.assay.exam.protocol.FrameCodec;
 import dev.assay.exam.protocol.Printed;
+import dev.assay.exam.protocol.Working;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.File;
@@ -139,6 +140,7 @@ final class Child {
                     }
                 }
             } catch (EOFException end) {
+                frames.removeIf(Working.class::isInstance);
                 return new Answer(frames, OptionalInt.of(process.waitFor()));
             }
         } finally {

@@ -5,6 +5,7 @@ import dev.assay.exam.protocol.Done;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Frame;
 import dev.assay.exam.protocol.FrameCodec;
+import dev.assay.exam.protocol.Working;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -44,6 +45,7 @@ final class LastingChildren implements AutoCloseable {
                 while (!isDone) {
                     frames.add(FrameCodec.read(taken.answers()));
                     isDone = frames.getLast() instanceof Done;
+                    frames.removeIf(Working.class::isInstance);
                 }
             } catch (EOFException end) {
                 return new Answer(frames, OptionalInt.of(taken.process().waitFor()));

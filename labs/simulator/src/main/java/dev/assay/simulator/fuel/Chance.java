@@ -27,6 +27,7 @@ public final class Chance {
 
     /** The next 64 random bits. */
     public static long next() {
+        Statics.usedProcessState();
         if (dice != null) {
             return dice.getAsLong();
         }

@@ -192,6 +192,7 @@ public final class Fuel {
         ObjectMethods.restart();
         Chance.restart(0);
         Statics.restart();
+        Statics.forgetSnapshots();
         refillMemory(bytes);
     }
 

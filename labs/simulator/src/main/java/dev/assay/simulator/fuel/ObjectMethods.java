@@ -115,6 +115,7 @@ public final class ObjectMethods {
 
     /** The next object's number. */
     public static int next() {
+        Statics.usedProcessState();
         int next = ++last * SPREAD;
         return next == 0 ? next() : next; // 0 stands for not numbered yet
     }

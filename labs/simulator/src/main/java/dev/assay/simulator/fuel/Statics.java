@@ -3,9 +3,12 @@ package dev.assay.simulator.fuel;
 import dev.assay.simulator.fuel.StaticFields.State;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -18,6 +21,17 @@ public final class Statics {
     /** The cost of asking whether another fiber is initializing a class. */
     private static final int LOCK_STEPS = 10;
 
+    /** A cheaper initializer simply runs in every process. */
+    private static final int MIN_SNAPSHOT_STEPS = 5_000;
+
+    /** By holder class, for the expensive initializers of the running test. */
+    private static final Map<Class<?>, Optional<StaticSnapshot>> SNAPSHOTS = new HashMap<>();
+
+    private static final Set<Class<?>> INITIALIZED_ONCE = new HashSet<>();
+
+    /** The running initializer's fields, as long as it has used nothing else that differs between processes. */
+    private static StaticFields selfContained;
+
     private static Statics ofTest = new Statics(true);
     private static Statics current = ofTest;
 
@@ -26,6 +40,7 @@ public final class Statics {
     private final Map<Class<?>, Object> locals;
     private StaticFields lastKey;
     private StaticFields lastCopy;
+    private boolean initializesLazily;
 
     /** A process in which no class has been initialized. */
     public Statics() {
@@ -55,11 +70,41 @@ public final class Statics {
         return process.lastKey == key ? process.lastCopy : process.find(key);
     }
 
+    /** Initializes a class because one of its methods or constructors is called. Called by rewritten code. */
+    public static void touch(StaticFields key) {
+        if (!current.initializesLazily) {
+            of(key);
+        }
+    }
+
+    /** A short-lived process for copying a value. It initializes a class only when a static field is used. */
+    public static Statics temporary() {
+        Statics process = new Statics();
+        process.initializesLazily = true;
+        return process;
+    }
+
+    /** Notes that the running code has used a value that another process would not get, such as a random number. */
+    static void usedProcessState() {
+        selfContained = null;
+    }
+
+    /** Begins a test, which must cost the same whichever tests ran before it. */
+    static void forgetSnapshots() {
+        SNAPSHOTS.clear();
+        INITIALIZED_ONCE.clear();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // identity is meant
     private StaticFields find(StaticFields key) {
         StaticFields copy = copies.get(key);
+        if (copy != selfContained) {
+            usedProcessState();
+        }
         if (copy == null) {
             copy = key.blank();
             copies.put(key, copy);
+            lastKey = null;
             initialize(copy);
         } else if (copy.state == State.INITIALIZING) {
             // The initializing fiber passes, because it holds the lock. Any other fiber waits for it.
@@ -81,7 +126,7 @@ public final class Statics {
         State outcome = State.FAILED;
         Monitors.enter(copy);
         try {
-            copy.initialize();
+            fill(copy);
             outcome = State.READY;
         } catch (Exception thrown) {
             ExceptionInInitializerError error = new ExceptionInInitializerError(thrown);
@@ -96,9 +141,31 @@ public final class Statics {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // identity is meant
+    private static void fill(StaticFields copy) {
+        Class<?> holder = copy.getClass();
+        Optional<StaticSnapshot> snapshot = SNAPSHOTS.getOrDefault(holder, Optional.empty());
+        if (snapshot.isPresent()) {
+            snapshot.get().copyTo(copy);
+            return;
+        }
+        long spentBefore = Fuel.spent();
+        // An initializer has to initialize the classes that it calls, also in a temporary process.
+        current.initializesLazily = false;
+        selfContained = copy;
+        copy.initialize();
+        if (selfContained == copy
+                && Fuel.spent() - spentBefore >= MIN_SNAPSHOT_STEPS
+                && !INITIALIZED_ONCE.add(holder)
+                && !SNAPSHOTS.containsKey(holder)) {
+            SNAPSHOTS.put(holder, StaticSnapshot.of(copy));
+        }
+    }
+
     /** The current process's object of a type, which {@code create} makes on first use. For trusted code. */
     public static <T> T local(Class<T> type, Supplier<? extends T> create) {
         Statics process = current;
+        usedProcessState();
         Object value = process.locals.get(type);
         if (value == null) {
             value = create.get();

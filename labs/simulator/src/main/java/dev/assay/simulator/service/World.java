@@ -4,6 +4,7 @@ import dev.assay.kit.port.PortException;
 import dev.assay.kit.port.TxAborted;
 import dev.assay.simulator.Blame;
 import dev.assay.simulator.FixedText;
+import dev.assay.simulator.LabCrash;
 import dev.assay.simulator.Lease;
 import dev.assay.simulator.Mix;
 import dev.assay.simulator.Schedule;
@@ -364,7 +365,8 @@ public final class World {
             end = ending;
             return;
         } catch (Throwable thrown) {
-            end = Violation.of(
+            Optional<LabCrash> crash = LabCrash.of(thrown, setup.studentPackage());
+            end = crash.isPresent() ? crash.get() : Violation.of(
                     "API",
                     FixedText.of("Your code threw ", Blame.kind(thrown), " while it served a request."),
                     "A request to " + task.name() + " (" + request.what() + ") threw "
@@ -563,6 +565,10 @@ public final class World {
 
     /** Throws the caller's copy of what a service has thrown. If there can be none, the run ends here. */
     RuntimeException throwAtCaller(Task task, Service port, Throwable thrown) {
+        LabCrash.of(thrown, setup.studentPackage()).ifPresent(crash -> {
+            end = crash;
+            waitFor(task);
+        });
         Optional<Throwable> copy = thrown == scriptFailure ? Optional.of(thrown) : ExceptionCopies.of(thrown);
         if (copy.isEmpty()) {
             end = Violation.of(
