@@ -1,6 +1,10 @@
 package dev.assay.simulator;
 
+import java.lang.reflect.Field;
+import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -10,7 +14,7 @@ public final class LabCrash extends Error {
 
     /** How the JVM names a null field of the running object, or a null element of such a field. */
     private static final Pattern OWN_FIELD =
-            Pattern.compile("because \"this\\.(?:this\\$\\d\\.)*\\w+(?:\\[[^\"]*])?\" is null$");
+            Pattern.compile("because \"this\\.((?:this\\$\\d\\.)*\\w+)(?:\\[[^\"]*])?\" is null$");
 
     LabCrash(Throwable cause) {
         super("the lab's code crashed", cause);
@@ -18,22 +22,41 @@ public final class LabCrash extends Error {
 
     /**
      * Recognizes an exception that the lab's state caused, rather than an argument: the testbed has used one of its own
-     * fields while that was null. Records and exceptions do not count, because student code chooses their fields.
+     * fields while that was null. Fields that student code could have filled do not count.
      */
     public static Optional<LabCrash> of(Throwable thrown, String studentPackage) {
         if (thrown instanceof LabCrash crash) {
             return Optional.of(crash);
         }
-        if (thrown.getClass() != NullPointerException.class
-                || !OWN_FIELD.matcher(String.valueOf(thrown.getMessage())).find()) {
+        Matcher field = OWN_FIELD.matcher(
+                thrown.getClass() == NullPointerException.class ? String.valueOf(thrown.getMessage()) : "");
+        if (!field.find()) {
             return Optional.empty();
         }
-        return Stream.of(thrown.getStackTrace())
-                .limit(1)
-                .filter(frame -> Blame.isOfLab(frame) && !frame.getClassName().startsWith(studentPackage + "."))
-                .map(frame -> Class.forName(LabCrash.class.getModule(), frame.getClassName()))
-                .filter(type -> type != null && !type.isRecord() && !Throwable.class.isAssignableFrom(type))
+        Optional<Class<?>> type = Stream.of(thrown.getStackTrace())
                 .findFirst()
-                .map(_ -> new LabCrash(thrown));
+                .filter(frame -> Blame.isOfLab(frame) && !frame.getClassName().startsWith(studentPackage + "."))
+                .<Class<?>>map(frame -> Class.forName(LabCrash.class.getModule(), frame.getClassName()))
+                .filter(owner -> !owner.isRecord() && !Throwable.class.isAssignableFrom(owner));
+        for (String name : field.group(1).split("\\.", -1)) {
+            type = type.flatMap(owner -> Stream.of(owner.getDeclaredFields())
+                            .filter(one -> one.getName().equals(name))
+                            .findFirst())
+                    .map(Field::getType);
+        }
+        return type.filter(one -> !couldComeFromStudent(one)).map(_ -> new LabCrash(thrown));
+    }
+
+    /** Solutions return components and values, and an unfinished one returns null for them. */
+    private static boolean couldComeFromStudent(Class<?> type) {
+        if (type.isArray()) {
+            return type == byte[].class || couldComeFromStudent(type.getComponentType());
+        }
+        boolean isCollection = Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
+        return (type.isInterface() && !isCollection)
+                || type.isRecord()
+                || type.isEnum()
+                || type == Object.class
+                || type == String.class;
     }
 }

@@ -1,5 +1,7 @@
 package dev.assay.grader.weave;
 
+import java.lang.classfile.ClassBuilder;
+import java.lang.classfile.ClassFile;
 import java.lang.classfile.CodeBuilder;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
@@ -25,6 +27,32 @@ record GuardedEquals(MethodPlan plan) {
         if (applies()) {
             code.aload(0).aload(plan.equalsArgumentSlot()).invokestatic(GUARD, "confirm", CONFIRM);
         }
+    }
+
+    /** The {@code equals} that a collection inherits from the JDK believes the student's other methods, so it is guarded too. */
+    static void writeInherited(ClassBuilder builder, Type type, ClassOwnership ownership) {
+        if (ownership.role() != CodeOwner.JUNIT_STUDENT
+                || !type.parent().matches("java/util/.*(?:Set|Map|List|Entry|Vector|Stack)")
+                || type.methods().containsKey("equals(Ljava/lang/Object;)Z")) {
+            return;
+        }
+        MethodTypeDesc equals = MethodTypeDesc.of(ConstantDescs.CD_boolean, ConstantDescs.CD_Object);
+        builder.withMethodBody(
+                "equals",
+                equals,
+                ClassFile.ACC_PUBLIC | ClassFile.ACC_SYNTHETIC,
+                code -> code.aload(0)
+                        .aload(1)
+                        .invokestatic(GUARD, "ask", ASK)
+                        .astore(2)
+                        .aload(0)
+                        .aload(1)
+                        .invokespecial(
+                                ClassDesc.ofInternalName(ownership.relocation().map(type.parent())), "equals", equals)
+                        .aload(0)
+                        .aload(2)
+                        .invokestatic(GUARD, "confirm", CONFIRM)
+                        .ireturn());
     }
 
     private boolean applies() {

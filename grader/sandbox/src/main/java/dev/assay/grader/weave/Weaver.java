@@ -154,6 +154,7 @@ final class Weaver {
                 numbers.write(builder, type.name());
             }
             defaults.write(builder, type);
+            GuardedEquals.writeInherited(builder, type, ownership);
             draft.writeWrappers(builder);
             attributes.write(builder, model, guests);
             declarations.of(model).forEach(attribute -> builder.with((ClassElement) attribute));

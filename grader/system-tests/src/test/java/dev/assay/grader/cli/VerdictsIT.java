@@ -87,6 +87,7 @@ class VerdictsIT {
         "real-monitor, key-value-server, D3, deadlock",
         "solution-is-a-set, key-value-server, C2, lock",
         "exception-carries-state, key-value-server, P2, cannot be sent to another process",
+        "list-inherits-equals, lru, B1, (?i)expect",
         "list-copies-expected, lru, B1, changed one of the objects"
     })
     void fails(String sample, String lab, String testId, String message) throws Exception {
@@ -116,6 +117,19 @@ class VerdictsIT {
                 .out();
 
         assertTrue(out.contains("may not be used") && out.contains("NumberFormatException"), out);
+    }
+
+    @Test
+    void debugOutputAndAnUnusedTableCostNoPoints() throws Exception {
+        StudentProject.in(folder.resolve("chatty")).edited("switch (message) {", """
+        class Tables {
+            static final Object ALL = new java.util.HashSet<>(java.util.stream.IntStream.range(0, 65_536).boxed().toList());
+        }
+        new Tables();
+        System.out.printf("%d S%d %s got %s from %d votes %s%n", ctx.now(), ctx.self(), role, message, from, votes);
+        switch (message) {""");
+        String out = new Program(folder).run("grade", "raft-election", "chatty").out();
+        assertTrue(out.contains("100 / 100"), out);
     }
 
     @Test

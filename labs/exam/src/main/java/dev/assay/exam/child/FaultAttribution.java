@@ -12,6 +12,7 @@ import dev.assay.simulator.Violation;
 import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.Names;
+import dev.assay.simulator.fuel.Statics;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -259,7 +260,11 @@ final class FaultAttribution implements Judge {
         boolean isFailure = kind == Exhausted.Kind.DEADLOCK || kind == Exhausted.Kind.FORBIDDEN;
         String message = switch (kind) {
             case FUEL -> "Your code used up its instruction budget%s. The budget is many times what the test needs."
-                    + " Look for an infinite loop.";
+                    + (Statics.areInitializersTheMainCost()
+                            ? " Most of it went into static initializers, which run again whenever a simulated process"
+                                    + " starts. Move large tables into a class of their own, as arrays or as immutable"
+                                    + " collections such as Set.copyOf(...)."
+                            : " Look for an infinite loop.");
             case MEMORY -> "Your code used up its memory%s. The limit is " + (Fuel.DEFAULT_BYTES >> 20) + " MB for one"
                     + " run. Every allocation counts, even if it later becomes garbage. Look for a collection or string"
                     + " that keeps growing, and for objects or strings that are created in a loop.";

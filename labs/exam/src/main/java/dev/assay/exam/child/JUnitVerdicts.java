@@ -48,7 +48,8 @@ final class JUnitVerdicts {
 
     /** The verdict on a test in which JUnit ran nothing. */
     static Verdict notRun() {
-        return fixed("JUnit did not run this test. A test method must not be private or static, and must have a case.");
+        return fixed("JUnit did not run this test. A test method must not be private or static, and must have a case."
+                + " If its cases come from your code, check that your code returns some.");
     }
 
     /** The verdict on a test that exceeded a budget or reached a trap. */
@@ -84,7 +85,12 @@ final class JUnitVerdicts {
                     : verdict.saying(
                             "Case %s: %s".formatted(clean(invocation, MAX_INVOCATION_CHARS), verdict.message()));
         } catch (Throwable unreadable) {
-            return fixed("Your code threw an exception whose message cannot be read.");
+            String place = FaultAttribution.studentFrame(thrown)
+                    .map(frame -> at(FaultAttribution.file(frame), frame.getLineNumber()))
+                    .orElse("");
+            return fixed("Your code threw an exception whose message cannot be read.")
+                    .saying("Your code threw %s%s, whose message cannot be read."
+                            .formatted(thrown.getClass().getName(), place));
         }
     }
 

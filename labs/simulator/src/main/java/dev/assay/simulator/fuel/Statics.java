@@ -32,6 +32,7 @@ public final class Statics {
     /** The running initializer's fields, as long as it has used nothing else that differs between processes. */
     private static StaticFields selfContained;
 
+    private static long repeatedSteps;
     private static Statics ofTest = new Statics(true);
     private static Statics current = ofTest;
 
@@ -72,7 +73,8 @@ public final class Statics {
 
     /** Initializes a class because one of its methods or constructors is called. Called by rewritten code. */
     public static void touch(StaticFields key) {
-        if (!current.initializesLazily) {
+        // An expensive initializer that affects nothing else can wait until one of its fields is used.
+        if (!current.initializesLazily && (SNAPSHOTS.isEmpty() || !SNAPSHOTS.containsKey(key.getClass()))) {
             of(key);
         }
     }
@@ -93,6 +95,12 @@ public final class Statics {
     static void forgetSnapshots() {
         SNAPSHOTS.clear();
         INITIALIZED_ONCE.clear();
+        repeatedSteps = 0;
+    }
+
+    /** Whether most of the running test's steps went into running static initializers again in new processes. */
+    public static boolean areInitializersTheMainCost() {
+        return repeatedSteps > Fuel.spent() / 2;
     }
 
     @SuppressWarnings("ReferenceEquality") // identity is meant
@@ -153,10 +161,15 @@ public final class Statics {
         // An initializer has to initialize the classes that it calls, also in a temporary process.
         current.initializesLazily = false;
         selfContained = copy;
+        long repeatedBefore = repeatedSteps;
+        boolean isRepeated = !INITIALIZED_ONCE.add(holder);
         copy.initialize();
+        if (isRepeated) {
+            repeatedSteps = repeatedBefore + Fuel.spent() - spentBefore;
+        }
         if (selfContained == copy
                 && Fuel.spent() - spentBefore >= MIN_SNAPSHOT_STEPS
-                && !INITIALIZED_ONCE.add(holder)
+                && isRepeated
                 && !SNAPSHOTS.containsKey(holder)) {
             SNAPSHOTS.put(holder, StaticSnapshot.of(copy));
         }

@@ -68,7 +68,7 @@ public final class Instance {
                     throw new IllegalArgumentException(
                             "cannot sleep for " + millis + " ms; the time must not be negative");
                 }
-                world.sleep(millis * NANOS_PER_MILLI);
+                world.sleep(world.limitedMillis(millis) * NANOS_PER_MILLI);
             }
         };
     }

@@ -47,7 +47,7 @@ public final class SimulatedCache implements Cache {
         if (ttlMs < 1) {
             throw new IllegalArgumentException("the time to live must be at least 1 ms, not " + ttlMs);
         }
-        world.call(service, "add " + id, TIMEOUT_MILLIS, () -> expiries.put(id, world.nowMillis() + ttlMs));
+        world.call(service, "add " + id, TIMEOUT_MILLIS, () -> expiries.put(id, world.nowMillis() + world.limitedMillis(ttlMs)));
     }
 
     private static void require(String id) {

@@ -119,7 +119,7 @@ public final class SimulatedLog implements Log {
         }
         return world.call(
                 service, "read " + topic.name() + "/" + partition + " from " + from, timeoutMillis + waitMillis, () -> {
-                    long end = world.nowMillis() + waitMillis;
+                    long end = world.nowMillis() + world.limitedMillis(waitMillis);
                     while (read.entries.size() <= from && world.nowMillis() < end && world.current() != null) {
                         Waiting waiting = new Waiting(world.current());
                         read.waiting.add(waiting);

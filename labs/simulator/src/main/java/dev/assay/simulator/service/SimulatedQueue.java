@@ -76,7 +76,7 @@ public final class SimulatedQueue<J> implements Queue<J> {
             if (first == null) {
                 return Optional.empty();
             }
-            first.visibleNanos = world.nowNanos() + visibilityMs * NANOS_PER_MILLI;
+            first.visibleNanos = world.nowNanos() + world.limitedMillis(visibilityMs) * NANOS_PER_MILLI;
             first.deliveries++;
             first.receipt = "r" + nextReceipt++;
             return Optional.of(new Leased<>(first.receipt, first.deliveries, PlainData.copy(first.job)));
@@ -98,7 +98,7 @@ public final class SimulatedQueue<J> implements Queue<J> {
         require(leased != null && visibilityMs >= 1, "no lease, or a time of " + visibilityMs + " ms");
         world.call(service, "extend " + leased.receipt(), TIMEOUT_MILLIS, () -> {
             jobs.stream().filter(waiting -> waiting.receipt.equals(leased.receipt()))
-                    .forEach(waiting -> waiting.visibleNanos = world.nowNanos() + visibilityMs * NANOS_PER_MILLI);
+                    .forEach(waiting -> waiting.visibleNanos = world.nowNanos() + world.limitedMillis(visibilityMs) * NANOS_PER_MILLI);
             return null;
         });
     }

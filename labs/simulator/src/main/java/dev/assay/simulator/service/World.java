@@ -193,7 +193,7 @@ public final class World {
 
     /** Has this done after so long. */
     public void after(long millis, Runnable action) {
-        afterNanos(millis * NANOS_PER_MILLI, action);
+        afterNanos(limitedMillis(millis) * NANOS_PER_MILLI, action);
     }
 
     void afterNanos(long nanos, Runnable action) {
@@ -254,6 +254,11 @@ public final class World {
         run(() -> false, Long.MAX_VALUE);
         locks.requireNobodyWaits();
         watchers.forEach(Watcher::atRest);
+    }
+
+    /** A duration that student code has chosen, limited so that no clock overflows. Over a century is left at the start. */
+    long limitedMillis(long millis) {
+        return Math.min(millis, Math.max(0, Long.MAX_VALUE / 2 - nowNanos) / NANOS_PER_MILLI);
     }
 
     private void run(BooleanSupplier holds, long untilNanos) {

@@ -1,5 +1,6 @@
 package dev.assay.simulator.fuel.library;
 
+import dev.assay.simulator.fuel.Fuel;
 import java.io.PrintStream;
 import java.util.Locale;
 
@@ -25,12 +26,16 @@ public final class Prints {
     }
 
     public static PrintStream format(PrintStream out, String format, Object... values) {
+        long[] mark = Fuel.mark();
         out.print(Texts.format(format, values));
+        Fuel.discountLogging(mark);
         return out;
     }
 
     public static PrintStream format(PrintStream out, Locale locale, String format, Object... values) {
+        long[] mark = Fuel.mark();
         out.print(Texts.format(locale, format, values));
+        Fuel.discountLogging(mark);
         return out;
     }
 
