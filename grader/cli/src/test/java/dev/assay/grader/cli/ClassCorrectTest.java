@@ -108,7 +108,7 @@ class ClassCorrectTest {
         refused("matches no submission", "anna", "--submission", "9", "--points", "5", "--reason", "x");
         assertEquals(before, run("status").out());
         assertEquals(0, correct("anna", "--points", "50", "--reason", "x").exitCode());
-        refused("total score of this submission is overridden", "anna", "--test", "A2", "--points", "5", "--reason", "x");
+        refused("total score of this submission is corrected", "anna", "--test", "A2", "--points", "5", "--reason", "x");
     }
 
     private void refused(String why, String student, String... arguments) {

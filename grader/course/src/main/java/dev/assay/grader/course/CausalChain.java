@@ -52,7 +52,11 @@ final class CausalChain {
             case RECEIVE -> event.message().isEmpty()
                     ? "message"
                     : run.message(event.message().getAsInt()).map(FailedRun.Message::type).orElse("message");
-            case TIMER -> "timer " + event.what();
+            case TIMER -> switch (event.what()) {
+                case "has slept" -> "sleep";
+                case "no answer, outcome unknown" -> "call times out";
+                default -> "timer " + event.what();
+            };
             case BOOT, CRASH, FAULT, CALL, REQUEST, REPLY -> event.kind().word();
         };
     }

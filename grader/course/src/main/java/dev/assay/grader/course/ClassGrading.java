@@ -3,15 +3,11 @@ package dev.assay.grader.course;
 import dev.assay.grader.Grader;
 import dev.assay.grader.Parallel;
 import dev.assay.grader.UserFacingException;
-import dev.assay.grader.intake.Rejected;
-import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Lab;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -106,155 +102,64 @@ public final class ClassGrading {
     }
 
     /**
-     * Grades them all. What a student has handed in without a time is graded one after the other, so that the last in
-     * the list is also the latest for the store.
+     * Reads submissions into the store, without grading them.
+     *
+     * @param threads how many at the same time, at least 1
+     * @throws StoreException if the store fails
+     */
+    public List<Received> receive(List<Delivery> deliveries, int threads) {
+        return Parallel.map(deliveries, threads, delivery -> {
+            try {
+                return grading.receive(delivery);
+            } catch (RuntimeException | Error failure) {
+                return Received.failed(delivery, Result.trouble(delivery.handin(), failure));
+            }
+        });
+    }
+
+    /**
+     * Grades submissions whose {@link Reading} is stored.
      *
      * @param threads how many submissions at the same time, at least 1
      * @param isAnew whether what the store knows is graded again, and compared
-     * @return the results, in the order of what was handed in
+     * @return the results, in the same order
      * @throws StoreException if the store fails; what is in it by then stays
      */
-    public List<Result> grade(List<Handin> handins, int threads, boolean isAnew, Watcher watcher) {
-        Run run = start(handins);
-        List<Result> results = grade(run, handins, threads, isAnew, watcher);
-        run.finish(false);
-        return results;
-    }
-
-    private Run start(List<Handin> handins) {
-        List<Fact> facts = handins.stream().flatMap(handin -> Fact.of(handin.student()).stream()).toList();
-        return store.history().start(lab.manifest().id(), "", Optional.empty(), facts, List.of());
-    }
-
-    /** The same as {@link #grade(List, int, boolean, Watcher)} in a run that the caller starts and finishes. */
-    public List<Result> grade(Run run, List<Handin> handins, int threads, boolean isAnew, Watcher watcher) {
-        store.expect(lab.manifest().id(), handins);
+    public List<Result> grade(List<Received> submissions, int threads, boolean isAnew, Watcher watcher) {
         ProgressCount count = new ProgressCount(watcher);
-        Result[] results = new Result[handins.size()];
-        Parallel.map(oneAfterTheOther(handins), threads, places -> {
-            for (int place : places) {
-                Handin handin = handins.get(place);
-                results[place] = count.tell(Result.orTrouble(handin, () -> grading.grade(run, handin, isAnew)));
-            }
-            return places;
-        });
-        return List.of(results);
-    }
-
-    /** Places in the list that have to wait for each other, in the order of the first of them. */
-    private static List<List<Integer>> oneAfterTheOther(List<Handin> handins) {
-        Map<Object, List<Integer>> places = new LinkedHashMap<>();
-        for (int place = 0; place < handins.size(); place++) {
-            Handin handin = handins.get(place);
-            Object key = handin.submittedAt().isEmpty() ? handin.student().id() : (Integer) place;
-            places.computeIfAbsent(key, unused -> new ArrayList<>()).add(place);
-        }
-        return List.copyOf(places.values());
+        return Parallel.map(submissions, threads,
+                one -> count.tell(Result.orTrouble(one.handin(), () -> grading.grade(one, isAnew))));
     }
 
     /**
      * Lets workers grade them, on whatever machines they run, and waits until all have a grade.
      *
-     * @param queue of the same store, for this {@link #kind}
      * @return the results, in the order in which they came
      * @throws StoreException if the store fails; what is in it by then stays
      */
-    public List<Result> gradeByWorkers(List<Handin> handins, GradingQueue queue, Watcher watcher)
-            throws InterruptedException {
-        Run run = start(handins);
-        List<Result> results = gradeByWorkers(run, handins, queue, watcher);
-        run.finish(false);
-        return results;
-    }
-
-    /**
-     * The same as {@link #gradeByWorkers(List, GradingQueue, Watcher)} in a run that the caller starts and finishes.
-     */
-    public List<Result> gradeByWorkers(Run run, List<Handin> handins, GradingQueue queue, Watcher watcher)
-            throws InterruptedException {
-        store.expect(lab.manifest().id(), handins);
+    public List<Result> gradeByWorkers(List<Received> submissions, Watcher watcher) throws InterruptedException {
+        GradingQueue queue = new GradingQueue(store, List.of(kind()));
         List<Result> results = new ArrayList<>();
         ProgressCount count = new ProgressCount(watcher);
-        List<QueuedHandin> queued = new ArrayList<>();
-        for (Handin handin : handins) {
-            try {
-                queued.add(enqueue(handin, queue));
-            } catch (Rejected rejected) {
-                // Nothing of it would run anywhere, so it can be judged here.
-                results.add(count.tell(Result.orTrouble(handin, () -> grading.grade(run, handin, false))));
-            } catch (RuntimeException | Error failure) {
-                results.add(count.tell(Result.trouble(handin, failure)));
+        Map<GradingQueue.Job, List<Received>> queued = new LinkedHashMap<>();
+        for (Received one : submissions) {
+            if (grading.needsGrading(one)) {
+                GradingQueue.Job job = new GradingQueue.Job(kind(), one.row().submission());
+                queue.add(job);
+                queued.computeIfAbsent(job, _ -> new ArrayList<>()).add(one);
+            } else {
+                results.add(count.tell(Result.orTrouble(one.handin(), () -> grading.grade(one, false))));
             }
         }
         while (!queued.isEmpty()) {
-            List<QueuedHandin> finished = finished(queued, queue.open());
-            queued.removeAll(finished);
-            finished.forEach(one -> results.add(count.tell(resultOf(run, one))));
-            if (!queued.isEmpty()) {
-                Thread.sleep(POLL_MILLIS);
+            Thread.sleep(POLL_MILLIS);
+            // A worker stores the score before its job leaves the queue.
+            Set<GradingQueue.Job> open = queue.open();
+            for (GradingQueue.Job job : queued.keySet().stream().filter(one -> !open.contains(one)).toList()) {
+                queued.remove(job).forEach(one -> results.add(count.tell(grading.file(one, job.key()))));
             }
         }
         return results;
-    }
-
-    /**
-     * Something that was handed in, and the job that grades it. Each is an object of its own, since the same may be
-     * handed in twice.
-     */
-    private static final class QueuedHandin {
-        private final Handin handin;
-        private final GradingQueue.Job job;
-        /** What will have become of it when its job is gone. */
-        private final Status status;
-
-        private final String notes;
-
-        QueuedHandin(Handin handin, GradingQueue.Job job, Status status, String notes) {
-            this.handin = handin;
-            this.job = job;
-            this.status = status;
-            this.notes = notes;
-        }
-    }
-
-    private QueuedHandin enqueue(Handin handin, GradingQueue queue) throws Rejected {
-        SubmittedSources submission = grading.read(handin);
-        String notes = SubmissionGrading.notes(submission);
-        GradingQueue.Job job = new GradingQueue.Job(kind(), submission.digest());
-        if (store.reusableScore(job.key()).isPresent()) {
-            return new QueuedHandin(handin, job, Status.KNOWN, notes);
-        }
-        store.keep(submission);
-        queue.add(job);
-        return new QueuedHandin(handin, job, Status.GRADED, notes);
-    }
-
-    /** Those without an open job, but for what has no time and stands behind something of the same student that has. */
-    private static List<QueuedHandin> finished(List<QueuedHandin> queued, Set<GradingQueue.Job> open) {
-        List<QueuedHandin> finished = new ArrayList<>();
-        Set<String> waitingStudents = new HashSet<>();
-        for (QueuedHandin one : queued) {
-            boolean isUntimed = one.handin.submittedAt().isEmpty();
-            String student = one.handin.student().id();
-            if (!open.contains(one.job) && !(isUntimed && waitingStudents.contains(student))) {
-                finished.add(one);
-            } else if (isUntimed) {
-                waitingStudents.add(student);
-            }
-        }
-        return finished;
-    }
-
-    /** A worker stores the grade before its job goes, so it is there now, unless no worker could grade it. */
-    private Result resultOf(Run run, QueuedHandin finished) {
-        GradeKey key = finished.job.key();
-        Optional<byte[]> scoreJson = store.score(key);
-        if (scoreJson.isEmpty()) {
-            return new Result(finished.handin, Status.TROUBLE,
-                    "no worker could grade it; see the workers' output for the reason");
-        }
-        grading.file(run, finished.handin, key, scoreJson.get());
-        return Result.ofGrade(finished.handin, finished.status, scoreJson.get()).noting(finished.notes);
     }
 
     /**

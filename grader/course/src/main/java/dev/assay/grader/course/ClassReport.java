@@ -4,6 +4,7 @@ import com.samskivert.mustache.Mustache;
 import dev.assay.grader.course.gradebook.Mark;
 import dev.assay.grader.course.gradebook.Term;
 import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.report.html.HtmlReport;
 import dev.assay.grader.verify.KillMatrix;
 import java.io.IOException;
@@ -104,7 +105,6 @@ public final class ClassReport {
     public String html(Collection<Attempt> compared) {
         Map<String, Object> page = new HashMap<>();
         List<Integer> points = marks.stream()
-                .filter(mark -> mark.attempt().map(Attempt::hasPoints).orElse(true))
                 .flatMap(mark -> mark.points().stream())
                 .sorted()
                 .toList();
@@ -115,7 +115,7 @@ public final class ClassReport {
         page.put("handedIn", latest.size());
         page.put("mean", points.isEmpty() ? "–" : decimal(points.stream().mapToInt(i -> i).average().orElseThrow()));
         page.put("median", points.isEmpty() ? "–" : decimal(median(points)));
-        page.put("bars", bars(points));
+        page.put("bars", bars(points, marks.isEmpty() ? LabManifest.MAX_POINTS : marks.getFirst().lab().maxPoints()));
         page.put("tests", tests());
         page.put("rules", rules());
         page.put("clusters", clusters());
@@ -164,16 +164,16 @@ public final class ClassReport {
         return String.format(Locale.ROOT, "%.1f", hundredths / HUNDREDTHS);
     }
 
-    private static List<Map<String, Object>> bars(List<Integer> points) {
+    private static List<Map<String, Object>> bars(List<Integer> points, int maxPoints) {
         int[] counts = new int[BINS];
-        int binWidth = 10_000 / BINS;
-        points.forEach(one -> counts[Math.clamp(one / binWidth, 0, BINS - 1)]++);
+        points.forEach(one -> counts[Math.clamp(one * BINS / maxPoints, 0, BINS - 1)]++);
         int highest = Math.max(1, Arrays.stream(counts).max().orElse(1));
         List<Map<String, Object>> bars = new ArrayList<>();
         for (int i = 0; i < BINS; i++) {
             bars.add(Map.of(
                     "percent", 100 * counts[i] / highest, "count", counts[i],
-                    "label", "%d–%d".formatted(i * 10, i == BINS - 1 ? 100 : i * 10 + 9)));
+                    "label", "%d–%d".formatted(i * 10, i == BINS - 1 ? 100 : i * 10 + 9)
+                            + (maxPoints == LabManifest.MAX_POINTS ? "" : " %")));
         }
         return bars;
     }

@@ -26,15 +26,15 @@ public final class ClassStore implements AutoCloseable {
     static final String UNREAD = "unread-";
 
     private final StoreDatabase database;
-    private final CorrectionTable corrections;
+    private final Readings readings;
     private final History history;
     private Ledger ledger;
     private long writesOfLedger = -1;
 
     private ClassStore(StoreDatabase database) {
         this.database = database;
-        this.corrections = new CorrectionTable(database);
         this.history = new History(database);
+        this.readings = new Readings(database, history);
     }
 
     /**
@@ -79,6 +79,15 @@ public final class ClassStore implements AutoCloseable {
     /** A grade that need not be made again, because every machine would give the same one. */
     Optional<byte[]> reusableScore(GradeKey key) {
         return score(key).filter(json -> !StoredScore.read(json).dependsOnMachine());
+    }
+
+    /** The key of an unreadable submission's score, which cannot be computed again. */
+    Optional<GradeKey> keyOfUnreadable(String digest) {
+        return database.query("select lab_digest, grader, jdk from grade where submission = ?",
+                        row -> new GradeKey(digest, new GradeInputs(row.getString(1), row.getString(2), row.getString(3))),
+                        digest)
+                .stream()
+                .findFirst();
     }
 
     private List<byte[]> scores(GradeKey key) {
@@ -144,10 +153,7 @@ public final class ClassStore implements AutoCloseable {
                 student.id(), student.name(), student.email());
     }
 
-    /**
-     * Notes whose submission this is, and which grade counts for it now. Who learns more of the same hand-in, its time
-     * or at last its sources, makes no second attempt of it.
-     */
+    /** Records the score that counts for an attempt. */
     public void note(String labId, Handin handin, GradeKey key, byte[] scoreJson) {
         GradeInputs identity = key.identity();
         String student = handin.student().id();
@@ -157,22 +163,6 @@ public final class ClassStore implements AutoCloseable {
                 "insert into handin values (?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing",
                 labId, student, key.submission(), time,
                 identity.labDigest(), identity.graderVersion(), identity.jdk(), Sha256.hex(scoreJson));
-        if (key.submission().startsWith(UNREAD)) {
-            corrections.follow(labId, student, key.submission(), time);
-        }
-        database.update(
-                """
-                delete from handin
-                where lab = ? and student = ? and submission <> ? and submission like ? and submitted_at = ?""",
-                labId, student, key.submission(), UNREAD + "%", time);
-        if (time == UNKNOWN) {
-            database.update(
-                    """
-                    insert into latest values (?, ?, ?)
-                    on conflict (lab, student) do update set submission = excluded.submission
-                    where latest.submission <> excluded.submission""",
-                    labId, student, key.submission());
-        }
     }
 
     /** Notes which grade counts from now on for a submission of a student, whenever it was handed in. */
@@ -186,22 +176,27 @@ public final class ClassStore implements AutoCloseable {
                 labId, studentId, key.submission(), Sha256.hex(scoreJson));
     }
 
-    /** Notes what is going to be graded: until it has a grade, it waits. */
-    public void expect(String labId, List<Handin> handins) {
-        new WaitingHandins(database).add(labId, handins);
-    }
-
-    /** Notes that there is nothing to be graded of a student who was expected to have handed in something. */
-    void expectNothing(String labId, Student student) {
-        new WaitingHandins(database).remove(labId, student.id());
-    }
-
     /** Ids of the students who have handed in something for a lab that has no grade yet. */
     public Set<String> waiting(String labId) {
         return reload().waiting(labId);
     }
 
-    /** The runs, actions and recorded settings. */
+    /** The versions of a lab that have scored any attempt, including attempts that no longer count. */
+    List<String> labDigests(String labId) {
+        return database.query("select distinct lab_digest from handin where lab = ?", row -> row.getString(1), labId);
+    }
+
+    /** The runs and revisions. */
+    public Readings readings() {
+        return readings;
+    }
+
+    /** The final grades that the last update printed. */
+    public ReportedGrades reportedGrades() {
+        return new ReportedGrades(database);
+    }
+
+    /** The decisions and recorded settings. */
     public History history() {
         return history;
     }
@@ -216,33 +211,21 @@ public final class ClassStore implements AutoCloseable {
 
     private synchronized Ledger reload() {
         long writes = database.writes();
-        ledger = new Ledger(database, history);
+        ledger = new Ledger(database, history, readings);
         writesOfLedger = writes;
         return ledger;
     }
 
     /**
-     * Withdraws everything that a run has read. A submission that another run has also read still counts.
-     *
-     * @return the number of the action in the history
-     */
-    public long withdrawRun(long run, String reason) {
-        new WaitingHandins(database).removeRun(run);
-        return history.add(Action.of(Action.Kind.WITHDRAW_RUN, "", Long.toString(run), reason));
-    }
-
-    /**
      * Deletes a person's accounts, submissions, grades and history, and rewrites the database. This cannot be undone.
      *
-     * @param reason stays in the history, so it should not name the student
-     * @return the number of the action in the history
+     * @param reason stays in the history, without the student's name
+     * @return what could not be removed from the database, a sentence each
      */
-    public long erase(Person person, String reason) {
-        // Recorded first, so that the numbers of the deleted actions are never used again.
-        long number = history.add(Action.of(Action.Kind.ERASE, "", "", reason));
-        new Erasure(database, history, ledger()).erase(person);
+    public List<String> erase(Person person, String reason) {
+        List<String> kept = new Erasure(database, history, readings, ledger(), person).erase(reason);
         database.compact();
-        return number;
+        return kept;
     }
 
     /** The type of the network file system that the store's file is on; empty if it is local or on a server. */
@@ -268,8 +251,10 @@ public final class ClassStore implements AutoCloseable {
     /**
      * Notes what an instructor has decided about the points of a submission. It counts from now on, in place of what was
      * decided before about the same test, or about the sum; all that was decided before stays on file.
+     *
+     * @return its number in the history
      */
-    public void correct(Correction correction) {
+    public long correct(Correction correction) {
         Optional<Person> person = ledger().classList().withId(correction.studentId());
         // The account that has the submission keeps the correction if a merge is undone.
         Optional<String> holder = ledger().counted(correction.labId(), correction.studentId()).stream()
@@ -277,7 +262,10 @@ public final class ClassStore implements AutoCloseable {
                 .map(Submission::account)
                 .filter(account -> ledger().classList().owner(account).equals(person))
                 .findFirst();
-        corrections.add(correction.of(holder.or(() -> person.map(Person::key)).orElse(correction.studentId())));
+        String account = holder.or(() -> person.map(Person::key)).orElse(correction.studentId());
+        return history.addAll(List.of(new Entry(0, correction.time(), correction.reason(), new Decision.Correct(
+                new Decision.SubmissionRef(correction.labId(), account, correction.submission(), Optional.empty()),
+                correction.testId(), correction.points(), correction.computed()))));
     }
 
     /** All that was ever decided about points for a lab, by student, the latest last. */

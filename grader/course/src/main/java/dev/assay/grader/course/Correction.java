@@ -16,6 +16,8 @@ import java.util.Optional;
  * @param points hundredths of a point, at least 0; empty if the computed points count again
  * @param reason a sentence, for the student too
  * @param time when it was decided
+ * @param computed the points that were corrected; empty if they were not recorded
+ * @param number its number in the history; 0 before it is stored
  */
 public record Correction(
         String labId,
@@ -24,11 +26,13 @@ public record Correction(
         Optional<String> testId,
         Optional<Integer> points,
         String reason,
-        Instant time) {
+        Instant time,
+        Optional<Integer> computed,
+        long number) {
 
-    /** The same correction under another id or account of the student. */
-    Correction of(String otherId) {
-        return new Correction(labId, otherId, submission, testId, points, reason, time);
+    /** The computed points of a test, or of all tests; empty if a score has no such test. */
+    public static Optional<Integer> computedIn(StoredScore score, Optional<String> testId) {
+        return testId.isEmpty() ? Optional.of(score.score()) : testId.flatMap(score::test).map(StoredScore.Test::score);
     }
 
     /**
@@ -37,7 +41,7 @@ public record Correction(
      * @param all corrections of one submission, the latest last
      * @return the last one about each test and the last one about the sum, without those that take others back
      */
-    static List<Correction> inForce(List<Correction> all) {
+    public static List<Correction> inForce(List<Correction> all) {
         Map<Optional<String>, Correction> last = new LinkedHashMap<>();
         for (Correction one : all) {
             last.remove(one.testId());

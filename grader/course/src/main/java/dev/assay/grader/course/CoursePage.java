@@ -1,7 +1,9 @@
 package dev.assay.grader.course;
 
+import com.samskivert.mustache.Escapers;
 import com.samskivert.mustache.Mustache;
 import dev.assay.grader.course.gradebook.Mark;
+import dev.assay.grader.course.gradebook.Step;
 import dev.assay.grader.course.gradebook.Term;
 import dev.assay.grader.intake.PrintableText;
 import java.util.ArrayList;
@@ -35,31 +37,49 @@ public final class CoursePage {
                                     : PrintableText.line(row.student().label(), MAX_CHARS),
                     "cells",
                             row.marks().stream()
-                                    .map(mark -> Map.of("lab", mark.labId(), "text", Term.cell(mark)))
+                                    .map(mark -> Map.of(
+                                            "lab",
+                                            mark.labId(),
+                                            "text",
+                                            term.cellWithState(mark),
+                                            "anchor",
+                                            mark.labId() + "-" + students.size(),
+                                            "steps",
+                                            mark.steps().stream()
+                                                    .map(Step::describe)
+                                                    .toList()))
                                     .toList(),
                     "total", StoredScore.points(row.total()) + " / " + StoredScore.points(row.possible()),
                     "late", row.daysLate(),
                     "free", row.freeDaysLeft()));
         }
+        // Escaped here, because commands become code elements.
         List<String> attention = term.attention().stream()
-                .map(text -> PrintableText.line(text, Integer.MAX_VALUE))
+                .map(text -> Escapers.HTML.escape(text).replaceAll("&#x60;(assay .*?)&#x60;", "<code>$1</code>"))
                 .toList();
         Map<String, Object> page = Map.of(
-                "style", ClassReport.style(),
-                "title", title,
-                "studentCount", rows.size(),
-                "labCount", term.labs().size(),
-                "attentionCount", attention.size(),
-                "hasAttention", !attention.isEmpty(),
+                "style",
+                ClassReport.style(),
+                "title",
+                title,
+                "studentCount",
+                rows.size(),
+                "labCount",
+                term.labs().size(),
+                "attentionCount",
+                attention.size(),
+                "hasAttention",
+                !attention.isEmpty(),
                 "attention",
-                        isAnonymous
-                                ? List.of("The details contain student names, so this anonymous page omits them.")
-                                : attention,
+                isAnonymous
+                        ? List.of("The details contain student names, so this anonymous page omits them.")
+                        : attention,
                 "labs",
-                        term.labs().stream()
-                                .map(lab -> summary(lab, term.marks(lab)))
-                                .toList(),
-                "students", students);
+                term.labs().stream().map(lab -> summary(lab, term.marks(lab))).toList(),
+                "isExplained",
+                !isAnonymous,
+                "students",
+                students);
         return Mustache.compiler()
                 .compile(ClassReport.text(CoursePage.class, "course-page.mustache"))
                 .execute(page);

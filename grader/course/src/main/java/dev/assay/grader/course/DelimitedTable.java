@@ -34,6 +34,10 @@ public record DelimitedTable(String place, List<CSVRecord> rows, boolean isGuess
     /** The first line by which a file tells Excel what stands between cells. Excel does not show it. */
     private static final Pattern SEPARATOR_LINE = Pattern.compile("\\A\\s*sep=(.)[ \\t]*(?:\\r\\n|\\r|\\n)");
     private static final List<Character> DELIMITERS = List.of(',', ';', '\t');
+    private static final Pattern PLACEHOLDER =
+            Pattern.compile("(?i)[-\\u2013\\u2014?.]+|\\(?(?:#?n/a|n\\.a\\.|none|null|tbd|unassigned|no (?:group|team)s?)\\)?");
+    private static final Pattern TOTAL_ROW =
+            Pattern.compile("(?i)(?:(?:grand )?totals?|sum|summe|gesamt|average|mean):?(?: \\P{L}*)?");
     private static final int LOOKED_AT_ROWS = 50;
 
     /** Copies the list. */
@@ -161,6 +165,21 @@ public record DelimitedTable(String place, List<CSVRecord> rows, boolean isGuess
      */
     public static String cell(CSVRecord row, int column) {
         return column < 0 || column >= row.size() ? "" : clean(row.get(column));
+    }
+
+    /** Like {@link #cell}, but also empty for a placeholder such as "n/a" or "-". */
+    public static String value(CSVRecord row, int column) {
+        String cell = cell(row, column);
+        return PLACEHOLDER.matcher(cell).matches() ? "" : cell;
+    }
+
+    /** The rows below the header, without repetitions of the header and without final rows of totals. */
+    public List<CSVRecord> body() {
+        int end = rows.size();
+        while (end > 1 && TOTAL_ROW.matcher(clean(String.join(" ", rows.get(end - 1)))).matches()) {
+            end--;
+        }
+        return rows.subList(1, end).stream().filter(row -> !row.toList().equals(rows.getFirst().toList())).toList();
     }
 
     private static String clean(String cell) {

@@ -26,6 +26,8 @@ public record Fact(String account, Kind kind, String value) {
         GROUP_ACCOUNT,
         /** The name of a group in which every member's submissions count for all members. */
         TEAM,
+        /** The number of the row that states the team. */
+        TEAM_PLACE,
         /** The platform's deadline for this student, as an ISO instant. */
         DEADLINE,
         /** A {@link PlatformStatus}. */

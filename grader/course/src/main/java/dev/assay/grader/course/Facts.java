@@ -1,6 +1,7 @@
 package dev.assay.grader.course;
 
 import dev.assay.grader.course.people.Account;
+import dev.assay.grader.course.people.Identifier;
 import dev.assay.grader.course.people.Person;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,12 +13,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The accounts in a store, and what a set of runs says about them. */
 final class Facts {
     private final Map<String, Draft> drafts = new HashMap<>();
     private final Map<String, Map<String, Map<Fact.Kind, Stated>>> byLab = new HashMap<>();
     private final Set<String> groups = new HashSet<>();
+    private final Set<String> formerlyListed = new HashSet<>();
+    private final Map<List<String>, List<Membership>> memberships = new HashMap<>();
 
     /** A value and the run that stated it. */
     private record Stated(long run, String value) {}
@@ -30,21 +34,98 @@ final class Facts {
         private final Set<Long> runs = new HashSet<>();
     }
 
-    /** @param ignoredRuns runs whose facts are left out */
-    Facts(StoreDatabase database, Set<Long> ignoredRuns) {
+    /**
+     * @param runs the runs that count, oldest first
+     * @param classListRevision the revision that replaces earlier rows of the class list; empty to keep all rows
+     */
+    Facts(StoreDatabase database, List<Run> runs, Optional<Revision> classListRevision) {
         database.forEach("select id, name, email from student", row -> {
             Draft draft = draft(row.getString(1));
             draft.name = row.getString(2).equals(row.getString(1)) ? "" : row.getString(2);
             draft.email = row.getString(3);
         });
-        database.forEach(
-                "select r.id, r.lab, f.account, f.kind, f.value from run r join fact f on f.run = r.id order by r.id",
-                row -> {
-                    if (!ignoredRuns.contains(row.getLong(1))) {
-                        Fact fact = new Fact(row.getString(3), Fact.Kind.valueOf(row.getString(4)), row.getString(5));
-                        add(row.getLong(1), row.getString(2), fact);
-                    }
+        Set<Run> lists = new HashSet<>();
+        runs.stream()
+                .filter(run -> run.is(Source.Role.CLASS_LIST) && classListRevision.isPresent())
+                .forEach(run -> {
+                    lists.add(run);
+                    ReplacedRuns.ofSameFile(run.source(), runs).stream()
+                            .filter(other -> other.number() < run.number())
+                            .forEach(lists::add);
                 });
+        Map<Run, List<Fact>> rowsOfLists = new HashMap<>();
+        Map<String, Long> versionByIdentifier = new HashMap<>();
+        for (Run run : runs.reversed()) {
+            if (lists.contains(run)) {
+                List<Fact> kept = unreplacedRows(run, read(database, run), versionByIdentifier);
+                rowsOfLists.put(run, kept);
+                if (run.revision() != classListRevision.orElseThrow().number()) {
+                    kept.forEach(fact -> formerlyListed.add(fact.account()));
+                }
+            }
+        }
+        for (Run run : runs) {
+            List<Fact> facts = lists.contains(run) ? rowsOfLists.get(run) : read(database, run);
+            facts.forEach(fact -> add(run.number(), run.labId(), fact));
+            Map<String, Place> places = new HashMap<>();
+            facts.stream()
+                    .filter(fact -> fact.kind() == Fact.Kind.TEAM_PLACE)
+                    .forEach(fact ->
+                            places.put(fact.account(), new Place(run.source().name(), Long.parseLong(fact.value()))));
+            facts.stream()
+                    .filter(fact -> fact.kind() == Fact.Kind.TEAM)
+                    .forEach(fact -> memberships
+                            .computeIfAbsent(List.of(run.labId(), fact.account()), _ -> new ArrayList<>())
+                            .add(new Membership(
+                                    fact.value(),
+                                    run,
+                                    places.getOrDefault(
+                                            fact.account(),
+                                            new Place(run.source().name(), 0)))));
+        }
+    }
+
+    private static List<Fact> read(StoreDatabase database, Run run) {
+        return database.query(
+                "select account, kind, value from fact where run = ? order by account, kind, value",
+                row -> new Fact(row.getString(1), Fact.Kind.valueOf(row.getString(2)), row.getString(3)),
+                run.number());
+    }
+
+    /** A row is replaced by a row of a later version that shares any identifier with it, so a corrected id leaves nothing. */
+    private static List<Fact> unreplacedRows(Run run, List<Fact> facts, Map<String, Long> versionByIdentifier) {
+        Long version = run.revision() == 0 ? -run.number() : run.revision();
+        Set<String> replaced = facts.stream()
+                .filter(fact -> !versionByIdentifier
+                        .getOrDefault(identifier(fact), version)
+                        .equals(version))
+                .map(Fact::account)
+                .collect(Collectors.toSet());
+        facts.forEach(fact -> versionByIdentifier.putIfAbsent(identifier(fact), version));
+        return facts.stream().filter(fact -> !replaced.contains(fact.account())).toList();
+    }
+
+    private static String identifier(Fact fact) {
+        boolean isIdentifier = fact.kind() == Fact.Kind.ALIAS
+                || (fact.kind() == Fact.Kind.EMAIL && Identifier.isAddress(fact.value()));
+        return isIdentifier ? fact.value() : fact.account();
+    }
+
+    /** Whether only an earlier version of the class list has a person. */
+    boolean hasLeftList(Person person) {
+        return person.isListed()
+                && person.accounts().stream()
+                        .filter(Account::isListed)
+                        .map(Account::key)
+                        .allMatch(formerlyListed::contains);
+    }
+
+    /** Every row that puts a person into a team or into none, oldest first. */
+    List<Membership> memberships(String labId, Person person) {
+        return person.accounts().stream()
+                .flatMap(account -> memberships.getOrDefault(List.of(labId, account.key()), List.of()).stream())
+                .sorted(Comparator.comparingLong(one -> one.run().number()))
+                .toList();
     }
 
     private Draft draft(String key) {
@@ -67,6 +148,7 @@ final class Facts {
             case EMAIL -> draft.email = fact.value();
             case ALIAS -> draft.aliases.add(fact.value());
             case LISTED -> draft.isListed = true;
+            case TEAM_PLACE -> {}
             case GROUP, GROUP_ACCOUNT, TEAM, DEADLINE, STATUS, LOCAL_CLOCK -> {
                 Map<Fact.Kind, Stated> stated = byLab.computeIfAbsent(labId, _ -> new HashMap<>())
                         .computeIfAbsent(fact.account(), _ -> new EnumMap<>(Fact.Kind.class));

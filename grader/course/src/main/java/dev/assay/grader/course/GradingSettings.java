@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param courseKey the fingerprint of the course key; empty if there is none
  */
 public record GradingSettings(String overrides, String courseKey) {
+    private static final String OUTDATED = "outdated ";
     private static final String OVERRIDES = "overrides";
     private static final String COURSE_KEY = "course key";
 
@@ -69,10 +70,34 @@ public record GradingSettings(String overrides, String courseKey) {
                 && store.history().setting(labId, COURSE_KEY).isEmpty();
     }
 
-    /** Records that a lab is graded under these settings from now on. */
-    public void record(ClassStore store, String labId) {
+    /**
+     * Records that a lab is graded under these settings from now on.
+     *
+     * @param labDigest the lab's digest under these settings
+     */
+    public void record(ClassStore store, String labId, String labDigest) {
+        if (!differences(store, labId).isEmpty()
+                || (!isKeyUnknown(store, labId) && !equals(recorded(store.ledger(), labId)))
+                || (!courseKey.isEmpty() && isKeyUnknown(store, labId))) {
+            store.labDigests(labId).forEach(digest -> store.history().record(labId, OUTDATED + digest, "true"));
+        }
+        store.history().record(labId, OUTDATED + labDigest, "");
         store.history().record(labId, OVERRIDES, overrides);
         store.history().record(labId, COURSE_KEY, courseKey);
+    }
+
+    /** Whether a submission's score is from before the last change of settings. An upgrade alone is no such change. */
+    public static boolean isOutdated(Ledger ledger, String labId, Submission submission) {
+        return submission.wasRead()
+                && ledger.setting(labId, OUTDATED + submission.key().identity().labDigest())
+                        .isPresent();
+    }
+
+    /** The settings that were last recorded; both are empty if none were. */
+    public static GradingSettings recorded(Ledger ledger, String labId) {
+        return new GradingSettings(
+                ledger.setting(labId, OVERRIDES).orElse(""),
+                ledger.setting(labId, COURSE_KEY).orElse(""));
     }
 
     private static String describe(String overrides) {

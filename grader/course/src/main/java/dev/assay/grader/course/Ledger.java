@@ -1,11 +1,11 @@
 package dev.assay.grader.course;
 
-import dev.assay.grader.course.people.Account;
+import dev.assay.grader.course.gradebook.CourseFile;
+import dev.assay.grader.course.gradebook.Rubric;
 import dev.assay.grader.course.people.ClassList;
 import dev.assay.grader.course.people.Person;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,71 +26,143 @@ import java.util.stream.Collectors;
 public final class Ledger {
     private final StoreDatabase database;
     private final Facts facts;
-    private final List<Action> actions;
+    private final List<Entry> entries;
+    private final List<Run> runs;
+    private final List<Run> countingRuns;
+    private final Map<List<Object>, Revision> revisions = new LinkedHashMap<>();
+    private final Optional<CourseFile> course;
+    private final Map<String, Rubric> rubrics = new TreeMap<>();
+    private final Map<List<String>, String> settings = new HashMap<>();
+    private final Enrollment enrollment;
     private final ClassList classList;
     private final Set<String> dropped = new HashSet<>();
+    private final Map<String, Map<String, List<Entry>>> decisions = new HashMap<>();
     private final SortedMap<String, LabLedger> labs = new TreeMap<>();
     private final Map<String, List<Attempt>> attempts = new ConcurrentHashMap<>();
-    private final Map<String, Boolean> isFinished = new HashMap<>();
-    private ClassList withWithdrawnRuns;
+    private ClassList ofAllRuns;
 
-    Ledger(StoreDatabase database, History history) {
+    Ledger(StoreDatabase database, History history, Readings readings) {
         this.database = database;
-        Set<Long> withdrawnRuns = history.withdrawnRuns();
-        List<Action> inForce = Action.inForce(history.actions());
-        facts = new Facts(database, withdrawnRuns);
-        classList = new ClassList(facts.accounts(), links(inForce));
-        actions = inForce.stream()
-                .map(action -> action.forAccount(current(action.account(), inForce)))
-                .toList();
-        database.forEach("select id, lab, finished from run order by id", row -> {
-            if (!withdrawnRuns.contains(row.getLong(1))) {
-                isFinished.put(row.getString(2), row.getInt(3) == 1);
-            }
-        });
-        actions.stream()
-                .filter(action -> action.kind() == Action.Kind.DROP)
-                .forEach(action -> classList.owner(action.account()).ifPresent(person -> dropped.add(person.id())));
-        Set<String> ids = new TreeSet<>(facts.labs());
-        ids.addAll(database.query("select distinct lab from handin", row -> row.getString(1)));
-        ids.forEach(id -> labs.put(id, new LabLedger(database, id, facts, classList, actions, withdrawnRuns)));
-    }
+        entries = Entry.inForce(history.entries());
+        readings.revisions().forEach(one -> revisions.put(List.of(one.labId(), one.role()), one));
+        course = revision("", Source.Role.COURSE).map(readings::content).map(CourseFile::stored);
+        revisions.values().stream()
+                .filter(one -> one.role() == Source.Role.RUBRIC)
+                .forEach(one -> rubrics.put(one.labId(), Rubric.fromJson(readings.content(one))));
+        database.forEach(
+                "select lab, name, value from setting",
+                row -> settings.put(List.of(row.getString(1), row.getString(2)), row.getString(3)));
 
-    /**
-     * An account that still exists, of the person who had this one. A decision about a student must outlive the
-     * withdrawal of the run that gave the student's id.
-     */
-    private synchronized String current(String account, List<Action> inForce) {
-        if (account.isEmpty() || classList.owner(account).isPresent()) {
-            return account;
-        }
-        if (withWithdrawnRuns == null) {
-            withWithdrawnRuns = new ClassList(new Facts(database, Set.of()).accounts(), links(inForce));
-        }
-        return withWithdrawnRuns.owner(account).stream()
-                .flatMap(person -> person.accounts().stream())
-                .map(Account::key)
-                .filter(key -> classList.owner(key).isPresent())
-                .findFirst()
-                .orElse(account);
-    }
+        runs = readings.runs();
+        Set<Long> withdrawn = history.withdrawnRuns();
+        List<Run> kept =
+                runs.stream().filter(run -> !withdrawn.contains(run.number())).toList();
+        Set<Long> replaced = ReplacedRuns.among(
+                kept, revisions.values().stream().map(Revision::number).collect(Collectors.toSet()));
+        countingRuns =
+                kept.stream().filter(run -> !replaced.contains(run.number())).toList();
+        facts = new Facts(database, countingRuns, revision("", Source.Role.CLASS_LIST));
+        Map<String, CourseFile.StudentSettings> students =
+                course.map(CourseFile::students).orElse(Map.of());
+        enrollment = new Enrollment(facts.accounts(), entries, students);
+        classList = enrollment.classList();
 
-    /** Whether the latest run for a lab was interrupted, or is still going on. */
-    public boolean isUnfinished(String labId) {
-        return !isFinished.getOrDefault(labId, true);
-    }
-
-    /** The latest decision about each pair of accounts. */
-    static List<ClassList.Link> links(List<Action> actions) {
-        Map<Set<String>, ClassList.Link> links = new LinkedHashMap<>();
-        for (Action action : actions) {
-            if (action.kind() == Action.Kind.MERGE || action.kind() == Action.Kind.SEPARATE) {
-                links.put(
-                        new HashSet<>(List.of(action.account(), action.value())),
-                        new ClassList.Link(action.account(), action.value(), action.kind() == Action.Kind.MERGE));
+        students.forEach((text, student) -> student.dropped()
+                .flatMap(_ -> classList.findOne(text, ""))
+                .ifPresent(person -> dropped.add(person.id())));
+        for (Entry entry : entries) {
+            if (entry.decision() instanceof Decision.Drop(String account)) {
+                owner(account).ifPresent(person -> dropped.add(person.id()));
+            } else if (entry.decision() instanceof Decision.AboutSubmission about) {
+                String account = about.submission().account();
+                decisions
+                        .computeIfAbsent(about.submission().labId(), _ -> new TreeMap<>())
+                        .computeIfAbsent(owner(account).map(Person::id).orElse(account), _ -> new ArrayList<>())
+                        .add(entry);
             }
         }
-        return List.copyOf(links.values());
+        Set<String> ids = new TreeSet<>(database.query(
+                "select lab from handin union select lab from run where lab <> ''", row -> row.getString(1)));
+        ids.forEach(id -> labs.put(
+                id,
+                new LabLedger(
+                        id, new Deliveries(database, id, runs, withdrawn, replaced), facts, classList, decisions(id))));
+    }
+
+    /** The person whom a decision is about. A decision must outlive the run that gave the student's id. */
+    public Optional<Person> owner(String account) {
+        return classList
+                .owner(account)
+                .or(() -> ofAllRuns().owner(account).stream()
+                        .flatMap(person -> person.accounts().stream())
+                        .flatMap(other -> classList.owner(other.key()).stream())
+                        .findFirst());
+    }
+
+    /** The people as they would be if no run were withdrawn or replaced. */
+    synchronized ClassList ofAllRuns() {
+        if (ofAllRuns == null) {
+            ofAllRuns = new Enrollment(new Facts(database, runs, Optional.empty()).accounts(), entries, Map.of())
+                    .classList();
+        }
+        return ofAllRuns;
+    }
+
+    /** The course file as it was last recorded; empty if there never was one. */
+    public Optional<CourseFile> course() {
+        return course;
+    }
+
+    /** The revision that counts for a field of the course file. */
+    public Optional<Revision> revision(String labId, Source.Role role) {
+        return Optional.ofNullable(revisions.get(List.of(labId, role)));
+    }
+
+    /** The rubrics that the course file names, by lab. */
+    public Map<String, Rubric> rubrics() {
+        return Collections.unmodifiableMap(rubrics);
+    }
+
+    /** A recorded setting; empty if there is none, or if it was cleared. */
+    public Optional<String> setting(String labId, String name) {
+        return Optional.ofNullable(settings.get(List.of(labId, name))).filter(value -> !value.isEmpty());
+    }
+
+    /** The runs of a lab that are neither withdrawn nor replaced, oldest first. */
+    public List<Run> runs(String labId) {
+        return countingRuns.stream().filter(run -> run.labId().equals(labId)).toList();
+    }
+
+    /** The decisions about submissions in a lab, by student id, oldest first. */
+    public Map<String, List<Entry>> decisions(String labId) {
+        return decisions.getOrDefault(labId, Map.of());
+    }
+
+    /** An account that the course file gives to a person, but that contradicts another statement. */
+    public Optional<String> disputedAccount(Person person) {
+        return Optional.ofNullable(enrollment.conflicts().get(person.key()));
+    }
+
+    /** Whether only an earlier version of the class list has a person. */
+    public boolean hasLeftList(Person person) {
+        return facts.hasLeftList(person);
+    }
+
+    /** Every row that states a person's team in a lab, oldest first. The last one counts. */
+    public List<Membership> memberships(String labId, Person person) {
+        return facts.memberships(labId, person);
+    }
+
+    /** The attempts in a lab that have no score yet. */
+    public List<Reading.Row> ungraded(String labId) {
+        return labs.containsKey(labId)
+                ? List.copyOf(labs.get(labId).deliveries().ungraded())
+                : List.of();
+    }
+
+    /** Those of them that count for a student. */
+    public List<Reading.Row> ungraded(String labId, String studentId) {
+        return labs.containsKey(labId) ? labs.get(labId).waiting().getOrDefault(studentId, List.of()) : List.of();
     }
 
     /** Everyone in the store, including dropped students. */
@@ -128,8 +200,8 @@ public final class Ledger {
     }
 
     /** The actions that have not been undone, oldest first. */
-    public List<Action> actions() {
-        return actions;
+    public List<Entry> entries() {
+        return entries;
     }
 
     /** All submissions for a lab by student id, latest last, including withdrawn ones and those of dropped students. */
@@ -149,7 +221,7 @@ public final class Ledger {
     /** The ids of students with a submission that is not graded yet. */
     public Set<String> waiting(String labId) {
         return labs.containsKey(labId)
-                ? labs.get(labId).waiting().stream()
+                ? labs.get(labId).waiting().keySet().stream()
                         .filter(id -> !isDropped(id))
                         .collect(Collectors.toSet())
                 : Set.of();
@@ -253,14 +325,26 @@ public final class Ledger {
 
     /** All corrections in a lab under the ids of people, by student, latest last. */
     public List<Correction> corrections(String labId) {
-        return new CorrectionTable(database)
-                .of(labId).stream()
-                        .map(one -> one.of(classList
-                                .owner(current(one.studentId(), actions))
-                                .map(Person::id)
-                                .orElse(one.studentId())))
-                        .sorted(Comparator.comparing(Correction::studentId).thenComparing(Correction::time))
-                        .toList();
+        List<Correction> all = new ArrayList<>();
+        decisions(labId)
+                .forEach((id, own) -> own.forEach(entry -> {
+                    if (entry.decision() instanceof Decision.Correct one) {
+                        String digest = labs.containsKey(labId)
+                                ? labs.get(labId).deliveries().currentDigest(one.submission())
+                                : one.submission().digest();
+                        all.add(new Correction(
+                                labId,
+                                id,
+                                digest,
+                                one.testId(),
+                                one.points(),
+                                entry.reason(),
+                                entry.time(),
+                                one.computed(),
+                                entry.number()));
+                    }
+                }));
+        return all;
     }
 
     /**

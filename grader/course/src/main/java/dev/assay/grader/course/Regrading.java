@@ -74,7 +74,8 @@ public final class Regrading {
         // Withdrawn submissions and those of dropped students are included, since they can be restored.
         ledger.submissions(lab.manifest().id()).forEach((id, submissions) -> {
             for (Submission one : submissions) {
-                if (one.wasRead() && !one.key().identity().differenceTo(grading.identity()).isEmpty()) {
+                if (one.wasRead() && (!one.key().identity().differenceTo(grading.identity()).isEmpty()
+                        || store.reusableScore(one.key()).isEmpty())) {
                     outdated.add(new OldGrade(
                             ledger.classList().withId(id).orElseThrow().student(),
                             one.account(),
@@ -107,7 +108,7 @@ public final class Regrading {
                     old.filed().submittedAt(),
                     StoredScore.read(old.filed().scoreJson()),
                     StoredScore.read(json),
-                    old.filed().key().identity().differenceTo(grading.identity()));
+                    old.filed().key().identity().differenceTo(grading.identity()).replaceFirst("^$", "the CPU time limit"));
         });
     }
 }

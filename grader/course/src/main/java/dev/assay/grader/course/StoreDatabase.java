@@ -19,8 +19,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongFunction;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -35,7 +37,7 @@ import org.sqlite.SQLiteException;
  */
 final class StoreDatabase implements AutoCloseable {
     /** Rises with every change of store.sql: who has an older Assay must not overlook what a newer one has written. */
-    static final int VERSION = 4;
+    static final int VERSION = 5;
     private static final String SQLITE = "jdbc:sqlite:";
     private static final String POSTGRES = "jdbc:postgresql:";
     private static final int PATIENCE_MILLIS = 30_000;
@@ -88,6 +90,15 @@ final class StoreDatabase implements AutoCloseable {
             Throwable why = e instanceof HikariPool.PoolInitializationException ? e.getCause() : e;
             throw new StoreException("cannot open the grade database %s: %s".formatted(shown, why.getMessage()), e);
         }
+    }
+
+    /** Connects to a database without creating or upgrading it; empty if it is a file that does not exist. */
+    static Optional<Connection> connectUnchanged(String place) throws SQLException {
+        String url = url(place);
+        if (url.startsWith(SQLITE) && !Files.exists(Path.of(url.substring(SQLITE.length())))) {
+            return Optional.empty();
+        }
+        return Optional.of((url.startsWith(SQLITE) ? file(url) : server(url)).getConnection());
     }
 
     private static String url(String place) {
@@ -229,6 +240,7 @@ final class StoreDatabase implements AutoCloseable {
             try {
                 return use.once();
             } catch (SQLException | SQLRuntimeException e) {
+                e.addSuppressed(lost);
                 throw new StoreException(
                         "an operation on the grade database %s failed: %s".formatted(place, e.getMessage()), e);
             }
@@ -314,17 +326,42 @@ final class StoreDatabase implements AutoCloseable {
         writes.incrementAndGet();
     }
 
-    /** Runs an insert that returns the next free number, or no row if another process has just taken that number. */
-    long insertNumbered(String sql, Object... values) {
-        for (int i = 0; i < MAX_NUMBERING_TRIES; i++) {
-            List<Long> number = query(sql, row -> row.getLong(1), values);
-            if (!number.isEmpty()) {
-                writes.incrementAndGet();
-                return number.getFirst();
+    /**
+     * Adds numbered rows to a table in one transaction, exactly once. The transaction stores a token, which makes its
+     * repetition fail, and shows that it was committed even if the reply was lost.
+     *
+     * @param statements gets the next free number, and is called again if another process takes that number
+     * @return the number that was used
+     */
+    long append(String table, LongFunction<List<Batch>> statements) {
+        String token = UUID.randomUUID().toString();
+        for (int tries = 1; ; tries++) {
+            long number = nextNumber(table);
+            List<Batch> batches = new ArrayList<>(List.of(Batch.of("insert into append_token values (?, ?)", token, number)));
+            batches.addAll(statements.apply(number));
+            try {
+                transaction(batches);
+                return number;
+            } catch (StoreException e) {
+                List<Long> committed = query("select id from append_token where token = ?", row -> row.getLong(1), token);
+                if (!committed.isEmpty()) {
+                    writes.incrementAndGet();
+                    return committed.getFirst();
+                }
+                if (tries == MAX_NUMBERING_TRIES || !isDuplicateKey(e.getCause())) {
+                    throw e;
+                }
             }
         }
-        throw new StoreException(
-                "too many commands are writing to the grade database %s; try again".formatted(place), null);
+    }
+
+    private static boolean isDuplicateKey(Throwable failure) {
+        return failure instanceof SQLException sql
+                && (sql.getErrorCode() == SQLiteErrorCode.SQLITE_CONSTRAINT.code || "23505".equals(sql.getSQLState()));
+    }
+
+    long nextNumber(String table) {
+        return query("select coalesce(max(id), 0) + 1 from " + table, row -> row.getLong(1)).getFirst();
     }
 
     /** Counts the writes through this object, so that a cached snapshot can tell that it is out of date. */
@@ -336,7 +373,7 @@ final class StoreDatabase implements AutoCloseable {
     void compact() {
         if (file.isEmpty()) {
             update("vacuum full student, handin, latest, correction, similarity, run, fact, delivery, action,"
-                    + " submission, grade, failure, recordings");
+                    + " submission, grade, failure, recordings, delivery_place, revision, setting, reported_grade");
             return;
         }
         update("vacuum");

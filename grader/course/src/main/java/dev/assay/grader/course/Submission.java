@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param scoreDigest identifies its score.json among those under that key
  * @param storedAt its time as the source gave it
  * @param submittedAt its time after the instructor's corrections
- * @param origin the file or path as the source named it; empty if unknown
+ * @param retiming the action that changed its time; empty if none did
  * @param withdrawal the action that withdrew it; empty if it counts
  */
 public record Submission(
@@ -20,9 +20,15 @@ public record Submission(
         String scoreDigest,
         Optional<Instant> storedAt,
         Optional<Instant> submittedAt,
-        String origin,
-        Optional<Action> withdrawal) {
+        Provenance provenance,
+        Optional<Entry> retiming,
+        Optional<Entry> withdrawal) {
     private static final int SHOWN_DIGITS = 12;
+
+    /** The file or path as the source named it; empty if unknown. */
+    public String origin() {
+        return provenance.origin();
+    }
 
     /** The digest of its sources. */
     public String digest() {

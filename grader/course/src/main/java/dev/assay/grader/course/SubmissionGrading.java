@@ -43,45 +43,85 @@ final class SubmissionGrading {
         return identity;
     }
 
-    /** Reads the lab's sources from a submission. */
-    SubmittedSources read(Handin handin) throws Rejected {
-        return intake.read(handin.path());
-    }
-
     /** What the intake has left out of a submission, for the instructor; empty if nothing. */
-    static String notes(SubmittedSources submission) {
+    private static String notes(SubmittedSources submission) {
         return submission.notes().stream()
                 .map(note -> (note.file().isEmpty() ? "" : note.file() + ": ") + note.message())
                 .collect(Collectors.joining("; "));
     }
 
-    /** Makes a grade count for a submission of a run. */
-    void file(Run run, Handin handin, GradeKey key, byte[] scoreJson) {
-        run.deliver(handin, key.submission());
-        store.note(lab.manifest().id(), handin, key, scoreJson);
+    /** Stores a submission's sources. One that cannot be read gets its score at once, because nothing of it is kept. */
+    Received receive(Delivery delivery) {
+        Handin handin = delivery.handin();
+        try {
+            SubmittedSources submission = intake.read(handin.path());
+            store.keep(submission);
+            return new Received(handin, Reading.Row.of(delivery, submission.digest()), notes(submission), Optional.empty());
+        } catch (Rejected rejected) {
+            ProcessEnd.stopIfNear();
+            return rejected.kind() == Rejected.Kind.USAGE ? missing(delivery, rejected) : receiveUnreadable(delivery);
+        }
+    }
+
+    private Received receiveUnreadable(Delivery delivery) {
+        try {
+            Graded.Verdict verdict = verdict(grader.grade(lab, delivery.handin().path(), Grader.Watcher.NOBODY));
+            byte[] json = ScoreJson.bytes(verdict.card());
+            GradeKey key = new GradeKey(ClassStore.UNREAD + Sha256.hex(json), identity);
+            storeVerdict(key, verdict, json);
+            return new Received(delivery.handin(), Reading.Row.of(delivery, key.submission()), "", Optional.empty());
+        } catch (Rejected gone) {
+            return missing(delivery, gone);
+        }
+    }
+
+    private static Received missing(Delivery delivery, Rejected why) {
+        return Received.failed(delivery, new Result(delivery.handin(), Status.MISSING, why.getMessage()));
+    }
+
+    /** Whether a submission has sources, and no score that could be reused. */
+    boolean needsGrading(Received received) {
+        String digest = received.row().submission();
+        return !digest.startsWith(ClassStore.UNREAD) && store.reusableScore(new GradeKey(digest, identity)).isEmpty();
     }
 
     /**
-     * Reads what was handed in, grades it unless the store has its grade, and notes the attempt.
+     * Grades a submission unless the store has its score, and makes that score count.
      *
-     * @param isAnew whether it is graded although the store has its grade, and compared with that
+     * @param isAnew whether it is graded although the store has its score, and compared with that
      */
-    Result grade(Run run, Handin handin, boolean isAnew) {
-        try {
-            SubmittedSources submission = read(handin);
-            GradeKey key = new GradeKey(submission.digest(), identity);
-            Optional<byte[]> known = isAnew ? Optional.empty() : store.reusableScore(key);
-            if (known.isPresent()) {
-                file(run, handin, key, known.get());
-                return new Result(handin, Status.KNOWN, notes(submission));
-            }
-            store.keep(submission);
-            // The notes are not part of the digest, so they must stay out of a grade that other students share.
-            Graded graded = grader.grade(lab, submission.withoutNotes(), Grader.Watcher.NOBODY);
-            return storeGrade(run, handin, Optional.of(key), graded).noting(notes(submission));
-        } catch (Rejected rejected) {
-            return rejected.kind() == Rejected.Kind.USAGE ? missing(handin, rejected) : gradeUnreadable(run, handin);
+    Result grade(Received received, boolean isAnew) {
+        if (received.failure().isPresent()) {
+            return received.failure().get();
         }
+        String digest = received.row().submission();
+        if (digest.startsWith(ClassStore.UNREAD)) {
+            return file(received, store.keyOfUnreadable(digest).orElseThrow());
+        }
+        GradeKey key = new GradeKey(digest, identity);
+        if (!isAnew && !needsGrading(received)) {
+            file(received, key);
+            return new Result(received.handin(), Status.KNOWN, received.notes());
+        }
+        Graded.Verdict verdict = verdictOn(digest);
+        byte[] json = ScoreJson.bytes(verdict.card());
+        boolean isAsBefore = storeVerdict(key, verdict, json);
+        store.note(lab.manifest().id(), received.handin(), key, json);
+        return isAsBefore
+                ? Result.ofGrade(received.handin(), Status.GRADED, json).noting(received.notes())
+                : new Result(received.handin(), Status.DIFFERENT,
+                        "the same submission, lab and grader gave two different scores");
+    }
+
+    /** Makes a stored score count for a submission. */
+    Result file(Received received, GradeKey key) {
+        Optional<byte[]> json = store.score(key);
+        if (json.isEmpty()) {
+            return new Result(received.handin(), Status.TROUBLE,
+                    "no worker could grade it; see the workers' output for the reason");
+        }
+        store.note(lab.manifest().id(), received.handin(), key, json.get());
+        return Result.ofGrade(received.handin(), Status.GRADED, json.get()).noting(received.notes());
     }
 
     /**
@@ -90,51 +130,22 @@ final class SubmissionGrading {
      * @throws UserFacingException if Assay fails and there is no grade
      */
     void gradeStored(GradingQueue.Job job) {
-        if (store.reusableScore(job.key()).isPresent()) {
-            return;
-        }
-        SubmittedSources submission = store.submission(job.submission())
-                .orElseThrow(() -> new UserFacingException("submission " + job.submission()
-                        + " is not in the grade database", null));
-        switch (grader.grade(lab, submission, Grader.Watcher.NOBODY)) {
-            case Graded.Trouble(String message, var run) -> throw new UserFacingException(message, null);
-            case Graded.Verdict verdict -> storeVerdict(job.key(), verdict, ScoreJson.bytes(verdict.card()));
+        if (store.reusableScore(job.key()).isEmpty()) {
+            Graded.Verdict verdict = verdictOn(job.submission());
+            storeVerdict(job.key(), verdict, ScoreJson.bytes(verdict.card()));
         }
     }
 
-    /** What cannot be read has a grade and a score.json, too. */
-    private Result gradeUnreadable(Run run, Handin handin) {
-        ProcessEnd.stopIfNear();
-        try {
-            return storeGrade(run, handin, Optional.empty(), grader.grade(lab, handin.path(), Grader.Watcher.NOBODY));
-        } catch (Rejected gone) {
-            return missing(handin, gone);
-        }
+    private Graded.Verdict verdictOn(String digest) {
+        SubmittedSources submission = store.submission(digest).orElseThrow(
+                () -> new UserFacingException("submission " + digest + " is not in the grade database", null));
+        return verdict(grader.grade(lab, submission, Grader.Watcher.NOBODY));
     }
 
-    private Result missing(Handin handin, Rejected why) {
-        ProcessEnd.stopIfNear();
-        store.expectNothing(lab.manifest().id(), handin.student());
-        return new Result(handin, Status.MISSING, why.getMessage());
-    }
-
-    private Result storeGrade(Run run, Handin handin, Optional<GradeKey> known, Graded graded) {
+    private static Graded.Verdict verdict(Graded graded) {
         return switch (graded) {
-            case Graded.Trouble(String message, var report) -> {
-                ProcessEnd.stopIfNear();
-                yield new Result(handin, Status.TROUBLE, message);
-            }
-            case Graded.Verdict verdict -> {
-                byte[] json = ScoreJson.bytes(verdict.card());
-                GradeKey key =
-                        known.orElseGet(() -> new GradeKey(ClassStore.UNREAD + Sha256.hex(json), identity));
-                boolean isAsBefore = storeVerdict(key, verdict, json);
-                file(run, handin, key, json);
-                yield isAsBefore
-                        ? Result.ofGrade(handin, Status.GRADED, json)
-                        : new Result(handin, Status.DIFFERENT,
-                                "the same submission, lab and grader gave two different scores");
-            }
+            case Graded.Trouble trouble -> throw new UserFacingException(trouble.message(), null);
+            case Graded.Verdict verdict -> verdict;
         };
     }
 

@@ -55,7 +55,7 @@ create table if not exists handin (
     score_digest text not null,
     primary key (lab, student, submission, submitted_at));
 
--- What of a student's submissions for a lab came last, where nobody knows times.
+-- What of a student's submissions for a lab came last, where nobody knows times. Written before version 5.
 create table if not exists latest (
     lab text not null,
     student text not null,
@@ -63,7 +63,7 @@ create table if not exists latest (
     primary key (lab, student));
 
 -- What instructors have decided about points, in hundredths: of a test, or of all where test is empty; -1 where the
--- computed ones count again. The latest counts.
+-- computed ones count again. The latest counts. Since version 5, corrections are in the table action.
 create table if not exists correction (
     lab text not null,
     student text not null,
@@ -110,7 +110,7 @@ create table if not exists delivery (
     replaced_by bigint not null,
     primary key (run, account, submission, submitted_at));
 
--- The instructor's decisions, append-only; see Action.
+-- The instructor's decisions, append-only; see DecisionColumns.
 create table if not exists action (
     id bigint primary key,
     recorded_at bigint not null,
@@ -137,6 +137,52 @@ where not exists (select 1 from run);
 insert into delivery
 select r.id, h.student, h.submission, h.submitted_at, '', 0, 0 from handin h join run r on r.lab = h.lab
 where r.started_at = -1 and not exists (select 1 from delivery);
+
+-- The corrections in a store from before version 5 get numbers after the other decisions.
+insert into action
+select (select coalesce(max(id), 0) from action) + row_number() over (order by corrected_at, lab, student), corrected_at,
+    'CORRECT', lab, student, submission, -1, points || ':-1:' || test, reason
+from correction where not exists (select 1 from action where kind = 'CORRECT');
+
+-- The versions of the course file and of the files in its fields; see Revision.
+create table if not exists revision (
+    id bigint primary key,
+    lab text not null,
+    role text not null,
+    digest text not null,
+    recorded_at bigint not null,
+    is_old_copy integer not null,
+    content text not null);
+
+-- More columns of run and of delivery, for rows since version 5; see Source and Reading.
+create table if not exists run_source (
+    run bigint primary key,
+    role text not null,
+    revision bigint not null,
+    files text not null,
+    worksheet text not null,
+    options text not null);
+
+create table if not exists delivery_place (
+    run bigint not null,
+    account text not null,
+    submission text not null,
+    submitted_at bigint not null,
+    ordinal integer not null,
+    line bigint not null,
+    primary key (run, account, submission, submitted_at));
+
+-- The final grades that the last update printed, as JSON; see GradeChanges. No grade is computed from them.
+create table if not exists reported_grade (
+    lab text not null,
+    student text not null,
+    grade text not null,
+    primary key (lab, student));
+
+-- One row for each committed append, so that a retry adds nothing twice.
+create table if not exists append_token (
+    token text primary key,
+    id bigint not null);
 
 -- What waits for a worker. db-scheduler's table, with its names.
 create table if not exists scheduled_tasks (

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.course.gradebook.CourseFile;
 import dev.assay.grader.course.gradebook.Mark;
+import dev.assay.grader.course.gradebook.Standing;
 import dev.assay.grader.verify.KillMatrix;
 import java.time.Instant;
 import java.util.List;
@@ -45,7 +47,7 @@ class ClassReportTest {
                         student, "raft",
                         attempts.stream().filter(one -> one.student().equals(student))
                                 .map(one -> one.score().score()).findFirst(),
-                        0, Optional.empty(), 0, 0, false))
+                        0, Optional.empty(), 0, 0, false, Optional.empty(), Mark.Basis.NONE))
                 .toList();
         KillMatrix matrix = new KillMatrix(
                 List.of("A1", "A2", "B1"), Map.of("VotesTwice", Set.of("A1", "B1"), "Sleeps", Set.of("A1")));
@@ -70,7 +72,10 @@ class ClassReportTest {
     @DisplayName("does not say that somebody has handed in nothing who waits for a grade")
     void waiting() {
         List<Mark> marks = List.of(new Mark(
-                Student.of("zoe"), "raft", Optional.empty(), 0, Optional.empty(), 0, 0, false).waiting());
+                Student.of("zoe"), "raft", Optional.empty(), 0, Optional.empty(), 0, 0, false, Optional.empty(), 
+                new Mark.Basis(new Standing(Optional.empty(), false, CourseFile.LabSettings.DEFAULT, List.of(),
+                        Optional.empty(), List.of(), List.of(), true, Optional.empty()),
+                        List.of(), Optional.empty(), false, false)));
         String page =
                 new ClassReport("Raft", List.of(), marks, Optional.empty(), Optional.empty(), false).html();
         assertTrue(page.contains("<h2>Not graded yet</h2>\n<p>zoe</p>"), page);
@@ -102,7 +107,7 @@ class ClassReportTest {
         Student lee = new Student("4711", "Ann Lee", "");
         Attempt one = attempt(lee, "A1");
         Correction generous = new Correction(
-                "raft", "4711", "0", Optional.of("A1"), Optional.of(1_000), "Bob's idea", Instant.EPOCH);
+                "raft", "4711", "0", Optional.of("A1"), Optional.of(1_000), "Bob's idea", Instant.EPOCH, Optional.empty(), 0);
         Attempt corrected = new Attempt(
                 lee, Optional.empty(), "0", one.score(), one.cost(), Map.of(), List.of(generous));
         Attempt unread = attempt(Student.of("eve"));
@@ -112,7 +117,7 @@ class ClassReportTest {
         List<Mark> marks = attempts.stream()
                 .map(attempt -> new Mark(
                         attempt.student(), "raft", Optional.of(attempt.points()), attempt.points(), Optional.empty(), 0,
-                        0, false, Optional.of(attempt)))
+                        0, false, Optional.of(attempt), Mark.Basis.NONE))
                 .toList();
         String page = new ClassReport("Raft", attempts, marks, Optional.empty(), Optional.empty(), false).html();
         assertTrue(page.contains("<li>2 students, 60 points: Ann Lee (4711), bob</li>"), page);
@@ -144,7 +149,7 @@ class ClassReportTest {
                 new Attempt(ann.student(), Optional.empty(), "f00d", ann.score(), ann.cost(), Map.of()),
                 new Attempt(bob.student(), Optional.empty(), "beef", bob.score(), bob.cost(), Map.of()));
         List<Mark> marks = attempts.stream()
-                .map(one -> new Mark(one.student(), "raft", Optional.of(1), 1, Optional.empty(), 0, 0, false))
+                .map(one -> new Mark(one.student(), "raft", Optional.of(1), 1, Optional.empty(), 0, 0, false, Optional.empty(), Mark.Basis.NONE))
                 .toList();
         Similarity similarity = new Similarity(List.of(), List.of(), List.of());
         String page = new ClassReport("Raft", attempts, marks, Optional.empty(), Optional.of(similarity), true).html();
@@ -160,7 +165,7 @@ class ClassReportTest {
         List<Attempt> attempts = List.of(new Attempt(
                 Student.of("ann"), Optional.empty(), "0", none, new Attempt.Cost(1, 0), Map.of()));
         List<Mark> marks = List.of(
-                new Mark(Student.of("ann"), "raft", Optional.of(0), 0, Optional.empty(), 0, 0, false));
+                new Mark(Student.of("ann"), "raft", Optional.of(0), 0, Optional.empty(), 0, 0, false, Optional.empty(), Mark.Basis.NONE));
         assertTrue(new ClassReport("Raft", attempts, marks, Optional.empty(), Optional.empty(), false)
                 .html().contains("<li>ann: ann-lee/A.java:3: cannot find symbol</li>"));
         assertFalse(new ClassReport("Raft", attempts, marks, Optional.empty(), Optional.empty(), true)

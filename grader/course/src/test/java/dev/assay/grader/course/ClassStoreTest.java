@@ -77,8 +77,8 @@ class ClassStoreTest {
             assertEquals(Optional.empty(), store.score(key));
             assertTrue(store.keep(key, score("a"), COST, CHAINS));
             assertTrue(store.keep(key, score("a"), COST, CHAINS), "the same again");
-            store.note("raft", handin, key, score("a"));
-            store.note("raft", handin, key, score("a"));
+            FakeCourse.deliver(store, "raft", handin, key, score("a"));
+            FakeCourse.deliver(store, "raft", handin, key, score("a"));
         }
         try (ClassStore store = open(place)) {
             assertArrayEquals(score("a"), store.score(key).orElseThrow());
@@ -97,7 +97,7 @@ class ClassStoreTest {
     private static void note(ClassStore store, Student student, String submission, Optional<Instant> time) {
         GradeKey key = new GradeKey(submission, IDENTITY);
         store.keep(key, score(submission), COST, Map.of());
-        store.note("raft", new Handin(student, "somewhere", time), key, score(submission));
+        FakeCourse.deliver(store, "raft", new Handin(student, "somewhere", time), key, score(submission));
     }
 
     private static List<String> attempts(ClassStore store, Student student) {

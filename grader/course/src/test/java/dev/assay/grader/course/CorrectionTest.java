@@ -48,7 +48,7 @@ class CorrectionTest {
     private static Correction correction(Attempt attempt, String test, Integer points, String reason) {
         return new Correction(
                 RAFT, attempt.student().id(), attempt.submission(), Optional.ofNullable(test),
-                Optional.ofNullable(points), reason, NOON);
+                Optional.ofNullable(points), reason, NOON, Optional.empty(), 0);
     }
 
     /** Every row of every table that the older Assay knew, but for the version. */
@@ -113,7 +113,6 @@ class CorrectionTest {
             assertEquals(List.of(), attempts(store, "anna").getLast().corrections(), "another submission");
 
             store.correct(correction(computed, null, 5_000, "Half of it is right."));
-            store.correct(correction(computed, null, 5_000, "Half of it is right."));
             assertEquals(5_000, attempts(store, "anna").getFirst().points());
             assertEquals(
                     "Corrected from 6 to 50 points: Half of it is right.",
@@ -147,7 +146,7 @@ class CorrectionTest {
                 assertEquals(student.equals("anna"), submission.equals(attempt.submission()), "called otherwise");
                 GradeKey key = new GradeKey(submission, new GradeInputs("lab", "new", "25"));
                 store.keep(key, json, attempt.cost(), Map.of());
-                store.note(RAFT, new Handin(attempt.student(), "somewhere", attempt.submittedAt()), key, json);
+                FakeCourse.deliver(store, RAFT, new Handin(attempt.student(), "somewhere", attempt.submittedAt()), key, json);
                 Attempt again = attempts(store, student).getLast();
                 assertEquals(submission, again.submission());
                 assertEquals(7_000, again.points(), student);

@@ -2,13 +2,20 @@ package dev.assay.grader.course;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.assay.grader.course.folder.CourseFolder;
+import dev.assay.grader.course.folder.LabSubmissions;
+import dev.assay.grader.course.folder.UpdateReport;
+import dev.assay.grader.course.gradebook.CourseFile;
 import dev.assay.grader.course.gradebook.MoodleWorksheet;
+import dev.assay.grader.course.gradebook.PointsImport;
 import dev.assay.grader.course.gradebook.Policy;
 import dev.assay.grader.course.gradebook.Term;
+import dev.assay.grader.course.handins.ClassListFile;
 import dev.assay.grader.course.handins.DownloadOptions;
 import dev.assay.grader.course.handins.Handins;
 import dev.assay.grader.course.people.Person;
 import dev.assay.grader.intake.Intake;
+import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.report.ScoreJson;
 import dev.assay.grader.score.GradeInputs;
@@ -40,7 +47,9 @@ final class FakeCourse implements AutoCloseable {
     private static final GradeInputs IDENTITY = new GradeInputs("lab", "0.1.0+abc", "25");
 
     final Path folder;
+    final String place;
     final ClassStore store;
+    int scoresBeforeInterruption = Integer.MAX_VALUE;
     final List<String> remarks = new ArrayList<>();
     Optional<ZoneId> zone = Optional.empty();
     Policy policy = policy(Policy.Attempts.BEST, DUE);
@@ -50,6 +59,7 @@ final class FakeCourse implements AutoCloseable {
 
     FakeCourse(Path folder, String store) {
         this.folder = folder;
+        this.place = store;
         this.store = ClassStore.open(store);
     }
 
@@ -100,11 +110,11 @@ final class FakeCourse implements AutoCloseable {
         }
     }
 
-    Run.Outcome grade(String path) throws Exception {
+    RosterChanges grade(String path) throws Exception {
         return grade(LAB, path, Optional.empty());
     }
 
-    Run.Outcome grade(String lab, String path, Optional<String> worksheet) throws Exception {
+    RosterChanges grade(String lab, String path, Optional<String> worksheet) throws Exception {
         Intake intake = new Intake().forPackage("kv");
         DownloadOptions options = new DownloadOptions(
                 lab,
@@ -120,20 +130,87 @@ final class FakeCourse implements AutoCloseable {
         try (Handins handins = Handins.read(folder.resolve(path), options)) {
             remarks.addAll(handins.remarks());
             handins.repositoryPrefix().ifPresent(prefix -> store.history().record(lab, "prefix", prefix));
-            Run run = store.history().start(lab, path, zone, handins.facts(), handins.deliveries());
-            for (Delivery delivery : handins.deliveries()) {
-                SubmittedSources sources = intake.read(delivery.handin().path());
-                Matcher stated = POINTS.matcher(sources.files().getFirst().text());
-                byte[] score =
-                        score(stated.find() ? Integer.parseInt(stated.group(1)) : otherwise.applyAsInt(delivery));
-                GradeKey key = new GradeKey(sources.digest(), IDENTITY);
-                store.keep(sources);
-                store.keep(key, score, new Attempt.Cost(1, 1), Map.of());
-                run.deliver(delivery.handin(), key.submission());
-                store.note(lab, delivery.handin(), key, score);
-            }
-            return run.finish(handins.isRoster());
+            RosterChanges changes = store.readings()
+                    .add(
+                            new Reading(
+                                    Source.of(lab, Source.Role.COMMAND, path, zone),
+                                    handins.facts(),
+                                    receive(handins.deliveries()).stream()
+                                            .map(Received::row)
+                                            .toList()),
+                            handins.isRoster());
+            score(
+                    lab,
+                    store.ledger().ungraded(lab).stream().map(Received::stored).toList());
+            return changes;
         }
+    }
+
+    /** Does what {@code class update} does with course.json, and returns the lines about changed grades. */
+    List<String> update() throws Exception {
+        CourseFile course = CourseFile.read(folder.resolve(CourseFile.NAME));
+        CourseFolder files = new CourseFolder(course, store, remarks::add);
+        UpdateReport report = new UpdateReport(store, List.of(LAB));
+        files.recordStatements(() -> {});
+        for (String lab : course.labs().keySet()) {
+            LabSubmissions submissions = files.submissions(lab);
+            submissions.read(new LabSubmissions.Receiver(new Intake().forPackage("kv"), this::receive));
+            score(lab, submissions.needingScore());
+        }
+        List<String> lines = new ArrayList<>();
+        if (scoresBeforeInterruption == Integer.MAX_VALUE) {
+            report.printChanges(lines::add);
+        }
+        return lines;
+    }
+
+    private List<Received> receive(List<Delivery> deliveries) {
+        return deliveries.stream()
+                .map(delivery -> {
+                    try {
+                        SubmittedSources sources = new Intake()
+                                .forPackage("kv")
+                                .read(delivery.handin().path());
+                        Matcher stated =
+                                POINTS.matcher(sources.files().getFirst().text());
+                        store.keep(sources);
+                        store.keep(
+                                new GradeKey(sources.digest(), IDENTITY),
+                                score(
+                                        stated.find()
+                                                ? Integer.parseInt(stated.group(1))
+                                                : otherwise.applyAsInt(delivery)),
+                                new Attempt.Cost(1, 1),
+                                Map.of());
+                        return new Received(
+                                delivery.handin(), Reading.Row.of(delivery, sources.digest()), "", Optional.empty());
+                    } catch (Rejected e) {
+                        return Received.failed(
+                                delivery,
+                                new ClassGrading.Result(
+                                        delivery.handin(), ClassGrading.Status.MISSING, e.getMessage()));
+                    }
+                })
+                .toList();
+    }
+
+    private void score(String lab, List<Received> submissions) {
+        submissions.stream().limit(scoresBeforeInterruption).forEach(one -> {
+            GradeKey key = new GradeKey(one.row().submission(), IDENTITY);
+            store.note(lab, one.handin(), key, store.score(key).orElseThrow());
+        });
+    }
+
+    /** Records a run that delivers one submission, and that submission's score. */
+    static void deliver(ClassStore store, String lab, Handin handin, GradeKey key, byte[] score) {
+        store.readings()
+                .add(
+                        new Reading(
+                                Source.of(lab, Source.Role.COMMAND, "download", Optional.empty()),
+                                List.of(),
+                                List.of(Reading.Row.of(new Delivery(handin, "", 0, 0), key.submission()))),
+                        false);
+        store.note(lab, handin, key, score);
     }
 
     private static byte[] score(int points) {
@@ -151,7 +228,32 @@ final class FakeCourse implements AutoCloseable {
     }
 
     void importList(String name, String text) throws Exception {
-        new ClassImport(store).read(write(name, text), "");
+        store.readings()
+                .add(
+                        new Reading(
+                                Source.of("", Source.Role.COMMAND, name, zone),
+                                ClassListFile.students(write(name, text), remarks::add),
+                                List.of()),
+                        false);
+    }
+
+    void importGroups(Path file, String lab) throws Exception {
+        store.readings()
+                .add(
+                        new Reading(
+                                Source.of(lab, Source.Role.COMMAND, Place.name(folder, file), zone),
+                                ClassListFile.groups(file, remarks::add),
+                                List.of()),
+                        false);
+    }
+
+    int importPoints(Path file) throws Exception {
+        return PointsImport.read(file, Place.name(folder, file), LAB, List.of(LAB), store);
+    }
+
+    Decision.SubmissionRef latest(String student) {
+        Submission one = store.ledger().counted(LAB, student).getLast();
+        return new Decision.SubmissionRef(LAB, student, one.digest(), one.storedAt());
     }
 
     Person person(String text) {
@@ -160,13 +262,14 @@ final class FakeCourse implements AutoCloseable {
         return found.getFirst();
     }
 
-    long act(Action.Kind kind, String student, String value) {
-        return store.history()
-                .add(Action.of(kind, student.isEmpty() ? "" : person(student).key(), value, "A reason."));
+    long decide(Decision decision) {
+        return store.history().add(decision, "A reason.");
     }
 
     Term term() {
-        return new Term(store.ledger(), policy, lab -> 100_00);
+        return store.ledger().course().isPresent()
+                ? Term.of(store.ledger(), List.of(LAB))
+                : new Term(store.ledger(), policy, "policy.json", List.of(LAB));
     }
 
     /** The final grades of a lab, as "{ada=100, bo=-}". */

@@ -137,8 +137,8 @@ class IdentityTest {
         assertEquals("{Anna Berg=100, ab1=-, ab2=-, bo=62}", course.grades());
         assertTrue(course.warnings().contains("not on the class list"), course.warnings());
 
-        course.act(Action.Kind.MERGE, "Anna Berg", "ab2");
-        course.store.history().add(Action.of(Action.Kind.SEPARATE, "Bo Lind", "bo", "Another Bo."));
+        course.decide(new Decision.Link("Anna Berg", "ab2"));
+        course.store.history().add(new Decision.Separate("Bo Lind", "bo"), "Another Bo.");
         assertEquals("{Bo Lind=62, ab1=-, ab2=100, bo=-}", course.grades());
     }
 
@@ -161,10 +161,9 @@ class IdentityTest {
     void teams() throws Exception {
         course.write("roster.csv", "student,path,submitted_at\nann,full,2026-10-11T12:00:00Z\nBlue Team,partial,\n");
         course.grade("roster.csv");
-        new ClassImport(course.store)
-                .read(
-                        course.write("groups.csv", "student,group\nann,Red\nbo,Red\ncy,blue-team\ndi,blue-team\n"),
-                        FakeCourse.LAB);
+        course.importGroups(
+                course.write("groups.csv", "student,group\nann,Red\nbo,Red\ncy,blue-team\ndi,blue-team\n"),
+                FakeCourse.LAB);
         course.policy = Policy.read(course.write("policy.json", """
                 {"schema": "assay/policy/v1", "late": {"percentPerDay": 10}, "due": {"kv": "%s"},
                  "students": {"BO": {"extraDays": {"kv": 2}}}}""".formatted(FakeCourse.DUE)));

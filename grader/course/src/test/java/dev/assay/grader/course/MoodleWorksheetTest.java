@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.assay.grader.course.feedback.ClassFeedback;
 import dev.assay.grader.course.gradebook.FilledWorksheet;
 import dev.assay.grader.course.gradebook.MoodleWorksheet;
-import dev.assay.grader.course.gradebook.PointsFile;
 import dev.assay.grader.course.gradebook.Policy;
 import dev.assay.grader.lab.LabManifest;
 import java.io.ByteArrayInputStream;
@@ -134,7 +133,7 @@ class MoodleWorksheetTest {
 
         assertEquals(List.of("100", "94"), column(filled, "Grade").subList(0, 2));
         assertEquals(
-                List.of("Nice work, see me about the lock.", ""),
+                List.of("Nice work, see me about the lock.", "2 days late, 0 of them free."),
                 column(filled, "Feedback comments").subList(0, 2));
     }
 
@@ -170,7 +169,9 @@ class MoodleWorksheetTest {
                 Optional.empty(),
                 Optional.of(50_00),
                 "Missed the oral exam.",
-                Instant.EPOCH));
+                Instant.EPOCH,
+                Optional.empty(),
+                0));
         LabManifest lab = new LabManifest(
                 FakeCourse.LAB,
                 "Key/value server",
@@ -238,17 +239,16 @@ class MoodleWorksheetTest {
         Path points = course.write(
                 "points.csv",
                 "student;item;points;reason\nli@example.edu;report;2,5;Used" + " List<String>, \"well\".\n");
-        PointsFile.read(points, FakeCourse.LAB, Set.of(FakeCourse.LAB), course.store.ledger())
-                .forEach(course.store.history()::add);
+        course.importPoints(points);
         byte[] first = fill(FakeCourse.LAB, "worksheet-single-en.csv").file();
         Files.write(folder.resolve("again.csv"), first);
 
         assertEquals("76.5", column(first, "Grade").get(2));
         assertEquals(
-                "Points for report: 2.5 (Used List&lt;String&gt;, \"well\").",
+                "[Assay] Points for report: 2.5 (Used List&lt;String&gt;, \"well\"). [/Assay]",
                 column(first, "Feedback comments").get(2));
         assertArrayEquals(first, fill(FakeCourse.LAB, "again.csv").file());
-        assertEquals(List.of(), PointsFile.read(points, FakeCourse.LAB, Set.of(FakeCourse.LAB), course.store.ledger()));
+        assertEquals(0, course.importPoints(points));
     }
 
     @Test

@@ -36,13 +36,18 @@ final class ReleasedStore {
 
     /** Makes the same in a schema of its own on a server: the same tables by the same statements, row by row. */
     static String onServer(String server, Path folder) throws IOException, SQLException {
-        try (Connection from = DriverManager.getConnection("jdbc:sqlite:" + file(folder));
+        return onServer(server, file(folder), "released");
+    }
+
+    /** The same for any SQLite file. */
+    static String onServer(String server, String file, String schema) throws SQLException {
+        try (Connection from = DriverManager.getConnection("jdbc:sqlite:" + file);
                 Connection to = DriverManager.getConnection("jdbc:" + server);
                 Statement read = from.createStatement();
                 Statement write = to.createStatement()) {
-            write.execute("drop schema if exists released cascade");
-            write.execute("create schema released");
-            write.execute("set search_path to released");
+            write.execute("drop schema if exists " + schema + " cascade");
+            write.execute("create schema " + schema);
+            write.execute("set search_path to " + schema);
             Map<String, String> tables = new TreeMap<>();
             try (ResultSet all = read.executeQuery(
                     "select type, name, sql from sqlite_master where sql is not null order by type desc")) {
@@ -57,7 +62,7 @@ final class ReleasedStore {
                 copy(table, read, to);
             }
         }
-        return server + "&currentSchema=released";
+        return server + "&currentSchema=" + schema;
     }
 
     private static void copy(String table, Statement read, Connection to) throws SQLException {

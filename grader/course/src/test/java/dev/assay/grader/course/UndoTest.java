@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.course.gradebook.Term;
 import dev.assay.grader.intake.Intake;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +38,7 @@ class UndoTest {
         return course;
     }
 
-    private static Run.Outcome grade(FakeCourse course, String name, String rows) throws Exception {
+    private static RosterChanges grade(FakeCourse course, String name, String rows) throws Exception {
         course.write(name, ROSTER + rows);
         return course.grade(name);
     }
@@ -49,17 +50,18 @@ class UndoTest {
         try (FakeCourse course = open(place)) {
             String wrong = "ty,,,full,2026-09-12T10:00:00+02:00\nann,,,full,\nbo,,,partial,\n";
             grade(course, "roster.csv", wrong);
-            Run.Outcome second =
+            RosterChanges second =
                     grade(course, "roster.csv", "ty,,,full,2026-10-12T10:00:00+02:00\nann,,,partial,\nbo,,,full,\n");
             assertEquals("{ann=62, bo=100, ty=70}", course.grades());
             assertEquals(3, second.replaced().size());
 
-            course.store.withdrawRun(second.number(), "The first one was right.");
+            course.decide(new Decision.WithdrawRun(second.number()));
             assertEquals("{ann=100, bo=62, ty=100}", course.grades());
 
-            Run.Outcome third = grade(course, "roster.csv", "ann,,,full,\nbo,,,partial,\n");
+            RosterChanges third = grade(course, "roster.csv", "ann,,,full,\nbo,,,partial,\n");
             assertEquals(
-                    List.of("ty"), third.absent().stream().map(Run.Row::account).toList());
+                    List.of("ty"),
+                    third.absent().stream().map(Reading.Row::account).toList());
         }
     }
 
@@ -71,11 +73,11 @@ class UndoTest {
             grade(course, "right.csv", "ann,Ann Lee,,partial,\n");
             grade(course, "wrong.csv", "ann,Somebody Else,,full,\nbo,,,full,\n");
             long run = course.grade("wrong.csv").number();
-            long action = course.store.withdrawRun(run, "Another course's roster.");
+            long action = course.decide(new Decision.WithdrawRun(run));
             assertEquals("{ann=62}", course.grades());
             assertEquals("Ann Lee", course.person("ann").student().name());
 
-            course.act(Action.Kind.UNDO, "", Long.toString(action));
+            course.decide(new Decision.Undo(action));
             assertEquals("{ann=100, bo=100}", course.grades());
         }
     }
@@ -89,16 +91,9 @@ class UndoTest {
                     course,
                     "roster.csv",
                     "ann,,,full,2026-10-08T10:00:00Z\nbo,,,full,2026-10-12T10:00:00Z\ncy,,,full,\n");
-            for (Action action : List.of(
-                    Action.of(Action.Kind.WITHDRAW, "ann", "", "It was Bo's."),
-                    Action.of(Action.Kind.RETIME, "bo", "2026-10-10T10:00:00Z", "Sent by e-mail."))) {
-                Submission meant = course.store
-                        .ledger()
-                        .counted(FakeCourse.LAB, action.account())
-                        .getLast();
-                course.store.history().add(action.about(FakeCourse.LAB, meant.digest(), meant.storedAt()));
-            }
-            course.act(Action.Kind.DROP, "cy", "");
+            course.store.history().add(new Decision.Withdraw(course.latest("ann")), "It was Bo's.");
+            course.decide(new Decision.Retime(course.latest("bo"), Instant.parse("2026-10-10T10:00:00Z")));
+            course.decide(new Decision.Drop("cy"));
             course.grade("roster.csv");
 
             assertEquals("{ann=-, bo=90}", course.grades());
@@ -119,12 +114,20 @@ class UndoTest {
                     .counted(FakeCourse.LAB, "alee")
                     .getLast()
                     .digest();
-            long merge = course.act(Action.Kind.MERGE, "alee", "ann");
+            long merge = course.decide(new Decision.Link("alee", "ann"));
             course.store.correct(new Correction(
-                    FakeCourse.LAB, "ann", partial, Optional.empty(), Optional.of(70_00), "Oral exam.", Instant.EPOCH));
+                    FakeCourse.LAB,
+                    "ann",
+                    partial,
+                    Optional.empty(),
+                    Optional.of(70_00),
+                    "Oral exam.",
+                    Instant.EPOCH,
+                    Optional.empty(),
+                    0));
             assertEquals("{ann=100}", course.grades());
 
-            course.act(Action.Kind.UNDO, "", Long.toString(merge));
+            course.decide(new Decision.Undo(merge));
             assertEquals("{alee=70, ann=100}", course.grades());
         }
     }
@@ -137,7 +140,7 @@ class UndoTest {
             course.write("own/src/main/java/kv/Solution.java", "package kv; class Solution {} // worth 41");
             long wrong = grade(course, "wrong.csv", "zq-old,Zelda Quist,zelda@example.org,own,\n")
                     .number();
-            course.store.withdrawRun(wrong, "Wrong file.");
+            course.decide(new Decision.WithdrawRun(wrong));
             course.write(
                     "roster.csv",
                     "student,name,email,path,group\nzq7,Zelda" + " Quist,zelda@example.org,full,Red\nbo,,,,Red\n");
@@ -146,7 +149,7 @@ class UndoTest {
             course.store.note(
                     FakeCourse.LAB,
                     new Similarity(List.of(new Similarity.Pair("zq7", "bo", 90)), List.of(), List.of()));
-            course.act(Action.Kind.DROP, "zq7", "");
+            course.decide(new Decision.Drop("zq7"));
 
             course.store.erase(course.person("zq7"), "On request.");
 
@@ -165,11 +168,10 @@ class UndoTest {
         try (FakeCourse course = open("file")) {
             grade(course, "roster.csv", "ann,,ann@example.org,partial,\n");
             course.importList("list.csv", "student,email\ns17,ann@example.org\n");
-            course.store
-                    .history()
-                    .add(Action.of(Action.Kind.POINTS, course.person("s17").key(), "500", "Clear.")
-                            .about(FakeCourse.LAB, "report", Optional.empty()));
-            course.store.withdrawRun(course.store.history().runs().getLast().number(), "Last year's list.");
+            course.decide(new Decision.Award(FakeCourse.LAB, "s17", false, "report", 500, Place.UNKNOWN));
+
+            course.decide(new Decision.WithdrawRun(
+                    course.store.readings().runs().getLast().number()));
 
             assertEquals("{ann=67}", course.grades());
         }
@@ -180,11 +182,15 @@ class UndoTest {
     void interruptedRun() throws Exception {
         try (FakeCourse course = open("file")) {
             grade(course, "roster.csv", "ann,,,partial,\n");
-            course.store.history().start(FakeCourse.LAB, "roster.csv", Optional.empty(), List.of(), List.of());
-            assertTrue(course.warnings().contains("the last grading run did not finish"), course.warnings());
+            course.scoresBeforeInterruption = 0;
+            grade(course, "later.csv", "ann,,,full,\n");
+            assertTrue(course.warnings().contains("not graded yet"), course.warnings());
+            course.decide(new Decision.WithdrawRun(1));
+            assertEquals("pending", Term.cell(course.term().marks().getFirst()));
 
+            course.scoresBeforeInterruption = Integer.MAX_VALUE;
             grade(course, "roster.csv", "ann,,,full,\n");
-            assertFalse(course.warnings().contains("did not finish"), course.warnings());
+            assertFalse(course.warnings().contains("not graded yet"), course.warnings());
         }
     }
 

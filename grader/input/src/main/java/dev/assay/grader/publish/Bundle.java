@@ -7,9 +7,11 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -108,7 +110,12 @@ public final class Bundle {
         for (var item : items.entrySet()) {
             Path file = folder.resolve(item.getKey());
             Files.createDirectories(file.getParent());
-            Files.write(file, item.getValue().bytes());
+            if (!Files.exists(file)) {
+                Files.write(file, item.getValue().bytes());
+            } else if (!Arrays.equals(Files.readAllBytes(file), item.getValue().bytes())) {
+                Path whole = Files.write(file.resolveSibling("." + file.getFileName() + ".new"), item.getValue().bytes());
+                Files.move(whole, file, StandardCopyOption.ATOMIC_MOVE);
+            }
             if (item.getValue().isExecutable()) {
                 // Where files have no such mark, as on Windows, there is nothing to set.
                 file.toFile().setExecutable(true, false);

@@ -2,6 +2,7 @@ package dev.assay.grader.publish;
 
 import static java.util.Comparator.reverseOrder;
 
+import dev.assay.grader.publish.Bundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,6 +65,7 @@ public final class PublishedFolder {
                 Path file = folder.resolve(name).normalize();
                 if (!bundle.items().containsKey(name) && file.startsWith(folder)) {
                     Files.deleteIfExists(file);
+                    deleteEmptyParents(file);
                 }
             }
         }
@@ -90,6 +92,18 @@ public final class PublishedFolder {
         }
         for (Path file : files) {
             Files.delete(file);
+        }
+    }
+
+    /** The name of an empty folder could still identify an erased student. */
+    private void deleteEmptyParents(Path file) throws IOException {
+        for (Path above = file.getParent(); !above.equals(folder) && Files.isDirectory(above); above = above.getParent()) {
+            try (Stream<Path> entries = Files.list(above)) {
+                if (entries.findAny().isPresent()) {
+                    return;
+                }
+            }
+            Files.delete(above);
         }
     }
 }

@@ -36,6 +36,16 @@ public final class FeedbackText {
         return feedback.text.toString();
     }
 
+    /** The same for a student whose final grade differs from the score, so that the grade comes first. */
+    public static String afterGrade(Scorecard card, List<String> grade, String page) {
+        FeedbackText feedback = new FeedbackText(card);
+        grade.forEach(remark -> feedback.paragraph(Sentences.lines(remark)));
+        feedback.line("");
+        feedback.line("The automatic tests alone gave this result:");
+        feedback.write(List.of(), page);
+        return feedback.text.toString();
+    }
+
     private void write(List<String> remarks, String page) {
         paragraph("%s: %s".formatted(Sentences.line(card.lab().title()), Sentences.total(card)));
         if (card.status() == Scorecard.Status.GRADED) {

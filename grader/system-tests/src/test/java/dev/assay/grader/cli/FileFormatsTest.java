@@ -171,8 +171,28 @@ final class FileFormatsTest {
         Student student = Student.of("student-1");
         Optional<Instant> time = Optional.of(Instant.EPOCH);
         List<Mark> grades = List.of(
-                new Mark(student, "chat", Optional.of(8_550), 9_500, time, 2, 1, false, Optional.empty(), false),
-                new Mark(student, "chat", Optional.empty(), 0, Optional.empty(), 0, 0, true, Optional.empty(), false));
+                new Mark(
+                        student,
+                        "chat",
+                        Optional.of(8_550),
+                        9_500,
+                        time,
+                        2,
+                        1,
+                        false,
+                        Optional.empty(),
+                        Mark.Basis.NONE),
+                new Mark(
+                        student,
+                        "chat",
+                        Optional.empty(),
+                        0,
+                        Optional.empty(),
+                        0,
+                        0,
+                        true,
+                        Optional.empty(),
+                        Mark.Basis.NONE));
         MarkTable.Terms terms = new MarkTable.Terms(Instant.EPOCH, BigDecimal.TEN, Set.of());
 
         assertEquals(List.of(), problems("grades", MarkTable.JSON.of(grades, terms)));

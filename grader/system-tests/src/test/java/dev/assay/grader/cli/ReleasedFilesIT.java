@@ -52,8 +52,14 @@ class ReleasedFilesIT {
         unpack(LATEST, "class");
 
         assertEquals(
-                Files.readAllLines(file(LATEST, "history.txt")),
-                run("class", "history").lines().toList());
+                // Corrections are now numbered actions, with their times and reasons.
+                Files.readAllLines(file(LATEST, "history.txt")).stream()
+                        .map(line -> line.replaceFirst("override: .* to ", ""))
+                        .toList(),
+                run("class", "history")
+                        .lines()
+                        .map(line -> line.replaceFirst("action \\d+: correct .* to ", ""))
+                        .toList());
         run("class", "undo", "3", "--reason", "The clock was right.");
         assertContains("Student 4,,key-value-server,63,63,0,", run("class", "export", "--lab", LAB));
     }

@@ -76,7 +76,13 @@ class TutorialsIT {
     @Test
     @DisplayName("for instructors leads to a gradebook with a late penalty and a correction")
     void firstTerm() throws Exception {
-        follow("first-term.md", "student-1,A,100\n", "student-2,A,80\n", "student-6,A,90\n", "student-7,A,\n");
+        follow(
+                "first-term.md",
+                "student-1,A,100\n",
+                "student-2,A,80\n",
+                "student-6,A,90\n",
+                "1 grade withheld",
+                "student-7,A,\n");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.course.DelimitedTable;
 import dev.assay.grader.course.Student;
 import dev.assay.grader.course.UnusableDataException;
@@ -11,6 +12,7 @@ import dev.assay.grader.questions.marking.Marking;
 import dev.assay.grader.report.WorkflowCommands;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -70,8 +72,10 @@ final class ClassAnswersCommand extends AssayCommand {
         try {
             AnswerKey key = AnswerKey.read(keyFile);
             Marking marking = new Marking(key, DelimitedTable.read(responses));
-            Files.createDirectories(out.toAbsolutePath().getParent());
-            Files.writeString(out, marking.csv(points == null ? BigDecimal.valueOf(key.count()) : points));
+            OutputFolder.writeFile(
+                    out,
+                    marking.csv(points == null ? BigDecimal.valueOf(key.count()) : points)
+                            .getBytes(StandardCharsets.UTF_8));
             tell(marking);
         } catch (UnusableDataException unfit) {
             throw usage(unfit.getMessage());

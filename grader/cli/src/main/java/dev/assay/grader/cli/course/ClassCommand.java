@@ -13,10 +13,12 @@ import picocli.CommandLine.Command;
         },
         subcommands = {
             ClassInitCommand.class,
+            ClassUpdateCommand.class,
+            ClassExplainCommand.class,
+            ClassExportCommand.class,
             ClassImportCommand.class,
             ClassGradeCommand.class,
             ClassStatusCommand.class,
-            ClassExportCommand.class,
             ClassReportCommand.class,
             ClassFeedbackCommand.class,
             ClassQuestionsCommand.class,
@@ -36,10 +38,8 @@ import picocli.CommandLine.Command;
         },
         footer = {
             "  assay class init --time-zone Europe/Berlin --lab \"raft-election=2026-10-09 23:59\"",
-            "  assay class grade --lab raft-election --submissions submissions.zip",
-            "  assay class status --lab raft-election",
-            "  assay class report --lab raft-election",
-            "  assay class feedback --lab raft-election --submissions submissions.zip",
+            "  assay class update",
+            "  assay class explain student-1",
             "  assay class export --lab raft-election --format csv"
         })
 public final class ClassCommand extends AssayCommand {

@@ -6,6 +6,7 @@ import dev.assay.grader.course.Attempt;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.Correction;
 import dev.assay.grader.course.StoredScore;
+import dev.assay.grader.course.gradebook.GradeChanges;
 import dev.assay.grader.course.people.Person;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -26,7 +27,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "correct",
         description = {
-            "Override the score of a submission or of one test.",
+            "Correct the score of a submission or of one test.",
             "The student sees your reason. Final grades, exports and reports use your correction. The computed score is"
                     + " also kept.",
             "A correction applies to one submission. It survives regrading, but does not carry over to the student's"
@@ -55,7 +56,7 @@ final class ClassCorrectCommand extends AssayCommand {
     @Option(
             names = "--test",
             paramLabel = "TEST",
-            description = "Override the points of this test instead of the total score.")
+            description = "Correct the points of this test instead of the total score.")
     private String testId;
 
     @ArgGroup(exclusive = true, multiplicity = "1")
@@ -110,16 +111,18 @@ final class ClassCorrectCommand extends AssayCommand {
             Set<String> ids = (isForGroup ? SubmissionOption.group(store, grades.ledger(), labId, person) : List.of(person))
                     .stream().map(Person::id).collect(Collectors.toSet());
             Map<String, Attempt> before = withSources(grades, meant, ids);
+            GradeEffect effect = new GradeEffect(store, grades);
             // All are checked before any is stored.
             before.values().stream()
                     .map(one -> new Correction(
                             labId, one.student().id(), one.submission(), Optional.ofNullable(testId), points(one),
-                            reason.strip(), Instant.now()))
+                            reason.strip(), Instant.now(), Correction.computedIn(one.score(), Optional.ofNullable(testId)), 0))
                     .toList()
-                    .forEach(grades::correct);
+                    .forEach(one -> terminal.say("`assay class undo %d` reverts this".formatted(grades.correct(one))));
             withSources(grades, meant, ids).forEach((id, after) -> terminal.out().println("%s, %s: %s -> %s points".formatted(
                     id, labId, points(before.get(id).points()), points(after.points()))));
             mentionOthers(grades, meant, own(grades), ids);
+            effect.print(new GradeChanges.Key(labId, student));
         }
         return ExitCode.HOLDS;
     }
@@ -168,8 +171,8 @@ final class ClassCorrectCommand extends AssayCommand {
                             attempt.score().tests().stream().map(StoredScore.Test::id)
                                     .collect(Collectors.joining(", ")))));
             if (attempt.corrections().stream().anyMatch(one -> one.testId().isEmpty())) {
-                throw usage("the total score of this submission is overridden, so an override of one test would have"
-                        + " no effect; override the total again, or first remove that override with --computed and"
+                throw usage("the total score of this submission is corrected, so a correction of one test would have"
+                        + " no effect; correct the total again, or first remove that correction with --computed and"
                         + " without --test");
             }
         }
@@ -204,7 +207,7 @@ final class ClassCorrectCommand extends AssayCommand {
                 .distinct()
                 .collect(Collectors.joining(", "));
         if (!partners.isEmpty()) {
-            terminal.say(("the same sources were submitted by %s, whose points are unchanged; use --group to override"
+            terminal.say(("the same sources were submitted by %s, whose points are unchanged; use --group to correct"
                     + " the score of a whole group").formatted(partners));
         }
     }

@@ -2,8 +2,8 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.course.Action;
 import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.Decision;
 import dev.assay.grader.course.people.Person;
 import dev.assay.grader.intake.PrintableText;
 import java.io.IOException;
@@ -39,8 +39,10 @@ final class ClassDropCommand extends AssayCommand {
                                 + " is already dropped");
                 return ExitCode.HOLDS;
             }
-            long number = grades.history().add(Action.of(Action.Kind.DROP, person.key(), "", reason.text()));
+            GradeEffect effect = new GradeEffect(store, grades);
+            long number = grades.history().add(new Decision.Drop(person.key()), reason.text());
             ReasonOption.confirm(terminal, number, person.student().label() + " is dropped");
+            effect.print();
         }
         return ExitCode.HOLDS;
     }

@@ -3,12 +3,21 @@ package dev.assay.grader.cli.course;
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.Ledger;
+import dev.assay.grader.course.Reading;
+import dev.assay.grader.course.gradebook.CourseFile;
+import dev.assay.grader.course.gradebook.Step;
+import dev.assay.grader.course.handins.Handins;
 import dev.assay.grader.course.people.Identifier;
+import dev.assay.grader.course.people.Mentions;
 import dev.assay.grader.course.people.Person;
 import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.lab.TextFile;
 import java.io.IOException;
-import java.util.Comparator;
-import java.util.regex.Pattern;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -23,7 +32,8 @@ import picocli.CommandLine.Parameters;
             "It deletes the student's ids, submissions, scores, corrections and history from the grade database. This"
                     + " cannot be undone.",
             "Source files are kept only if another student submitted the same ones. Your reason stays in the history,"
-                    + " so do not name the student in it."
+                    + " so do not name the student in it. The command refuses while a match of two accounts is"
+                    + " unconfirmed, and lists what it could not remove."
         },
         footer = "  assay class erase student-1 --reason \"Deletion request of 3 November.\"")
 final class ClassEraseCommand extends AssayCommand {
@@ -40,7 +50,21 @@ final class ClassEraseCommand extends AssayCommand {
     public Integer call() throws IOException {
         try (ClassStore grades = store.openExisting()) {
             Person person = store.person(grades, student, "");
-            grades.erase(person, anonymous(reason.text(), person));
+            requireSettled(grades.ledger(), person);
+            String why = reason.text();
+            store.say("erasing these accounts: "
+                    + person.accounts().stream()
+                            .map(one -> Identifier.parse(one.key()).toString())
+                            .collect(Collectors.joining(", ")));
+            Mentions mentions = new Mentions(person, grades.ledger().classList());
+            GradeEffect effect = new GradeEffect(store, grades);
+            grades.erase(person, why).forEach(kept -> store.say("not removed: " + kept));
+            effect.print();
+            if (store.course().isPresent()) {
+                listFiles(store.course().get(), mentions);
+            }
+            store.say(
+                    "in other students' records, only the ids and the full name were replaced, and only if no other student has them");
             terminal.out()
                     .println(PrintableText.line(person.student().label(), Integer.MAX_VALUE)
                             + " was erased from the grade database");
@@ -50,13 +74,43 @@ final class ClassEraseCommand extends AssayCommand {
         return ExitCode.HOLDS;
     }
 
-    private static String anonymous(String reason, Person person) {
-        String names = Stream.concat(
-                        person.identifiers().stream().map(Identifier::value),
-                        Stream.of(person.student().name()))
-                .sorted(Comparator.comparingInt(String::length).reversed())
-                .map(Pattern::quote)
-                .collect(Collectors.joining("|"));
-        return reason.replaceAll("(?iU)(?<!\\w)(?:" + names + ")(?!\\w)", "[student]");
+    private void requireSettled(Ledger ledger, Person person) {
+        ledger.classList().notices().stream()
+                .filter(notice -> notice.isJoined() && notice.people().contains(person))
+                .findFirst()
+                .ifPresent(notice -> {
+                    throw usage(
+                            ("nothing was erased, because this match is not confirmed: %s. Confirm it with `assay class link`, or"
+                                            + " undo it with `assay class separate`")
+                                    .formatted(Step.oneLine(notice.subject())));
+                });
+        for (String lab : ledger.labs()) {
+            if (ledger.group(lab, person).isPresent()
+                    && ledger.ungraded(lab, person.id()).stream().anyMatch(Reading.Row::isReceived)) {
+                throw usage(
+                        "nothing was erased, because the student's group has work in %s that is not graded yet; grade it first"
+                                .formatted(lab));
+            }
+        }
+    }
+
+    private void listFiles(CourseFile course, Mentions mentions) throws IOException {
+        Set<Path> files = new TreeSet<>(course.classLists());
+        files.add(course.file());
+        course.labs()
+                .values()
+                .forEach(lab -> Stream.of(
+                                lab.groups(),
+                                lab.rubric(),
+                                lab.submissions(),
+                                lab.worksheet().stream().toList())
+                        .forEach(files::addAll));
+        for (Path file : files.stream().filter(Files::exists).toList()) {
+            boolean isText = file.equals(course.file()) || Handins.isRoster(file);
+            if (!isText || mentions.areIn(TextFile.read(file).text())) {
+                store.say("not removed: %s %s the student, who is imported again when it changes"
+                        .formatted(file, isText ? "still names" : "may still contain"));
+            }
+        }
     }
 }

@@ -5,13 +5,15 @@ import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.Ledger;
+import dev.assay.grader.course.StoredScore;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.gradebook.CanvasColumn;
-import dev.assay.grader.course.gradebook.CourseFile;
 import dev.assay.grader.course.gradebook.FilledWorksheet;
 import dev.assay.grader.course.gradebook.Mark;
 import dev.assay.grader.course.gradebook.MarkTable;
 import dev.assay.grader.course.gradebook.MoodleWorksheet;
+import dev.assay.grader.course.gradebook.Problem;
+import dev.assay.grader.course.gradebook.ProblemType;
 import dev.assay.grader.course.gradebook.Term;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -45,6 +47,7 @@ import picocli.CommandLine.Option;
         },
         exitCodeList = {
             "0:The grades were exported.",
+            "1:Some grades were withheld because of a problem, and the others were exported.",
             "2:A file, lab or column does not exist or cannot be used.",
             "4:The output could not be written."
         },
@@ -55,6 +58,7 @@ import picocli.CommandLine.Option;
             "  assay class export --lab chat --into canvas.csv --column \"Chat lab\" --out for-canvas.csv"
         })
 final class ClassExportCommand extends AssayCommand {
+    private static final int MAX_PRINTED_REMARKS = 10;
     private static final BigDecimal HUNDRED = new BigDecimal(100);
     private static final Pattern ADDRESS = Pattern.compile("[\\w.+'%&/=~!#$*?^{|}-]+@[\\w.-]+");
 
@@ -87,8 +91,8 @@ final class ClassExportCommand extends AssayCommand {
     @Option(
             names = "--out-of",
             paramLabel = "N",
-            description = "The assignment's maximum points in Moodle (default: 100). This option applies to `--format"
-                    + " moodle`. Exports for Canvas and LTI do not need it.")
+            description = "The assignment's maximum points in Moodle (default: the lab's maxPoints). This option applies"
+                    + " to `--format moodle`. Exports for Canvas and LTI do not need it.")
     private BigDecimal outOf = HUNDRED;
 
     @Option(
@@ -114,6 +118,8 @@ final class ClassExportCommand extends AssayCommand {
     @Option(names = "--out", paramLabel = "FILE", description = "Write to this file instead of standard output.")
     private Path out;
 
+    private boolean isIncomplete;
+
     @Override
     public Integer call() throws IOException {
         boolean isOfOneLab = into.isEmpty() && (format == MarkTable.MOODLE || format == MarkTable.LTI);
@@ -127,25 +133,43 @@ final class ClassExportCommand extends AssayCommand {
             throw usage("with several worksheets, each is filled in place for its own lab; remove --out and --lab");
         }
         MarkTable.Terms terms = new MarkTable.Terms(time(), outOf(), known());
-        try (ClassStore grades = store.openExisting()) {
+        try (ClassStore grades = store.openGraded()) {
             Term term = marks.term(store, grades);
             if (labId != null) {
                 MarksOption.requireLab(store, term, labId);
             }
             List<String> labs = labId == null ? term.labs() : List.of(labId);
-            term.warnings(labs).forEach(store::say);
+            term.warnings(labId == null ? term.problems().stream().map(Problem::labId).toList() : labs).forEach(store::say);
+            // A lab whose submissions were never read has no grades that could be withheld.
+            isIncomplete = labId == null && term.problems().stream()
+                    .anyMatch(problem -> problem.type() == ProblemType.UNREAD_SUBMISSIONS && !labs.contains(problem.labId()));
             for (Path file : into) {
                 fill(file, grades.ledger(), term, labs);
             }
             if (into.isEmpty()) {
-                List<Mark> all = labId == null ? term.marks() : term.marks(labId);
+                List<Mark> all = labs.stream().flatMap(lab -> released(term, lab).stream()).toList();
+                if (labId != null && !spec.commandLine().getParseResult().hasMatchedOption("--out-of")) {
+                    terms = new MarkTable.Terms(
+                            terms.time(), new BigDecimal(StoredScore.points(term.settings(labId).maxPoints())), terms.known());
+                }
                 write(format.of(all, terms).getBytes(StandardCharsets.UTF_8));
                 format.notes(all, terms).forEach(store::say);
             }
         } catch (UnusableDataException unfit) {
             throw usage("--into " + unfit.getMessage());
         }
-        return ExitCode.HOLDS;
+        return isIncomplete ? ExitCode.DOES_NOT_HOLD : ExitCode.HOLDS;
+    }
+
+    private List<Mark> released(Term term, String lab) {
+        List<Mark> all = term.releasedMarks(lab);
+        long withheld = all.stream().filter(mark -> mark.basis().isWithheld()).count();
+        if (withheld > 0) {
+            isIncomplete = true;
+            store.say("%s: %s withheld; `assay class update` lists the problems and how to resolve them"
+                    .formatted(lab, Wording.count((int) withheld, "grade")));
+        }
+        return all;
     }
 
     private Instant time() {
@@ -159,7 +183,7 @@ final class ClassExportCommand extends AssayCommand {
     private BigDecimal outOf() {
         if (outOf.signum() <= 0 || outOf.compareTo(HUNDRED) != 0 && format != MarkTable.MOODLE) {
             throw usage("--out-of must be greater than 0 and works only with --format moodle; other formats are out"
-                    + " of 100 points, or take the maximum from the platform's file");
+                    + " of the lab's points, or take the maximum from the platform's file");
         }
         return outOf;
     }
@@ -207,15 +231,14 @@ final class ClassExportCommand extends AssayCommand {
                     .formatted(worksheet.file(), fitting.isEmpty() ? "no lab" : String.join(", ", fitting)));
         }
         FilledWorksheet filled =
-                FilledWorksheet.of(worksheet, term.marks(labId == null ? fitting.getFirst() : labId), ledger.classList());
+                FilledWorksheet.of(worksheet, released(term, labId == null ? fitting.getFirst() : labId), ledger.classList());
         filled.notes().forEach(store::say);
         if (out == null) {
-            Path file = worksheet.file().toRealPath();
-            new OutputFolder(file.getParent()).write(file.getFileName().toString(), filled.file());
+            OutputFolder.writeFile(worksheet.file(), filled.file());
             terminal.say("wrote " + worksheet.file());
         }
         // As for every other export, `> FILE` must not leave an empty file.
-        if (out != null || (into.size() == 1 && !terminal.colour())) {
+        if (out != null || (into.size() == 1 && terminal.isRedirected())) {
             write(filled.file());
         }
     }
@@ -224,10 +247,10 @@ final class ClassExportCommand extends AssayCommand {
         Map<String, List<Mark>> columns = new LinkedHashMap<>();
         for (String lab : labs) {
             String title = Optional.ofNullable(column)
-                    .or(() -> store.lab(lab).flatMap(CourseFile.LabSettings::column))
+                    .or(() -> term.settings(lab).column())
                     .or(() -> ledger.attempts(lab).stream().findFirst().map(one -> one.score().labTitle()))
                     .orElse(lab);
-            if (columns.put(title, term.marks(lab)) != null) {
+            if (columns.put(title, released(term, lab)) != null) {
                 throw usage("two labs use the column \"%s\"; give each lab its own column in the course file"
                         .formatted(title));
             }
@@ -236,11 +259,15 @@ final class ClassExportCommand extends AssayCommand {
                 file, columns, student -> ledger.classList().withId(student.id()).orElseThrow().identifiers());
         store.say("filled in \"%s\"".formatted(filled.column()));
         filled.notes().forEach(store::say);
-        // Canvas has no place for remarks beside marks.
-        columns.values().stream().flatMap(List::stream)
+        List<Mark> remarked = columns.values().stream().flatMap(List::stream)
                 .filter(mark -> mark.points().isPresent() && !mark.remark().isEmpty())
-                .forEach(mark -> store.say("%s%s: %s".formatted(
-                        mark.student().id(), labs.size() > 1 ? ", " + mark.labId() : "", mark.remark())));
+                .toList();
+        if (remarked.size() > MAX_PRINTED_REMARKS) {
+            store.say("Canvas has no column for the %d remarks; the feedback and --format csv have them".formatted(remarked.size()));
+        } else {
+            remarked.forEach(mark -> store.say("%s%s: %s".formatted(
+                    mark.student().id(), labs.size() > 1 ? ", " + mark.labId() : "", mark.remark())));
+        }
         return filled.file();
     }
 
@@ -249,8 +276,7 @@ final class ClassExportCommand extends AssayCommand {
             terminal.out().write(table);
             terminal.out().flush();
         } else {
-            Files.createDirectories(out.toAbsolutePath().getParent());
-            Files.write(out, table);
+            OutputFolder.writeFile(out, table);
             terminal.say("wrote " + out);
         }
     }

@@ -43,7 +43,7 @@ import picocli.CommandLine.Option;
         footer = "  assay class feedback --lab raft-election --submissions submissions.zip --out feedback")
 final class ClassFeedbackCommand extends LabCommand {
     /** Names the files of the last time, so that what is no longer true goes. */
-    private static final String LIST = ".assay-feedback";
+    static final String LIST = ".assay-feedback";
 
     @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id.")
     private String labId;
@@ -86,11 +86,11 @@ final class ClassFeedbackCommand extends LabCommand {
             throw usage("--out: " + objection.get());
         }
         Installation program = program();
-        try (ClassStore grades = store.openExisting()) {
+        try (ClassStore grades = store.openGraded()) {
             Lab lab = program.labFolders().lab(labId);
-            boolean isFull = store.course().filter(CourseFile::isFullFeedback).isPresent();
+            boolean isFull = grades.ledger().course().filter(CourseFile::isFullFeedback).isPresent();
             FeedbackLevel chosen = level != null ? level : isFull ? FeedbackLevel.FULL : FeedbackLevel.STANDARD;
-            List<Mark> all = marks.of(store, grades, labId);
+            List<Mark> all = marks.termWith(store, grades, labId).releasedMarks(labId);
             ClassFeedback feedback =
                     ClassFeedback.of(grades, lab.manifest(), all, Optional.ofNullable(submissions), chosen.audience());
             folder.write(feedback.files());
@@ -108,7 +108,7 @@ final class ClassFeedbackCommand extends LabCommand {
         for (Mark mark : all) {
             if (silent.contains(mark.student())) {
                 String reason = mark.isWaiting() ? "not graded yet"
-                        : mark.notes().isEmpty() ? "no submission"
+                        : mark.basis().standing().whyNothing().isEmpty() ? "no submission"
                         : "no graded submission (%s)".formatted(mark.remark());
                 skipped.add(reason, mark.student().label());
             }

@@ -8,33 +8,36 @@ import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.course.ClassGrading;
 import dev.assay.grader.course.ClassGrading.Result;
 import dev.assay.grader.course.ClassGrading.Status;
-import dev.assay.grader.course.ClassImport;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.Delivery;
-import dev.assay.grader.course.GradingQueue;
 import dev.assay.grader.course.GradingSettings;
-import dev.assay.grader.course.Handin;
 import dev.assay.grader.course.Ledger;
+import dev.assay.grader.course.Reading;
+import dev.assay.grader.course.Received;
+import dev.assay.grader.course.RosterChanges;
 import dev.assay.grader.course.Run;
-import dev.assay.grader.course.Student;
+import dev.assay.grader.course.Source;
 import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.folder.LabSubmissions;
 import dev.assay.grader.course.gradebook.CourseFile;
 import dev.assay.grader.course.gradebook.MoodleWorksheet;
+import dev.assay.grader.course.handins.ClassListFile;
 import dev.assay.grader.course.handins.DownloadOptions;
 import dev.assay.grader.course.handins.Handins;
 import dev.assay.grader.course.people.Identifier;
 import dev.assay.grader.intake.Intake;
-import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -63,10 +66,6 @@ import picocli.CommandLine.Option;
             "  assay class grade --lab raft-election --submissions roster.csv     # columns student and path"
         })
 final class ClassGradeCommand extends LabCommand {
-    private static final int MOST_CHARS = 200;
-    private static final String PREFIX_SETTING = "repository prefix";
-    private static final long MINUTE_MILLIS = 60_000;
-
     @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id.")
     private String labId;
 
@@ -121,11 +120,8 @@ final class ClassGradeCommand extends LabCommand {
     @Mixin
     private JobsOption jobs;
 
-    @Option(
-            names = "--workers",
-            description = "Queue the submissions and wait for `assay worker` processes to grade them. Workers can run"
-                    + " on any machine that can reach the grade database.")
-    private boolean isForWorkers;
+    @Mixin
+    private GradingOptions execution;
 
     @Option(
             names = "--again",
@@ -135,12 +131,9 @@ final class ClassGradeCommand extends LabCommand {
     @Mixin
     private CourseChoices course;
 
-    @Option(names = "--verbose", description = "Print each submission on standard error as it is graded.")
-    private boolean verbose;
-
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (isForWorkers && isAnew) {
+        if (execution.isForWorkers && isAnew) {
             throw usage("--again regrades on this machine, so it cannot be combined with --workers");
         }
         if (maxCommits < 1) {
@@ -153,26 +146,25 @@ final class ClassGradeCommand extends LabCommand {
             throw usage("%s is not a lab of this course (%s); add it to labs in %s"
                     .formatted(labId, String.join(", ", file.labs().keySet()), file.file()));
         });
-        ProgressLine line = new ProgressLine(terminal, verbose);
+        ProgressLine line = new ProgressLine(terminal, execution.isVerbose);
         try (ClassStore grades = store.open();
                 Handins handins = Handins.read(submissions, options(grades, lab));
                 Grader grader = new Grader(program, line::announce)) {
             Ledger before = grades.ledger();
-            Run run = start(grades, lab, handins);
-            List<Handin> all = handins.deliveries().stream().map(Delivery::handin).toList();
-            long start = System.nanoTime();
+            GradeEffect effect = new GradeEffect(store, grades);
+            prepare(grades, handins);
+            GradingOptions.recordSettings(store, grades, lab, grader);
             ClassGrading grading = new ClassGrading(lab, grader, grades);
-            ClassGrading.Watcher watcher =
-                    (one, count) -> tell(one, count, all.size(), (System.nanoTime() - start) / 1_000_000, line);
-            if (isForWorkers) {
-                line.announce("waiting for `assay worker` processes; they need this grade database and the same"
-                        + " Assay version, JDK and course key");
-            }
-            List<Result> results = isForWorkers
-                    ? grading.gradeByWorkers(run, all, new GradingQueue(grades, List.of(grading.kind())), watcher)
-                    : grading.grade(run, all, atOnce, isAnew, watcher);
-            line.clear();
-            Run.Outcome outcome = run.finish(handins.isRoster());
+            List<Received> all = new ArrayList<>(grading.receive(handins.deliveries(), atOnce));
+            RosterChanges outcome = grades.readings().add(new Reading(
+                    Source.of(labId, Source.Role.COMMAND, store.name(submissions), zone(grades)), handins.facts(),
+                    all.stream().filter(one -> !one.isMissing()).map(Received::row).toList()), handins.isRoster());
+            // An interrupted run may have left attempts that this download no longer has.
+            Set<Reading.Row> own = all.stream().map(Received::row).collect(Collectors.toSet());
+            grades.ledger().ungraded(labId).stream().filter(row -> row.isReceived() && !own.contains(row))
+                    .forEach(row -> all.addFirst(Received.stored(row)));
+            List<Result> results = execution.grade(grading, all, atOnce, isAnew, line);
+            effect.print();
             new RunWarnings(labId, grades.ledger()).of(before, results, outcome).forEach(store::say);
             return summary(results, outcome.number());
         } catch (UnusableDataException unfit) {
@@ -207,7 +199,7 @@ final class ClassGradeCommand extends LabCommand {
                 new Intake().forLab(lab.manifest()),
                 sheet,
                 Optional.ofNullable(repositoryPrefix).or(() -> store.lab(labId).flatMap(CourseFile.LabSettings::repositoryPrefix)),
-                grades.history().setting(labId, PREFIX_SETTING),
+                grades.history().setting(labId, LabSubmissions.PREFIX_SETTING),
                 maxCommits,
                 grades.ledger().classList());
     }
@@ -217,16 +209,16 @@ final class ClassGradeCommand extends LabCommand {
     }
 
     /** Records the settings and the groups, and prints what there is to say about the download. */
-    private Run start(ClassStore grades, Lab lab, Handins handins) throws IOException {
+    private void prepare(ClassStore grades, Handins handins) throws IOException {
         if (groups != null) {
             try {
-                new ClassImport(grades).read(groups, labId);
+                grades.readings().add(new Reading(Source.of(labId, Source.Role.COMMAND, store.name(groups), Optional.empty()),
+                        ClassListFile.groups(groups, store::say), List.of()), false);
             } catch (UnusableDataException unfit) {
                 throw usage("--groups: " + unfit.getMessage());
             }
         }
-        GradingSettings.of(lab).record(grades, labId);
-        handins.repositoryPrefix().ifPresent(prefix -> grades.history().record(labId, PREFIX_SETTING, prefix));
+        handins.repositoryPrefix().ifPresent(prefix -> grades.history().record(labId, LabSubmissions.PREFIX_SETTING, prefix));
         if (timeZone != null) {
             StoreOption.rememberZone(grades, timeZone);
         }
@@ -239,22 +231,6 @@ final class ClassGradeCommand extends LabCommand {
             store.say("Moodle's download has no submission times, email addresses, draft status, extensions or group"
                     + " members; use --worksheet to read them from the offline grading worksheet");
         }
-        return grades.history().start(labId, ClassImport.source(submissions), zone(grades), handins.facts(), deliveries);
-    }
-
-    private static void tell(Result result, int count, int all, long millis, ProgressLine line) {
-        String student = PrintableText.line(label(result.handin().student()), MOST_CHARS);
-        if (Set.of(Status.MISSING, Status.TROUBLE, Status.DIFFERENT).contains(result.status())) {
-            line.announce("%s: %s".formatted(student, PrintableText.line(result.message(), MOST_CHARS)));
-        }
-        long aMinute = count * MINUTE_MILLIS / Math.max(1, millis);
-        line.show("%d of %d, %d per minute, %d min left: %s".formatted(
-                count, all, aMinute, aMinute == 0 ? 0 : Math.ceilDiv(all - count, aMinute), student));
-    }
-
-    private static String label(Student account) {
-        String id = Identifier.parse(account.id()).value();
-        return account.name().equals(account.id()) ? id : new Student(id, account.name(), "").label();
     }
 
     private int summary(List<Result> results, long run) {

@@ -2,10 +2,12 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.course.Action;
 import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.History;
+import dev.assay.grader.course.Decision;
+import dev.assay.grader.course.Entry;
 import dev.assay.grader.course.Ledger;
+import dev.assay.grader.course.Run;
+import dev.assay.grader.course.Source;
 import dev.assay.grader.course.StoredScore;
 import dev.assay.grader.course.Submission;
 import dev.assay.grader.course.people.Identifier;
@@ -60,67 +62,83 @@ final class ClassHistoryCommand extends AssayCommand {
     private static List<Line> lines(ClassStore grades) {
         List<Line> lines = new ArrayList<>();
         Set<Long> withdrawn = grades.history().withdrawnRuns();
-        for (History.RunSummary run : grades.history().runs()) {
+        for (Run run : grades.readings().runs()) {
             String state =
                     withdrawn.contains(run.number()) ? " [withdrawn]" : run.isFinished() ? "" : " [not finished]";
             lines.add(new Line(run.startedAt(), describe(run) + state));
         }
         Ledger ledger = grades.ledger();
-        Set<Long> inForce = ledger.actions().stream().map(Action::number).collect(Collectors.toSet());
-        for (Action action : grades.history().actions()) {
+        Set<Long> inForce = ledger.entries().stream().map(Entry::number).collect(Collectors.toSet());
+        for (Entry action : grades.history().entries()) {
             lines.add(new Line(
                     Optional.of(action.time()),
                     "action %d: %s%s. Reason: %s"
                             .formatted(
                                     action.number(),
-                                    describe(action),
+                                    describe(action.decision()),
                                     inForce.contains(action.number()) ? "" : " [undone]",
                                     action.reason())));
         }
-        for (String lab : ledger.labs()) {
-            ledger.corrections(lab)
-                    .forEach(one -> lines.add(new Line(
-                            Optional.of(one.time()),
-                            "override: %s of %s in %s set to %s. Reason: %s"
-                                    .formatted(
-                                            one.testId().orElse("the score"),
-                                            one.studentId(),
-                                            lab,
-                                            one.points()
-                                                    .map(StoredScore::points)
-                                                    .orElse("the computed points"),
-                                            one.reason()))));
-        }
+        // The other revisions are listed with their runs.
+        grades.readings().revisions().stream()
+                .skip(1)
+                .filter(one -> one.role() == Source.Role.COURSE || one.role() == Source.Role.RUBRIC)
+                .forEach(one -> lines.add(new Line(
+                        Optional.of(one.recordedAt()),
+                        one.labId().isEmpty()
+                                ? "the course file changed"
+                                : "the rubric of %s changed".formatted(one.labId()))));
         return lines;
     }
 
-    static String describe(History.RunSummary run) {
+    static String describe(Run run) {
         String what = run.labId().isEmpty()
                 ? "class list"
-                : run.labId() + ", " + Wording.count(run.submissions(), "submission");
-        return "run %d (%s%s)".formatted(run.number(), what, run.source().isEmpty() ? "" : ", from " + run.source());
+                : run.labId() + ", "
+                        + (run.is(Source.Role.GROUPS) ? "groups" : Wording.count(run.submissions(), "submission"));
+        return "run %d (%s%s)"
+                .formatted(
+                        run.number(),
+                        what,
+                        run.source().name().isEmpty()
+                                ? ""
+                                : ", from " + run.source().name());
     }
 
-    static String describe(Action action) {
-        String student = Identifier.parse(action.account()).toString();
-        String submission =
-                "submission %s of %s in %s".formatted(Submission.abbreviate(action.subject()), student, action.labId());
-        return switch (action.kind()) {
-            case WITHDRAW -> "withdraw " + submission;
-            case WITHDRAW_RUN -> "withdraw run " + action.value();
-            case RETIME -> "retime %s to %s".formatted(submission, action.value());
-            case MERGE -> "merge %s into %s".formatted(student, Identifier.parse(action.value()));
-            case SEPARATE -> "separate %s from %s".formatted(student, Identifier.parse(action.value()));
-            case DROP -> "drop " + student;
-            case ERASE -> "erase a student";
-            case POINTS ->
+    static String describe(Decision decision) {
+        return switch (decision) {
+            case Decision.Withdraw one -> "withdraw " + describe(one.submission());
+            case Decision.WithdrawRun one -> "withdraw run " + one.run();
+            case Decision.Retime one -> "retime %s to %s".formatted(describe(one.submission()), one.time());
+            case Decision.Correct one ->
+                "correct %s of %s to %s"
+                        .formatted(
+                                one.testId().orElse("the score"),
+                                describe(one.submission()),
+                                one.points().map(StoredScore::points).orElse("the computed points"));
+            case Decision.Link one ->
+                "merge %s into %s".formatted(Identifier.parse(one.from()), Identifier.parse(one.to()));
+            case Decision.Separate one ->
+                "separate %s from %s".formatted(Identifier.parse(one.one()), Identifier.parse(one.other()));
+            case Decision.Drop one -> "drop " + Identifier.parse(one.account());
+            case Decision.Erased _ -> "erase a student";
+            case Decision.Award one ->
                 "give %s %s points for %s in %s"
                         .formatted(
-                                student,
-                                StoredScore.points(Integer.parseInt(action.value())),
-                                action.subject(),
-                                action.labId());
-            case UNDO -> "undo action " + action.value();
+                                one.isGroup() ? "group " + one.recipient() : Identifier.parse(one.recipient()),
+                                StoredScore.points(one.points()),
+                                one.item(),
+                                one.labId());
+            case Decision.Accept one -> "accept problem " + one.problem();
+            case Decision.Undo one -> "undo action " + one.entry();
         };
+    }
+
+    private static String describe(Decision.SubmissionRef submission) {
+        return "submission %s of %s in %s"
+                .formatted(
+                        Submission.abbreviate(submission.digest()),
+                        Identifier.parse(submission.account()),
+                        submission.labId());
     }
 }

@@ -2,16 +2,20 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.course.ClassImport;
 import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.Fact;
+import dev.assay.grader.course.Reading;
+import dev.assay.grader.course.Source;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.gradebook.SkippedStudents;
-import dev.assay.grader.course.gradebook.Term;
+import dev.assay.grader.course.handins.ClassListFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -37,9 +41,18 @@ final class ClassImportCommand extends AssayCommand {
     @Override
     public Integer call() throws IOException {
         try (ClassStore grades = store.open()) {
+            GradeEffect effect = new GradeEffect(store, grades);
             Set<String> accounts = new HashSet<>();
             for (Path file : files) {
-                Set<String> own = new ClassImport(grades).read(file, "");
+                List<Fact> facts = ClassListFile.students(file, store::say);
+                grades.readings()
+                        .add(
+                                new Reading(
+                                        Source.of("", Source.Role.COMMAND, store.name(file), Optional.empty()),
+                                        facts,
+                                        List.of()),
+                                false);
+                Set<String> own = facts.stream().map(Fact::account).collect(Collectors.toSet());
                 terminal.out().println(file + ": " + Wording.count(own.size(), "student"));
                 accounts.addAll(own);
             }
@@ -51,7 +64,7 @@ final class ClassImportCommand extends AssayCommand {
                             "only on an earlier list; `assay class drop` removes a student who has left",
                             person.student().label()));
             absent.notes().forEach(store::say);
-            Term.identityWarnings(grades.ledger()).forEach(store::say);
+            effect.print();
         } catch (UnusableDataException unfit) {
             throw usage(unfit.getMessage());
         }

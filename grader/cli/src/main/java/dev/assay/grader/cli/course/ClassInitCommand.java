@@ -8,15 +8,19 @@ import com.google.gson.JsonPrimitive;
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.OutputFolder;
+import dev.assay.grader.course.Place;
 import dev.assay.grader.course.gradebook.CourseFile;
 import dev.assay.grader.course.gradebook.Policy;
 import dev.assay.grader.lab.TextFile;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -35,6 +39,8 @@ import picocli.CommandLine.Option;
             "  assay class init --policy policy.json"
         })
 final class ClassInitCommand extends AssayCommand {
+    private static final int KEY_BYTES = 32;
+
     @Option(
             names = "--course",
             paramLabel = "FILE",
@@ -50,6 +56,12 @@ final class ClassInitCommand extends AssayCommand {
             paramLabel = "LAB[=DUE]",
             description = "A lab's id and, optionally, its deadline. Repeat the option for each lab.")
     private List<String> labs = List.of();
+
+    @Option(
+            names = "--submissions",
+            paramLabel = "LAB=PATH",
+            description = "Where you keep a lab's download, folder or roster. Repeat the option for each lab.")
+    private Map<String, Path> submissions = new LinkedHashMap<>();
 
     @Option(
             names = "--time-zone",
@@ -72,7 +84,10 @@ final class ClassInitCommand extends AssayCommand {
             description = "A class list exported from your learning platform. Repeat the option for several lists.")
     private List<Path> classLists = List.of();
 
-    @Option(names = "--course-key", paramLabel = "FILE", description = "The file that contains the course key.")
+    @Option(
+            names = "--course-key",
+            paramLabel = "FILE",
+            description = "The file that contains the course key. If it does not exist, a new key is created there.")
     private Path courseKey;
 
     @Option(
@@ -108,7 +123,23 @@ final class ClassInitCommand extends AssayCommand {
             throw usage(unfit.getMessage());
         }
         terminal.out().println("wrote %s and %s".formatted(file, file.resolveSibling(CourseFile.SCHEMA_FILE)));
+        if (courseKey != null && !Files.exists(courseKey)) {
+            createKey();
+            terminal.say("created the course key %s; back it up, and keep it out of git".formatted(courseKey));
+        }
         return ExitCode.HOLDS;
+    }
+
+    private void createKey() throws IOException {
+        byte[] secret = new byte[KEY_BYTES];
+        new SecureRandom().nextBytes(secret);
+        Path folder = Files.createDirectories(courseKey.toAbsolutePath().getParent());
+        // A temporary file is readable only by its owner.
+        Files.move(
+                Files.writeString(
+                        Files.createTempFile(folder, ".key", null),
+                        HexFormat.of().formatHex(secret) + "\n"),
+                courseKey);
     }
 
     private JsonObject json(Path folder) throws IOException, Policy.Unfit {
@@ -117,12 +148,12 @@ final class ClassInitCommand extends AssayCommand {
         json.addProperty("schema", CourseFile.SCHEMA);
         json.addProperty("title", title);
         boolean isNamedFile = spec.commandLine().getParseResult().hasMatchedOption("--store") && !store.contains("://");
-        json.addProperty("store", isNamedFile ? relative(folder, Path.of(store)) : store);
+        json.addProperty("store", isNamedFile ? Place.name(folder, Path.of(store)) : store);
         json.addProperty("timeZone", zone);
-        json.addProperty("courseKey", courseKey == null ? null : relative(folder, courseKey));
+        json.addProperty("courseKey", courseKey == null ? null : Place.name(folder, courseKey));
         json.addProperty("feedback", "standard");
         JsonArray lists = new JsonArray();
-        classLists.forEach(list -> lists.add(relative(folder, list)));
+        classLists.forEach(list -> lists.add(Place.name(folder, list)));
         json.add("classList", lists);
         JsonObject rules = rules();
         json.add("attempts", rules.has("attempts") ? rules.get("attempts") : new JsonPrimitive("best"));
@@ -146,6 +177,10 @@ final class ClassInitCommand extends AssayCommand {
                 settings.addProperty("due", parts.length > 1 ? parts[1] : null);
             }
         }
+        submissions.forEach((lab, path) -> {
+            installation.get().labFolders().lab(lab);
+            object(byLab, lab).addProperty("submissions", Place.name(folder, path));
+        });
         json.add("labs", byLab);
         json.add("students", object(rules, "students"));
         return json;
@@ -165,12 +200,5 @@ final class ClassInitCommand extends AssayCommand {
             parent.add(name, new JsonObject());
         }
         return parent.getAsJsonObject(name);
-    }
-
-    private static String relative(Path folder, Path file) {
-        Path absolute = file.toAbsolutePath().normalize();
-        return (absolute.startsWith(folder) ? folder.relativize(absolute) : absolute)
-                .toString()
-                .replace(File.separatorChar, '/');
     }
 }

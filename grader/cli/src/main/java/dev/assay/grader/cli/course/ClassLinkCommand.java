@@ -2,16 +2,12 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.course.Action;
 import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.Fact;
-import dev.assay.grader.course.Student;
+import dev.assay.grader.course.Decision;
 import dev.assay.grader.course.people.ClassList;
 import dev.assay.grader.course.people.Identifier;
 import dev.assay.grader.course.people.Person;
 import java.io.IOException;
-import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -59,23 +55,22 @@ final class ClassLinkCommand extends AssayCommand {
             String key = alias;
             if (people.find(alias, "").isEmpty()) {
                 store.say("%s is not in the grade database yet, so it becomes an alias".formatted(alias));
-                grades.history()
-                        .start("", "link", Optional.empty(), Fact.of(Student.of(alias)), List.of())
-                        .finish(false);
             } else {
-                key = StoreOption.account(store.person(grades, alias, ""), alias);
+                key = store.person(grades, alias, "").accountNamed(alias);
             }
-            String targetKey = StoreOption.account(target, isSwapped ? from : to);
+            String targetKey = target.accountNamed(isSwapped ? from : to);
             if (key.equals(targetKey)) {
                 throw usage("%s and %s already name the same account".formatted(from, to));
             }
-            long number = grades.history().add(Action.of(Action.Kind.MERGE, key, targetKey, reason));
+            GradeEffect effect = new GradeEffect(store, grades);
+            long number = grades.history().add(new Decision.Link(key, targetKey), reason);
             Person merged = grades.ledger().classList().owner(key).orElseThrow();
             ReasonOption.confirm(
                     terminal,
                     number,
                     "%s and %s now both refer to the student %s"
                             .formatted(from, to, merged.student().label()));
+            effect.print();
         }
         return ExitCode.HOLDS;
     }

@@ -2,14 +2,12 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.course.Action;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.UnusableDataException;
-import dev.assay.grader.course.gradebook.PointsFile;
+import dev.assay.grader.course.gradebook.PointsImport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import picocli.CommandLine.Command;
@@ -50,9 +48,10 @@ final class ClassPointsCommand extends AssayCommand {
         try (ClassStore grades = store.openExisting()) {
             Set<String> labs = new TreeSet<>(grades.ledger().labs());
             store.course().ifPresent(course -> labs.addAll(course.labs().keySet()));
-            List<Action> changes = PointsFile.read(file, labId, labs, grades.ledger());
-            changes.forEach(grades.history()::add);
-            terminal.out().println("%s: %s new or changed".formatted(file, Wording.count(changes.size(), "row")));
+            GradeEffect effect = new GradeEffect(store, grades);
+            int changes = PointsImport.read(file, store.name(file), labId, labs, grades);
+            terminal.out().println("%s: %s new or changed".formatted(file, Wording.count(changes, "row")));
+            effect.print();
         } catch (UnusableDataException unfit) {
             throw usage(unfit.getMessage());
         }

@@ -63,6 +63,8 @@ final class ClassRegradeCommand extends LabCommand {
                 Grader grader = new Grader(program, line::announce)) {
             GradingSettings settings = GradingSettings.of(lab);
             settings.differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
+            GradeEffect effect = new GradeEffect(store, grades);
+            GradingOptions.recordSettings(store, grades, lab, grader);
             AtomicInteger troubles = new AtomicInteger();
             List<Change> changes = new Regrading(lab, grader, grades).run(
                     Runtime.getRuntime().availableProcessors(), (result, count) -> {
@@ -74,9 +76,9 @@ final class ClassRegradeCommand extends LabCommand {
                         line.show("%d regraded: %s".formatted(count, student));
                     });
             line.clear();
-            settings.record(grades, labId);
             changes.forEach(change -> terminal.out().println(words(change)));
             terminal.out().println("%s: %s changed".formatted(labId, Wording.count(changes.size(), "score")));
+            effect.print();
             if (troubles.get() > 0) {
                 terminal.out().println("  %5d not regraded because of an internal error; run the command again"
                         .formatted(

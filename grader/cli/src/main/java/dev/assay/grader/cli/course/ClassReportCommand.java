@@ -2,6 +2,7 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.course.Attempt;
 import dev.assay.grader.course.ClassReport;
 import dev.assay.grader.course.ClassStore;
@@ -10,6 +11,7 @@ import dev.assay.grader.course.gradebook.CourseFile;
 import dev.assay.grader.course.gradebook.Mark;
 import dev.assay.grader.verify.KillMatrix;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -66,8 +68,7 @@ final class ClassReportCommand extends AssayCommand {
                             store.course().flatMap(CourseFile::title).orElse("The course"),
                             marks.term(store, grades),
                             isAnonymous);
-            Files.createDirectories(out.toAbsolutePath().getParent());
-            Files.writeString(out, page);
+            OutputFolder.writeFile(out, page.getBytes(StandardCharsets.UTF_8));
             terminal.say("wrote " + out);
         }
         return ExitCode.HOLDS;

@@ -2,9 +2,10 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.course.Action;
 import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.Decision;
 import dev.assay.grader.course.Fact;
+import dev.assay.grader.course.gradebook.GradeChanges;
 import java.io.IOException;
 import java.time.Instant;
 import picocli.CommandLine.Command;
@@ -43,6 +44,7 @@ final class ClassRetimeCommand extends AssayCommand {
     @Override
     public Integer call() throws IOException {
         try (ClassStore grades = store.openExisting()) {
+            GradeEffect effect = new GradeEffect(store, grades);
             Instant right = SubmissionOption.parseTime(store, grades, "--to", time);
             for (SubmissionOption.Selected one : submission.select(store, grades, student, false)) {
                 if (grades.ledger()
@@ -52,9 +54,13 @@ final class ClassRetimeCommand extends AssayCommand {
                                     + " --time-zone")
                             .formatted(one.labId()));
                 }
-                long number = grades.history().add(one.action(Action.Kind.RETIME, right.toString(), reason.text()));
+                long number = grades.history().add(new Decision.Retime(one.reference(), right), reason.text());
                 ReasonOption.confirm(terminal, number, one.describe() + " now has the time " + right);
             }
+            effect.print(new GradeChanges.Key(
+                    submission.lab().orElseThrow(),
+                    store.person(grades, student, submission.lab().orElseThrow())
+                            .id()));
         }
         return ExitCode.HOLDS;
     }

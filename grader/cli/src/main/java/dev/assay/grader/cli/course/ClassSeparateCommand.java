@@ -2,8 +2,8 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.course.Action;
 import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.Decision;
 import dev.assay.grader.course.people.ClassList;
 import dev.assay.grader.course.people.Identifier;
 import dev.assay.grader.course.people.Person;
@@ -45,8 +45,8 @@ final class ClassSeparateCommand extends AssayCommand {
     public Integer call() throws IOException {
         try (ClassStore grades = store.openExisting()) {
             Person person = store.person(grades, one, "");
-            String first = StoreOption.account(person, one);
-            String second = StoreOption.account(store.person(grades, other, ""), other);
+            String first = person.accountNamed(one);
+            String second = store.person(grades, other, "").accountNamed(other);
             if (first.equals(second)) {
                 throw usage("name two different accounts; %s has: %s"
                         .formatted(
@@ -56,7 +56,9 @@ final class ClassSeparateCommand extends AssayCommand {
                                                 Identifier.parse(account.key()).toString())
                                         .collect(Collectors.joining(", "))));
             }
-            long number = grades.history().add(Action.of(Action.Kind.SEPARATE, first, second, reason.text()));
+            GradeEffect effect = new GradeEffect(store, grades);
+            long number = grades.history().add(new Decision.Separate(first, second), reason.text());
+            effect.print();
             ClassList people = grades.ledger().classList();
             if (people.owner(first).equals(people.owner(second))) {
                 store.say(("%s and %s are still joined through other links; find those with `assay class history`"

@@ -90,7 +90,7 @@ final class ClassStatusCommand extends AssayCommand {
                 .toList());
         for (Term.Row row : term.rows()) {
             List<String> cells = new ArrayList<>(List.of(person(row.student())));
-            row.marks().forEach(mark -> cells.add(Term.cell(mark)));
+            row.marks().forEach(mark -> cells.add(term.cellWithState(mark)));
             cells.add(StoredScore.points(row.total()) + " / " + StoredScore.points(row.possible()));
             cells.add(Integer.toString(row.daysLate()));
             cells.add(Integer.toString(row.freeDaysLeft()));
@@ -174,11 +174,11 @@ final class ClassStatusCommand extends AssayCommand {
     }
 
     private void remark(Mark mark) {
-        if (mark.daysLate() > 0
-                || mark.isExcused()
-                || !mark.notes().isEmpty()
-                || !mark.corrections().isEmpty()) {
+        if (mark.steps().stream().anyMatch(step -> !step.remark().isEmpty()) && !(mark.isZeroByDefault() && mark.daysLate() == 0)) {
             detail(mark.remark());
+        }
+        if (mark.lab().withholdsDoubtful()) {
+            mark.steps().forEach(step -> detail("- " + step.describe()));
         }
     }
 

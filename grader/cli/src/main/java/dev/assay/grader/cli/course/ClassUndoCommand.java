@@ -2,8 +2,9 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.course.Action;
 import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.Decision;
+import dev.assay.grader.course.Entry;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -13,7 +14,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "undo",
         description = {
-            "Undo `withdraw`, `retime`, `link`, `separate`, `drop` or `points`.",
+            "Undo `withdraw`, `retime`, `link`, `separate`, `drop`, `points`, `correct` or `update --accept`.",
             "The history keeps both the original action and the undo."
         },
         footer = {"  assay class undo 3 --reason \"It was the wrong student.\""})
@@ -30,17 +31,19 @@ final class ClassUndoCommand extends AssayCommand {
     @Override
     public Integer call() throws IOException {
         try (ClassStore grades = store.openExisting()) {
-            Action action = grades.ledger().actions().stream()
+            Entry action = grades.ledger().entries().stream()
                     .filter(one -> one.number() == number)
                     .findFirst()
                     .orElseThrow(() -> usage(
                             "action %d does not exist or was already undone; `assay class history` lists the actions"
                                     .formatted(number)));
-            if (action.kind() == Action.Kind.ERASE) {
+            if (action.decision() instanceof Decision.Erased) {
                 throw usage("erased data cannot be restored; grade the student's submissions again");
             }
-            long undo = grades.history().add(Action.of(Action.Kind.UNDO, "", Long.toString(number), reason.text()));
-            ReasonOption.confirm(terminal, undo, "undone: " + ClassHistoryCommand.describe(action));
+            GradeEffect effect = new GradeEffect(store, grades);
+            long undo = grades.history().add(new Decision.Undo(number), reason.text());
+            ReasonOption.confirm(terminal, undo, "undone: " + ClassHistoryCommand.describe(action.decision()));
+            effect.print();
         }
         return ExitCode.HOLDS;
     }

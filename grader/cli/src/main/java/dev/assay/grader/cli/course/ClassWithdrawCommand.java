@@ -2,10 +2,11 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.course.Action;
 import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.History;
+import dev.assay.grader.course.Decision;
 import dev.assay.grader.course.Ledger;
+import dev.assay.grader.course.Run;
+import dev.assay.grader.course.gradebook.GradeChanges;
 import java.io.IOException;
 import java.util.Set;
 import picocli.CommandLine.Command;
@@ -59,21 +60,27 @@ final class ClassWithdrawCommand extends AssayCommand {
             throw usage("name either a STUDENT with --lab, or a run with --run");
         }
         try (ClassStore grades = store.openExisting()) {
+            GradeEffect effect = new GradeEffect(store, grades);
             if (run != null) {
                 withdrawRun(grades);
+                effect.print();
                 return ExitCode.HOLDS;
             }
             for (SubmissionOption.Selected one : submission.select(store, grades, student, isEvery)) {
-                long number = grades.history().add(one.action(Action.Kind.WITHDRAW, "", reason.text()));
+                long number = grades.history().add(new Decision.Withdraw(one.reference()), reason.text());
                 ReasonOption.confirm(terminal, number, one.describe() + " is withdrawn");
             }
+            effect.print(new GradeChanges.Key(
+                    submission.lab().orElseThrow(),
+                    store.person(grades, student, submission.lab().orElseThrow())
+                            .id()));
         }
         return ExitCode.HOLDS;
     }
 
     private void withdrawRun(ClassStore grades) {
         Set<Long> withdrawn = grades.history().withdrawnRuns();
-        History.RunSummary meant = grades.history().runs().reversed().stream()
+        Run meant = grades.readings().runs().reversed().stream()
                 .filter(one -> !withdrawn.contains(one.number()))
                 .filter(one -> submission.lab().map(one.labId()::equals).orElse(true))
                 .filter(one -> run.equals(Long.toString(one.number()))
@@ -84,7 +91,7 @@ final class ClassWithdrawCommand extends AssayCommand {
                                         + " lists the runs")
                                 .formatted(run)));
         long before = counted(grades, meant.labId());
-        long number = grades.withdrawRun(meant.number(), reason.text());
+        long number = grades.history().add(new Decision.WithdrawRun(meant.number()), reason.text());
         ReasonOption.confirm(terminal, number, ClassHistoryCommand.describe(meant) + " is withdrawn");
         if (!meant.labId().isEmpty()) {
             terminal.out()

@@ -1,21 +1,16 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.course.ClassImport;
 import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.Ledger;
 import dev.assay.grader.course.StoreException;
 import dev.assay.grader.course.gradebook.CourseFile;
 import dev.assay.grader.course.gradebook.Mark;
 import dev.assay.grader.course.gradebook.Policy;
 import dev.assay.grader.course.gradebook.Term;
-import dev.assay.grader.course.people.Person;
 import dev.assay.grader.lab.Installation;
-import dev.assay.grader.lab.LabManifest;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
@@ -38,14 +33,49 @@ final class MarksOption {
      * @throws ParameterException if the policy cannot be used
      */
     Term term(StoreOption options, ClassStore store) {
-        Policy rules = rules(options, store);
-        if (!rules.due().isEmpty() || !rules.students().isEmpty()) {
-            reportUnknown(options, rules, store.ledger());
+        if (policy == null) {
+            forgottenPolicy(store).ifPresent(earlier -> options.say(
+                    ("no policy is in effect, but an earlier command used --policy %s; run `assay class init"
+                            + " --policy` to apply it to every command").formatted(earlier)));
+            return underCourseFile(store);
         }
-        return new Term(
-                store.ledger(),
-                rules,
-                lab -> options.lab(lab).map(CourseFile.LabSettings::testPoints).orElse(LabManifest.MAX_POINTS));
+        try {
+            Term term = under(policy, options, store);
+            remember(options, store);
+            return term;
+        } catch (Policy.Unfit unfit) {
+            throw options.usage("--policy " + unfit.getMessage());
+        }
+    }
+
+    /** The final grades for a command without --policy: under the course file, or else the last policy file. */
+    static Term termAsLastUsed(StoreOption options, ClassStore store) {
+        Optional<String> earlier = forgottenPolicy(store);
+        try {
+            if (earlier.isPresent()) {
+                return under(Path.of(earlier.get()), options, store);
+            }
+        } catch (Policy.Unfit unfit) {
+            options.say("final grades are shown without a policy: " + unfit.getMessage());
+        }
+        return underCourseFile(store);
+    }
+
+    private static Optional<String> forgottenPolicy(ClassStore store) {
+        return store.history().setting("", SETTING).filter(_ -> store.ledger().course().isEmpty());
+    }
+
+    private static Term under(Path file, StoreOption options, ClassStore store) throws Policy.Unfit {
+        Policy rules = Policy.read(file, store.ledger().course().flatMap(CourseFile::zone));
+        return new Term(store.ledger(), rules, options.name(file), installedLabs());
+    }
+
+    private static Term underCourseFile(ClassStore store) {
+        return Term.of(store.ledger(), store.ledger().course().isEmpty() ? List.of() : installedLabs());
+    }
+
+    private static Collection<String> installedLabs() {
+        return Installation.fromSystemProperties().labFolders().ids();
     }
 
     /**
@@ -54,10 +84,15 @@ final class MarksOption {
      * @throws ParameterException if the lab has none
      */
     List<Mark> of(StoreOption options, ClassStore store, String labId) {
+        return termWith(options, store, labId).marks(labId);
+    }
+
+    /** The whole term, after the same checks and warnings. */
+    Term termWith(StoreOption options, ClassStore store, String labId) {
         Term term = term(options, store);
         requireLab(options, term, labId);
         term.warnings(List.of(labId)).forEach(options::say);
-        return term.marks(labId);
+        return term;
     }
 
     /** Ends the command unless a lab has final grades. */
@@ -68,41 +103,12 @@ final class MarksOption {
         }
     }
 
-    private Policy rules(StoreOption options, ClassStore store) {
-        if (policy == null) {
-            if (options.course().isEmpty()) {
-                store.history().setting("", SETTING).ifPresent(earlier -> options.say(
-                        ("no policy is in effect, but an earlier command used --policy %s; run `assay class init"
-                                + " --policy` to apply it to every command")
-                                .formatted(earlier)));
-            }
-            return options.course().map(CourseFile::policy).orElse(Policy.LENIENT);
-        }
-        try {
-            Policy rules = Policy.read(policy, options.course().flatMap(CourseFile::zone));
-            remember(options, store);
-            return rules;
-        } catch (Policy.Unfit unfit) {
-            throw options.usage("--policy " + unfit.getMessage());
-        }
-    }
-
     private void remember(StoreOption options, ClassStore store) {
         try {
-            store.history().record("", SETTING, ClassImport.source(policy));
+            store.history().record("", SETTING, policy.toAbsolutePath().normalize().toString());
         } catch (StoreException readOnly) {
             options.say("could not record the policy, so later commands will not warn you if you forget --policy: "
                     + readOnly.getMessage());
         }
-    }
-
-    /** A rule for a lab or a student that does not exist has no effect, and may be misspelled. */
-    private void reportUnknown(StoreOption options, Policy rules, Ledger ledger) {
-        Set<String> labs = new TreeSet<>(ledger.labs());
-        labs.addAll(Installation.fromSystemProperties().labFolders().ids());
-        Set<String> students = ledger.classList().people().stream().map(Person::id).collect(Collectors.toCollection(TreeSet::new));
-        rules.students().keySet().stream().filter(text -> !ledger.classList().find(text, "").isEmpty()).forEach(students::add);
-        String source = policy != null ? "--policy " + policy : options.course().orElseThrow().file().toString();
-        rules.unknown(labs, students).forEach(one -> options.say(source + ": " + one));
     }
 }

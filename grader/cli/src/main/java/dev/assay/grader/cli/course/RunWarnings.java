@@ -3,16 +3,15 @@ package dev.assay.grader.cli.course;
 import dev.assay.grader.course.ClassGrading.Result;
 import dev.assay.grader.course.ClassGrading.Status;
 import dev.assay.grader.course.Ledger;
-import dev.assay.grader.course.Run;
+import dev.assay.grader.course.Reading;
+import dev.assay.grader.course.RosterChanges;
 import dev.assay.grader.course.Submission;
 import dev.assay.grader.course.gradebook.SkippedStudents;
-import dev.assay.grader.course.gradebook.Term;
 import dev.assay.grader.course.people.Person;
 import dev.assay.grader.intake.PrintableText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** What an instructor should know after a run, by the names of the students concerned. */
 final class RunWarnings {
@@ -33,7 +32,7 @@ final class RunWarnings {
      *
      * @param before the store before the run
      */
-    List<String> of(Ledger before, List<Result> results, Run.Outcome outcome) {
+    List<String> of(Ledger before, List<Result> results, RosterChanges outcome) {
         Map<String, Result> latest = new LinkedHashMap<>();
         results.forEach(result -> latest.put(result.handin().student().id(), result));
         boolean wasGraded =
@@ -57,8 +56,7 @@ final class RunWarnings {
                         "no longer in the CSV file, but still counted as an attempt; `assay class withdraw`"
                                 + " removes it",
                         row));
-        return Stream.concat(found.notes().stream(), Term.identityWarnings(ledger).stream())
-                .toList();
+        return found.notes();
     }
 
     private void about(Person person, Result result) {
@@ -91,7 +89,7 @@ final class RunWarnings {
         }
     }
 
-    private void add(String reason, Run.Row row) {
+    private void add(String reason, Reading.Row row) {
         for (Person person : ledger.recipients(labId, row.account())) {
             found.add(
                     reason,

@@ -1,13 +1,12 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.course.ClassImport;
 import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.Place;
 import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.folder.CourseFolder;
 import dev.assay.grader.course.gradebook.CourseFile;
 import dev.assay.grader.course.gradebook.Policy;
-import dev.assay.grader.course.people.Account;
 import dev.assay.grader.course.people.ClassList;
-import dev.assay.grader.course.people.Identifier;
 import dev.assay.grader.course.people.Person;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.lab.NearName;
@@ -16,8 +15,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
@@ -82,7 +81,8 @@ final class StoreOption {
 
     /** The course's time zone, or the last one that a command was given. */
     Optional<ZoneId> zone(ClassStore store) {
-        return course().flatMap(CourseFile::zone).or(() -> store.history().setting("", "time zone").map(ZoneId::of));
+        return course().or(() -> store.ledger().course()).flatMap(CourseFile::zone)
+                .or(() -> store.history().setting("", "time zone").map(ZoneId::of));
     }
 
     /** Keeps a time zone for later commands. */
@@ -90,7 +90,18 @@ final class StoreOption {
         store.history().record("", "time zone", zone.getId());
     }
 
-    private String place() {
+    /** What the history calls a file: its path from the course file, or else from the SQLite file. */
+    String name(Path file) {
+        Optional<Path> anchor = course().map(CourseFile::file)
+                .or(() -> Optional.of(place()).filter(where -> !isUrl(where)).map(Path::of));
+        return Place.name(anchor.map(one -> one.toAbsolutePath().getParent()).orElse(file), file);
+    }
+
+    private static boolean isUrl(String where) {
+        return where.matches("(jdbc|postgres|postgresql):.*");
+    }
+
+    String place() {
         Optional<String> ofCourse = course().flatMap(CourseFile::store);
         Optional<String> ofEnvironment = Optional.ofNullable(System.getenv(VARIABLE)).filter(text -> !text.isBlank());
         if (place == null && ofEnvironment.isPresent() && ofCourse.isPresent() && !ofCourse.equals(ofEnvironment)) {
@@ -118,16 +129,20 @@ final class StoreOption {
      * @throws ParameterException if there is no such file
      */
     ClassStore openExisting() throws IOException {
+        return place == null && course().filter(file -> !file.classLists().isEmpty()).isPresent() ? open() : openGraded();
+    }
+
+    /** The same for a command that is useless without scores, and so never creates the store. */
+    ClassStore openGraded() throws IOException {
         String where = place();
-        boolean hasList = place == null && course().filter(file -> !file.classLists().isEmpty()).isPresent();
-        if (!hasList && !where.contains(":") && !Files.exists(Path.of(where))) {
-            throw usage(("the grade database %s does not exist; `assay class grade` creates it, or use --store to"
-                    + " select another").formatted(where));
+        if (!isUrl(where) && !Files.exists(Path.of(where))) {
+            throw usage(("the grade database %s does not exist; `assay class update` or `assay class grade`"
+                    + " creates it, or use --store to select another").formatted(where));
         }
         return withLists(connect(where));
     }
 
-    private ClassStore connect(String where) {
+    ClassStore connect(String where) {
         ClassStore store = ClassStore.open(where);
         store.networkFileSystem()
                 .ifPresent(type -> say(
@@ -141,14 +156,16 @@ final class StoreOption {
         boolean isReady = false;
         try {
             if (course().isPresent()) {
-                for (Path list : course.classLists()) {
-                    importIfChanged(store, list, "");
+                CourseFolder folder = new CourseFolder(course, store, this::say);
+                List<GradeEffect> effect = new ArrayList<>();
+                folder.recordStatements(() -> effect.add(new GradeEffect(this, store)));
+                for (String lab : course.labs().keySet()) {
+                    folder.submissions(lab).checkIsCurrent();
                 }
-                for (Map.Entry<String, CourseFile.LabSettings> lab : course.labs().entrySet()) {
-                    if (lab.getValue().groups().isPresent()) {
-                        importIfChanged(store, lab.getValue().groups().get(), lab.getKey());
-                    }
-                }
+                effect.forEach(GradeEffect::printChanges);
+            } else if (store.ledger().course().isPresent()) {
+                say("there is no course file here, so the course's settings are those that the grade database last"
+                        + " recorded; pass --course to apply newer edits");
             }
             isReady = true;
             return store;
@@ -158,13 +175,6 @@ final class StoreOption {
             if (!isReady) {
                 store.close();
             }
-        }
-    }
-
-    private void importIfChanged(ClassStore store, Path file, String labId) throws IOException, UnusableDataException {
-        ClassImport lists = new ClassImport(store);
-        if (!lists.isCurrent(file, labId)) {
-            say("imported %s from %s".formatted(Wording.count(lists.read(file, labId).size(), "student"), file));
         }
     }
 
@@ -186,15 +196,6 @@ final class StoreOption {
                     .formatted(text, found.stream().map(one -> one.student().label()).collect(Collectors.joining(", "))));
         }
         return found.getFirst();
-    }
-
-    /** The key of the account that a text names among a person's accounts, or else of their first account. */
-    static String account(Person person, String text) {
-        return person.accounts().stream()
-                .map(Account::key)
-                .filter(key -> Identifier.parse(key).toString().equals(Identifier.parse(text).toString()))
-                .findFirst()
-                .orElse(person.key());
     }
 
     /** Prints a warning on standard error, on one line and whole. */

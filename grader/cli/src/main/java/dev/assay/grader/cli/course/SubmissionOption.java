@@ -1,7 +1,7 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.course.Action;
 import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.Decision;
 import dev.assay.grader.course.Ledger;
 import dev.assay.grader.course.Submission;
 import dev.assay.grader.course.TimeText;
@@ -41,11 +41,11 @@ final class SubmissionOption {
 
     /** A submission, and a person for whom it counts. */
     record Selected(Person person, String labId, Submission submission) {
-        /** An action about it. It is stored under the account that has the submission, if that is the person's. */
-        Action action(Action.Kind kind, String value, String reason) {
+        /** Refers to it under the account that has the submission, if that is the person's. */
+        Decision.SubmissionRef reference() {
             boolean isOwn = person.accounts().stream().anyMatch(one -> one.key().equals(submission.account()));
-            return Action.of(kind, isOwn ? submission.account() : person.key(), value, reason)
-                    .about(labId, submission.digest(), submission.storedAt());
+            return new Decision.SubmissionRef(
+                    labId, isOwn ? submission.account() : person.key(), submission.digest(), submission.storedAt());
         }
 
         String describe() {

@@ -39,6 +39,13 @@ public final class CourseChoices {
                     + " \"A\": 40 }, \"off\": [\"D2\"] }")
     private Path overrides;
 
+    /** For a command that takes these choices only from the course file and the environment. */
+    public static CourseChoices withoutOptions(CommandSpec command) {
+        CourseChoices choices = new CourseChoices();
+        choices.spec = command;
+        return choices;
+    }
+
     /** Whether a key is given, in either way. */
     public boolean hasKey() {
         return keyFile().isPresent();

@@ -68,6 +68,10 @@ public final class OutputFolder {
             // Not the permissions of a temporary file, which are its owner's only.
             Files.delete(whole);
             Files.write(whole, bytes);
+            if (Files.isRegularFile(file) && file.getFileSystem().supportedFileAttributeViews().contains("posix")
+                    && !Files.getPosixFilePermissions(file).equals(Files.getPosixFilePermissions(whole))) {
+                Files.setPosixFilePermissions(whole, Files.getPosixFilePermissions(file));
+            }
             patiently(() -> replace(file, whole));
         } finally {
             Files.deleteIfExists(whole);
@@ -138,6 +142,16 @@ public final class OutputFolder {
         }
         if (left == 0) {
             Files.delete(inner);
+        }
+    }
+
+    /** Replaces one file atomically, keeping its permissions and any link to it. A device or a pipe is written to. */
+    public static void writeFile(Path file, byte[] bytes) throws IOException {
+        if (Files.exists(file) && (!Files.isRegularFile(file) || file.startsWith("/dev"))) {
+            Files.write(file, bytes);
+        } else {
+            Path real = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
+            new OutputFolder(real.getParent()).write(real.getFileName().toString(), bytes);
         }
     }
 }

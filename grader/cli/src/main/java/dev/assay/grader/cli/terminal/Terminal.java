@@ -120,4 +120,9 @@ public record Terminal(PrintStream out, PrintStream err, boolean colour, int col
         FileOutputStream file = new FileOutputStream(descriptor);
         return isLog ? new LogStream(file, !buffered, charset) : new PrintStream(file, !buffered, charset);
     }
+
+    /** Whether standard output goes to a file or a pipe. A terminal without colours is not redirected. */
+    public boolean isRedirected() {
+        return !colour && !Watched.now().out();
+    }
 }

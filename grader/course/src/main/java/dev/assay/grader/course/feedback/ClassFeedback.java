@@ -71,6 +71,12 @@ public record ClassFeedback(
         Optional<UploadPackages> packages = submissions.isPresent()
                 ? Optional.of(new UploadPackages(submissions.get(), store.ledger()))
                 : Optional.empty();
+        return withPackages(store, lab, marks, packages, audience);
+    }
+
+    /** The same with given packages, which are empty so far. */
+    public static ClassFeedback withPackages(
+            ClassStore store, LabManifest lab, List<Mark> marks, Optional<UploadPackages> packages, Audience audience) {
         FeedbackWriter writer = new FeedbackWriter(store, lab, audience);
         FolderNames folders = new FolderNames();
         Bundle files = new Bundle();
@@ -83,8 +89,8 @@ public record ClassFeedback(
                 one.files().items().forEach((path, file) -> files.add(folder + "/" + path, file.bytes()));
                 table.add(List.of(student.id(), student.name(), student.email(), folder, one.text()));
                 // A platform shows a group's file to every member, so it must not have one member's corrections.
-                packages.ifPresent(all ->
-                        all.add(mark, parcel(one), (_, _) -> parcel(writer.writeForGroup(mark).orElseThrow())));
+                packages.filter(_ -> !mark.basis().isWithheld()).ifPresent(all ->
+                        all.add(mark, parcel(one), (_, _) -> parcel(writer.writeForGroup(mark).orElse(one))));
             }, () -> silent.add(mark.student()));
         }
         files.add(TABLE, DelimitedTable.csv(table));

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * Writes what a student gets back for a lab: about the submission that counts, or about the last one if none does. Of
@@ -39,9 +40,17 @@ final class FeedbackWriter {
         this.recordings = new Recordings(store);
     }
 
-    /** What belongs to a mark; empty if nothing was handed in. */
+    /** What belongs to a mark; empty if there is neither a submission nor a grade. */
     Optional<StudentFeedback> write(Mark mark) {
-        return write(mark, true);
+        if (mark.basis().isWithheld()) {
+            return Optional.of(withoutReport(mark, List.of("Your final grade is not available yet.")));
+        }
+        return write(mark, true).or(() -> mark.points().map(_ -> withoutReport(mark, explanation(mark))));
+    }
+
+    private StudentFeedback withoutReport(Mark mark, List<String> lines) {
+        String text = lab.title() + "\n" + String.join("\n", lines) + "\n";
+        return new StudentFeedback(mark.student(), text, new Bundle().add(StudentFeedback.TEXT, text));
     }
 
     /** The same without the student's final grade and remarks, for a file that a whole group reads. */
@@ -57,7 +66,9 @@ final class FeedbackWriter {
             List<SourceFile> sources =
                     store.submission(filed.key().submission()).map(SubmittedSources::files).orElse(List.of());
             List<String> remarks = isPersonal ? remarks(mark, card) : List.of();
-            String text = FeedbackText.of(card, remarks, StudentFeedback.PAGE);
+            String text = remarks.isEmpty()
+                    ? FeedbackText.of(card, remarks, StudentFeedback.PAGE)
+                    : FeedbackText.afterGrade(card, remarks, StudentFeedback.PAGE);
             Bundle files = new Bundle()
                     .add(StudentFeedback.TEXT, text)
                     .add(StudentFeedback.PAGE, HtmlReport.bytes(card, sources, traces, remarks));
@@ -69,17 +80,16 @@ final class FeedbackWriter {
 
     /** What the gradebook has made of the points, where that is another number, or took a decision. */
     private static List<String> remarks(Mark mark, Scorecard card) {
-        boolean isAsComputed = mark.corrections().isEmpty()
-                && mark.notes().isEmpty()
-                && mark.daysLate() == 0
-                && mark.points().equals(Optional.of(card.score()));
-        if (isAsComputed) {
-            return List.of();
-        }
-        String points = mark.points()
-                .map(hundredths -> "Your final grade is %s points. ".formatted(Points.words(hundredths)))
-                .orElse("");
-        return List.of((points + mark.remark()).strip());
+        boolean isAsComputed = (mark.remark().isEmpty() || mark.isZeroByDefault() && mark.daysLate() == 0)
+                && mark.points().equals(Optional.of(card.score())) && !mark.basis().hasTooLateWork();
+        return isAsComputed ? List.of() : explanation(mark);
+    }
+
+    private static List<String> explanation(Mark mark) {
+        String points = mark.points().map(hundredths -> "Your final grade is %s of %s points. "
+                .formatted(Points.words(hundredths), Points.words(mark.lab().maxPoints()))).orElse("");
+        return Stream.concat(Stream.of((points + mark.remark()).strip()),
+                mark.steps().stream().map(step -> "- " + step.describe())).toList();
     }
 
     /** Names no recording that is not there: grades of an older store have none. */

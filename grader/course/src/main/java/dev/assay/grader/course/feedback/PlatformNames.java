@@ -69,6 +69,13 @@ final class PlatformNames {
         return names;
     }
 
+    /** The names in the paths under which submissions were stored. */
+    static PlatformNames of(Stream<String> origins) {
+        PlatformNames names = new PlatformNames();
+        origins.forEach(origin -> names.take(origin, Optional.empty()));
+        return names;
+    }
+
     private void roster(DelimitedTable table) throws UnusableDataException {
         int student = table.column("student", "id", "login", "username");
         int path = table.column("path", "submission", "folder");

@@ -50,6 +50,19 @@ public final class UploadPackages {
         }
     }
 
+    private UploadPackages(PlatformNames names, Ledger ledger) {
+        this.names = names;
+        this.ledger = ledger;
+    }
+
+    /** Empty packages for the names of a lab's stored submissions; none if no platform has named them. */
+    public static Optional<UploadPackages> ofStored(Ledger ledger, String labId) {
+        PlatformNames names = PlatformNames.of(ledger.submissions(labId).values().stream()
+                .flatMap(List::stream)
+                .map(Submission::origin));
+        return names.isEmpty() ? Optional.empty() : Optional.of(new UploadPackages(names, ledger));
+    }
+
     /**
      * Adds a student's files.
      *

@@ -1,5 +1,6 @@
 package dev.assay.grader.course.gradebook;
 
+import dev.assay.grader.course.StoredScore;
 import dev.assay.grader.course.Student;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.gradebook.EditableTable.Row;
@@ -72,7 +73,8 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
         EditableTable table = EditableTable.read(export, CanvasColumn::isHeader)
                 .orElseThrow(() -> new UnusableDataException(
                         ("%s is neither a Moodle grading worksheet nor a Canvas gradebook: it has no"
-                                + " columns Student and ID").formatted(export)));
+                                + " columns Student and ID. For Blackboard and other platforms, use --format csv and copy the"
+                                + " points into their file").formatted(export)));
         Map<String, Integer> columns = new HashMap<>();
         for (int i = 0; i < table.header().cells().size(); i++) {
             columns.putIfAbsent(letters(table.header().text(i)), i);
@@ -187,7 +189,9 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
                 String id = mark.student().label();
                 List<Row> own = rows.of(mark.student());
                 if (mark.points().isEmpty() && !mark.isExcused()) {
-                    without.add("no final grade, so the cell is unchanged (%s)".formatted(mark.remark()), id);
+                    String old = own.isEmpty() ? "" : own.getFirst().text(column);
+                    without.add("no final grade, so the cell is unchanged (%s)".formatted(mark.remark()),
+                            old.isEmpty() ? id : id + " with " + old);
                 } else if (own.isEmpty()) {
                     unknown.add(id + rows.namesakes(mark.student())
                             .map((" [same name as %s; if they are one person, join them with `assay"
@@ -201,7 +205,7 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
                     String before = own.getFirst().text(column);
                     String now = mark.isExcused() ? "EX" : scaled(mark, possible).replace('.', decimalMark);
                     boolean isOther = !before.isEmpty() && !isSame(before, now);
-                    if (isOther && mark.attempt().filter(attempt -> !attempt.hasPoints()).isPresent()) {
+                    if (isOther && mark.isZeroByDefault()) {
                         // Somebody has looked at what no test could look at.
                         kept.add("%s (%s)".formatted(id, before));
                         continue;
@@ -219,7 +223,8 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
             List<String> notes = new ArrayList<>();
             notes.add("%s, out of %s points".formatted(
                     MarkTable.count(filled, "grade"), possible.map(points -> points.stripTrailingZeros().toPlainString())
-                            .orElse("100 (the export has no \"Points Possible\" row)")));
+                            .orElseGet(() -> StoredScore.points(marks.getFirst().lab().maxPoints())
+                                    + " (the export has no \"Points Possible\" row)")));
             notes.addAll(without.notes());
             note(notes, "cannot be graded, so the existing grade is kept", kept);
             note(notes, "had a different grade, which was replaced", replaced);

@@ -81,7 +81,9 @@ final class CanvasRows {
         boolean isOtherPerson = student != null
                 && id(entry, column).matches("\\d+")
                 && (Names.areUnrelated(name(student), entry.name())
-                        || (column == 0 && has(student, Identifier.Kind.CANVAS)));
+                        || (column == 0
+                                && (has(student, Identifier.Kind.CANVAS)
+                                        || !Names.agree(name(student), entry.name()))));
         return isOtherPerson ? null : student;
     }
 

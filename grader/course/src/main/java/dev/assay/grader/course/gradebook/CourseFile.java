@@ -1,5 +1,9 @@
 package dev.assay.grader.course.gradebook;
 
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import dev.assay.grader.course.StoredScore;
+import dev.assay.grader.course.handins.Handins;
 import dev.assay.grader.io.JsonValue;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.TextFile;
@@ -15,6 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * The settings of a course (schema {@code assay/course/v1}). Paths in the file are relative to its folder; here they
@@ -26,6 +34,7 @@ import java.util.TreeMap;
  * @param isFullFeedback whether students see the values of hidden failures
  * @param classLists exports of the class list, which are imported when they change
  * @param labs by id, in the order of the file
+ * @param students by the text that names each of them in the file
  */
 public record CourseFile(
         Path file,
@@ -36,7 +45,8 @@ public record CourseFile(
         boolean isFullFeedback,
         List<Path> classLists,
         Policy policy,
-        Map<String, LabSettings> labs) {
+        Map<String, LabSettings> labs,
+        Map<String, StudentSettings> students) {
 
     /** The name under which commands look for it in the working directory. */
     public static final String NAME = "course.json";
@@ -47,8 +57,8 @@ public record CourseFile(
     /** The value of its field {@code schema}. */
     public static final String SCHEMA = "assay/course/v1";
 
-    private static final int FULL_POINTS = 100;
-    private static final int MAX_TEST_POINTS = 1_000;
+    private static final Pattern NOT_BLANK = Pattern.compile("(?s).*\\S.*");
+    private static final int MAX_HUNDREDTHS = 100_000;
 
     /** Copies the collections. */
     public CourseFile {
@@ -59,17 +69,84 @@ public record CourseFile(
     /**
      * The settings of one lab. Its deadline is part of the policy.
      *
-     * @param groups a list of the lab's groups
+     * @param groups lists of the lab's groups
      * @param testPoints what a full score is worth, in hundredths of a point
+     * @param maxPoints what the lab is worth, in hundredths of a point
      * @param column the title of the assignment in Canvas
      * @param repositoryPrefix what precedes the account in the names of git repositories
+     * @param submissions downloads and rosters
+     * @param withholdsDoubtful whether the lab uses a field that version 0.1.0 did not have, so that exports may
+     *     withhold its doubtful grades without breaking a released workflow
      */
     public record LabSettings(
             Optional<Path> overrides,
-            Optional<Path> groups,
+            List<Path> groups,
             int testPoints,
+            int maxPoints,
             Optional<String> column,
-            Optional<String> repositoryPrefix) {}
+            Optional<String> repositoryPrefix,
+            List<Path> submissions,
+            Optional<Path> worksheet,
+            List<Path> rubric,
+            boolean withholdsDoubtful) {
+        /** For a lab that no course file lists. */
+        public static final LabSettings DEFAULT = new LabSettings(
+                Optional.empty(),
+                List.of(),
+                LabManifest.MAX_POINTS,
+                LabManifest.MAX_POINTS,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                false);
+    }
+
+    /**
+     * What the course file says about a student, apart from the policy.
+     *
+     * @param grades by lab id
+     * @param accounts further ids of the student
+     * @param dropped why the student has left the course; empty if they have not
+     */
+    public record StudentSettings(Map<String, SetGrade> grades, List<String> accounts, Optional<String> dropped) {}
+
+    /** A final grade that the instructor has set, in hundredths of a point. */
+    public record SetGrade(int points, String reason) {}
+
+    /** The text of a valid course file as the database stores it: without {@code store}, which may hold a password. */
+    public static String forStorage(String text) {
+        JsonObject json = JsonParser.parseString(text).getAsJsonObject();
+        json.remove("store");
+        return json.toString();
+    }
+
+    /** Parses what {@link #forStorage} returned. */
+    public static CourseFile stored(String text) {
+        try {
+            return parse(Path.of(NAME), text);
+        } catch (Policy.Unfit e) {
+            throw new IllegalStateException("the course file in the grade database is damaged", e);
+        }
+    }
+
+    /** A stored text without some students, and with the other students' reasons redacted. */
+    public static String without(String text, Predicate<String> isErased, UnaryOperator<String> redact) {
+        JsonObject json = JsonParser.parseString(text).getAsJsonObject();
+        stored(text).students().forEach((name, settings) -> {
+            JsonObject student = json.getAsJsonObject("students").getAsJsonObject(name);
+            settings.dropped().ifPresent(reason -> student.addProperty("dropped", redact.apply(reason)));
+            settings.grades()
+                    .forEach((lab, grade) -> student.getAsJsonObject("grade")
+                            .getAsJsonObject(lab)
+                            .addProperty("reason", redact.apply(grade.reason())));
+            if (isErased.test(name)) {
+                json.getAsJsonObject("students").remove(name);
+            }
+        });
+        return json.toString();
+    }
 
     /** The settings of a lab; empty if the course does not list it. */
     public Optional<LabSettings> lab(String labId) {
@@ -128,9 +205,6 @@ public record CourseFile(
             Optional<JsonValue> time = all.get("labs").get(id).get("due").optional();
             time.ifPresent(json -> due.put(id, PolicyJson.deadline(json, zone)));
         }
-        List<String> classLists = all.get("classList").isList()
-                ? all.get("classList").list(JsonValue::string)
-                : text(all, "classList").stream().toList();
         return new CourseFile(
                 file,
                 text(all, "title"),
@@ -144,23 +218,86 @@ public record CourseFile(
                         .optional()
                         .map(level -> level.oneOf("standard", "full").equals("full"))
                         .orElse(false),
-                classLists.stream().map(file::resolveSibling).toList(),
-                PolicyJson.rules(all, due),
-                labs);
+                paths(file, all, "classList"),
+                PolicyJson.rules(all, due, "grade", "accounts", "dropped"),
+                labs,
+                PolicyJson.map(all.get("students"), CourseFile::student));
     }
 
     private static LabSettings settings(Path file, JsonValue lab) {
-        lab.only("due", "overrides", "groups", "testPoints", "column", "repositoryPrefix");
+        lab.only(
+                "due",
+                "overrides",
+                "groups",
+                "testPoints",
+                "maxPoints",
+                "column",
+                "repositoryPrefix",
+                "submissions",
+                "worksheet",
+                "rubric");
+        Optional<Integer> maxPoints = lab.get("maxPoints").optional().map(json -> points(json, 1));
         int testPoints = lab.get("testPoints")
                 .ifPresent()
-                .map(points -> points.intValue(0, MAX_TEST_POINTS))
-                .orElse(FULL_POINTS);
+                .map(json -> points(json, 0))
+                .or(() -> maxPoints)
+                .orElse(LabManifest.MAX_POINTS);
+        if (maxPoints.isPresent() && testPoints > maxPoints.get()) {
+            lab.get("testPoints").expected("at most maxPoints");
+        }
+        List<Path> submissions = paths(file, lab, "submissions");
+        List<Path> rubric = paths(file, lab, "rubric");
+        Optional<Path> worksheet = text(lab, "worksheet").map(file::resolveSibling);
+        if (worksheet.isPresent()
+                && submissions.stream().filter(path -> !Handins.isRoster(path)).count() != 1) {
+            lab.get("worksheet").reject("needs exactly one Moodle download in submissions");
+        }
         return new LabSettings(
                 text(lab, "overrides").map(file::resolveSibling),
-                text(lab, "groups").map(file::resolveSibling),
-                testPoints * LabManifest.MAX_POINTS / FULL_POINTS,
+                paths(file, lab, "groups"),
+                testPoints,
+                maxPoints.orElse(LabManifest.MAX_POINTS),
                 text(lab, "column"),
-                text(lab, "repositoryPrefix"));
+                text(lab, "repositoryPrefix"),
+                submissions,
+                worksheet,
+                rubric,
+                maxPoints.isPresent() || !submissions.isEmpty() || !rubric.isEmpty());
+    }
+
+    private static StudentSettings student(JsonValue student) {
+        return new StudentSettings(
+                PolicyJson.map(
+                        student.get("grade"),
+                        grade -> new SetGrade(
+                                points(grade.only("points", "reason").get("points"), 0), reason(grade.get("reason")))),
+                texts(student, "accounts"),
+                student.get("dropped").optional().map(CourseFile::reason));
+    }
+
+    private static String reason(JsonValue json) {
+        return json.string(NOT_BLANK, "a reason");
+    }
+
+    private static int points(JsonValue json, int minHundredths) {
+        int hundredths = PolicyJson.hundredths(json);
+        if (hundredths < minHundredths || hundredths > MAX_HUNDREDTHS) {
+            json.expected("from %s to %s points"
+                    .formatted(StoredScore.points(minHundredths), StoredScore.points(MAX_HUNDREDTHS)));
+        }
+        return hundredths;
+    }
+
+    private static List<Path> paths(Path file, JsonValue object, String name) {
+        return texts(object, name).stream().map(file::resolveSibling).distinct().toList();
+    }
+
+    /** One text or a list of them. */
+    private static List<String> texts(JsonValue object, String name) {
+        Function<JsonValue, String> text = json -> json.string(NOT_BLANK, "a text that is not empty");
+        return object.get(name).isList()
+                ? object.get(name).list(text)
+                : object.get(name).optional().map(text).stream().toList();
     }
 
     private static Optional<String> text(JsonValue object, String name) {

@@ -51,7 +51,11 @@ final class EditableTable {
     record Row(int line, List<Cell> cells) {
         /** What stands in a column, without blanks around it; empty if the row is too short. */
         String text(int column) {
-            return column < 0 || column >= cells.size() ? "" : cells.get(column).value().strip();
+            return exactText(column).strip();
+        }
+
+        String exactText(int column) {
+            return column < 0 || column >= cells.size() ? "" : cells.get(column).value();
         }
     }
 
@@ -76,6 +80,7 @@ final class EditableTable {
     static Optional<EditableTable> read(Path place, Predicate<Row> isHeader) throws IOException, UnusableDataException {
         Encoded file = Encoded.of(place);
         Optional<UnusableDataException> unfit = Optional.empty();
+        boolean isTable = false;
         for (char separator : SEPARATORS) {
             List<Row> rows;
             try {
@@ -87,13 +92,14 @@ final class EditableTable {
                 }
                 continue;
             }
+            isTable |= !rows.isEmpty() && rows.getFirst().cells().size() > 2;
             for (int i = 0; i < Math.min(rows.size(), MOST_ROWS_ABOVE); i++) {
                 if (isHeader.test(rows.get(i))) {
                     return Optional.of(new EditableTable(file, separator, rows.subList(i, rows.size())));
                 }
             }
         }
-        if (unfit.isPresent()) {
+        if (unfit.isPresent() && !isTable) {
             throw unfit.get();
         }
         return Optional.empty();

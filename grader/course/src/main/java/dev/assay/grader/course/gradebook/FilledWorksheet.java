@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -24,10 +25,8 @@ import java.util.stream.Collectors;
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared or hashed
 public record FilledWorksheet(byte[] file, List<String> notes) {
-    /** A remark from an earlier export, which follows whatever the teacher has written. */
-    private static final Pattern EARLIER_REMARK = Pattern.compile(
-            "(?s)(?:^|\\s)(?:\\d+ days? late, |Cannot be graded: |Corrected (?:from|to) |\\w+ corrected (?:from|to) "
-                    + "|The tests count for |Extra credit: |Points for ).*");
+    /** Only the text between these markers is Assay's. The rest of a comment is the teacher's. */
+    private static final Pattern EARLIER_REMARK = Pattern.compile("(?s)( ?)\\[Assay](?:(?!\\[Assay]).)*?\\[/Assay]");
 
     /** Copies the list. */
     public FilledWorksheet {
@@ -145,21 +144,40 @@ public record FilledWorksheet(byte[] file, List<String> notes) {
                 && LocalNumber.read(before)
                         .filter(old -> old.compareTo(grade) == 0)
                         .isEmpty()) {
-            if (mark.attempt().filter(attempt -> !attempt.hasPoints()).isPresent()) {
+            if (mark.isZeroByDefault()) {
                 skipped.add("cannot be graded, so the existing grade is kept", label);
                 return false;
             }
             skipped.add("had a different grade, which was replaced", label);
         }
         worksheet.table().replace(row, worksheet.gradeColumn(), grade.toPlainString());
+        if (grade.signum() == 0) {
+            skipped.add(
+                    "some Moodle versions ignore a grade of 0 in a worksheet, so check these after the upload",
+                    participant.label());
+        }
+        if (!worksheet.isKnownToBeOpen(participant)) {
+            skipped.add("may be locked in Moodle, which Assay cannot tell in this language", participant.label());
+        }
         int comments = worksheet.commentsColumn();
         if (comments >= 0) {
-            String teachers = EARLIER_REMARK.matcher(row.text(comments)).replaceFirst("");
-            String comment = (teachers + " " + MarkTable.html(mark.remark())).strip();
-            if (!comment.equals(row.text(comments))) {
+            String comment = withRemark(row.exactText(comments), mark.remark());
+            if (!comment.equals(row.exactText(comments))) {
                 worksheet.table().replace(row, comments, comment);
             }
         }
         return true;
+    }
+
+    private static String withRemark(String comment, String remark) {
+        String marked = "[Assay] " + MarkTable.html(remark).replace("Assay]", "Assay)") + " [/Assay]";
+        Matcher earlier = EARLIER_REMARK.matcher(comment);
+        if (earlier.find()) {
+            return comment.substring(0, earlier.start())
+                    + (remark.isEmpty() ? "" : earlier.group(1) + marked)
+                    + comment.substring(earlier.end());
+        }
+        // Version 0.1.0 wrote its remark without markers.
+        return comment.endsWith(MarkTable.html(remark)) ? comment : comment + (comment.isEmpty() ? "" : " ") + marked;
     }
 }

@@ -20,7 +20,8 @@ final class LocalNumber {
 
     /** The number that a text is; empty if it is none, or could be two. */
     static Optional<BigDecimal> read(String text) {
-        String number = text.strip().replaceAll("[\\u00A0\\u202F]", " ").replace('\u2019', '\'');
+        String number = text.strip().replaceAll("[\\u00A0\\u202F]", " ").replace('\u2019', '\'')
+                .replaceFirst("^[\\u2212\\u2010-\\u2014]", "-").replaceFirst("^\\+(?=\\d)", "");
         if (SCIENTIFIC.matcher(number).matches()) {
             return Optional.of(new BigDecimal(new BigDecimal(number.replace(',', '.')).toPlainString()));
         }

@@ -4,14 +4,12 @@ import dev.assay.grader.course.Attempt;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.Correction;
 import dev.assay.grader.course.Student;
-import dev.assay.grader.intake.PrintableText;
-import dev.assay.grader.lab.LabManifest;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * What a student gets for a lab.
@@ -25,8 +23,7 @@ import java.util.Optional;
  * @param freeDays how many of them were free
  * @param isExcused whether the lab does not count for this student
  * @param attempt the attempt that counts; empty if there is none, or it came too late
- * @param isWaiting whether something was handed in that is not graded yet
- * @param notes sentences for the student about points that do not come from tests, or about why there are none
+ * @param basis how it was calculated
  */
 public record Mark(
         Student student,
@@ -38,72 +35,57 @@ public record Mark(
         int freeDays,
         boolean isExcused,
         Optional<Attempt> attempt,
-        boolean isWaiting,
-        List<String> notes) {
-    private static final int MOST_CHARS = 300;
-
-    /** Copies the list. */
-    public Mark {
-        notes = List.copyOf(notes);
+        Basis basis) {
+    /**
+     * The inputs and steps of a final grade.
+     *
+     * @param deadline the student's own
+     * @param hasTooLateWork whether an attempt that came too late to count would have had more points
+     * @param isWithheld whether a problem keeps the grade out of exports and feedback
+     */
+    public record Basis(
+            Standing standing, List<Step> steps, Optional<Instant> deadline, boolean hasTooLateWork, boolean isWithheld) {
+        /** For a grade that was not calculated. */
+        public static final Basis NONE = new Basis(Standing.PLAIN, List.of(), Optional.empty(), false, false);
     }
 
-    /** One without notes. */
-    public Mark(
-            Student student,
-            String labId,
-            Optional<Integer> points,
-            int reached,
-            Optional<Instant> submittedAt,
-            int daysLate,
-            int freeDays,
-            boolean isExcused,
-            Optional<Attempt> attempt,
-            boolean isWaiting) {
-        this(student, labId, points, reached, submittedAt, daysLate, freeDays, isExcused, attempt, isWaiting, List.of());
+    /** The same grade as exports and feedback show it while a problem blocks it. */
+    Mark withheld() {
+        return new Mark(student, labId, Optional.empty(), reached, submittedAt, daysLate, freeDays, false, attempt,
+                new Basis(basis.standing(), List.of(), basis.deadline(), false, true));
     }
 
-    /** One of somebody all of whose submissions have grades. */
-    public Mark(
-            Student student,
-            String labId,
-            Optional<Integer> points,
-            int reached,
-            Optional<Instant> submittedAt,
-            int daysLate,
-            int freeDays,
-            boolean isExcused,
-            Optional<Attempt> attempt) {
-        this(student, labId, points, reached, submittedAt, daysLate, freeDays, isExcused, attempt, false);
+    /** The steps of its calculation, in order. */
+    public List<Step> steps() {
+        return basis.steps();
     }
 
-    /** One of which nobody asks where it comes from. */
-    public Mark(
-            Student student,
-            String labId,
-            Optional<Integer> points,
-            int reached,
-            Optional<Instant> submittedAt,
-            int daysLate,
-            int freeDays,
-            boolean isExcused) {
-        this(student, labId, points, reached, submittedAt, daysLate, freeDays, isExcused, Optional.empty());
+    /** The settings of its lab. */
+    public CourseFile.LabSettings lab() {
+        return basis.standing().lab();
     }
 
-    /** The same mark of somebody who has handed in something that is not graded yet. */
-    public Mark waiting() {
-        return new Mark(student, labId, points, reached, submittedAt, daysLate, freeDays, isExcused, attempt, true, notes);
+    /** Whether an attempt has no score yet. */
+    public boolean isWaiting() {
+        return basis.standing().isWaiting();
     }
 
-    Mark with(Optional<Integer> newPoints, List<String> newNotes) {
-        return new Mark(
-                student, labId, newPoints, reached, submittedAt, daysLate, freeDays, isExcused, attempt, isWaiting, newNotes);
+    /** Whether the instructor has set the final grade. */
+    public boolean isSet() {
+        return basis.standing().setGrade().isPresent();
     }
 
-    /** The points for an assignment with another maximum than 100, to two decimal places. There must be points. */
+    /** Whether it is 0 only because the submission cannot be graded, and no instructor has judged the work. */
+    public boolean isZeroByDefault() {
+        return attempt.filter(one -> !one.hasPoints()).isPresent() && points.equals(Optional.of(0)) && !isSet()
+                && basis.standing().manualPoints().isEmpty();
+    }
+
+    /** The points for an assignment with another maximum than the lab's, to two decimal places. There must be points. */
     BigDecimal scaledTo(BigDecimal maximum) {
         return BigDecimal.valueOf(points.orElseThrow(), 2)
                 .multiply(maximum)
-                .divide(BigDecimal.valueOf(LabManifest.MAX_POINTS, 2), 2, RoundingMode.HALF_UP);
+                .divide(BigDecimal.valueOf(lab().maxPoints(), 2), 2, RoundingMode.HALF_UP);
     }
 
     /** What instructors have decided about the attempt that counts, the latest last. */
@@ -116,23 +98,11 @@ public record Mark(
         if (isExcused) {
             return "Excused.";
         }
-        if (points.isEmpty() && !isTooLate()) {
-            return isWaiting
-                    ? "Not graded yet."
-                    : notes.isEmpty() ? "No submission." : String.join(" ", notes);
+        if (points.isEmpty() && (isWaiting() || basis.isWithheld())) {
+            return isWaiting() ? "Not graded yet." : "Withheld until the instructor has checked it.";
         }
-        List<String> sentences = new ArrayList<>();
-        attempt.filter(one -> !one.hasPoints())
-                .map(one -> one.score().problem().orElse("no reason was recorded"))
-                .ifPresent(why -> sentences.add("Cannot be graded: " + PrintableText.line(why, MOST_CHARS)));
-        if (daysLate > 0) {
-            String late = "%d %s late, ".formatted(daysLate, daysLate == 1 ? "day" : "days");
-            sentences.add(late + (isTooLate() ? "too late to count." : "%d of them free.".formatted(freeDays)));
-        }
-        attempt.ifPresent(one -> one.corrections().forEach(
-                correction -> sentences.add(PrintableText.line(correction.sentence(one.score()), MOST_CHARS))));
-        notes.forEach(note -> sentences.add(PrintableText.line(note, Integer.MAX_VALUE)));
-        return String.join(" ", sentences);
+        String text = steps().stream().map(Step::remark).filter(one -> !one.isEmpty()).collect(Collectors.joining(" "));
+        return text.isEmpty() && points.isEmpty() ? "No submission." : Step.oneLine(text);
     }
 
     /** Whether what was handed in came so late that it does not count. */

@@ -6,7 +6,6 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import dev.assay.grader.course.Student;
-import dev.assay.grader.lab.LabManifest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -32,9 +31,11 @@ public enum MarkTable {
     CSV {
         @Override
         public String of(List<Mark> marks, Terms terms) {
+            // Scripts for released course files may rely on the number of columns.
+            int columns = marks.stream().anyMatch(mark -> mark.lab().withholdsDoubtful()) ? 11 : 9;
             return csv(
-                    List.of(
-                            "student", "name", "email", "lab", "points", "reached", "days_late", "free_days", "remark"),
+                    List.of("student", "name", "email", "lab", "points", "reached", "days_late", "free_days", "remark",
+                            "max_points", "steps").subList(0, columns),
                     marks.stream().map(mark -> List.of(
                             text(mark.student().id()),
                             text(mark.student().name()),
@@ -44,7 +45,9 @@ public enum MarkTable {
                             points(Optional.of(mark.reached())),
                             "" + mark.daysLate(),
                             "" + mark.freeDays(),
-                            mark.remark())));
+                            mark.remark(),
+                            points(Optional.of(mark.lab().maxPoints())),
+                            mark.steps().stream().map(Step::describe).collect(Collectors.joining("; "))).subList(0, columns)));
         }
     },
 
@@ -65,6 +68,11 @@ public enum MarkTable {
                 one.addProperty("excused", mark.isExcused());
                 if (!mark.remark().isEmpty()) {
                     one.addProperty("remark", mark.remark());
+                }
+                if (mark.lab().withholdsDoubtful()) {
+                    one.addProperty("maxPoints", decimal(mark.lab().maxPoints()));
+                    one.addProperty("withheld", mark.basis().isWithheld());
+                    one.add("steps", WRITER.toJsonTree(mark.steps().stream().map(Step::describe).toList()));
                 }
                 all.add(one);
             }
@@ -128,7 +136,7 @@ public enum MarkTable {
                     JsonObject one = new JsonObject();
                     one.addProperty("userId", mark.student().id());
                     one.addProperty("scoreGiven", decimal(mark.points().get()));
-                    one.addProperty("scoreMaximum", decimal(LabManifest.MAX_POINTS));
+                    one.addProperty("scoreMaximum", decimal(mark.lab().maxPoints()));
                     one.addProperty("timestamp", MILLIS.format(terms.time()));
                     one.addProperty("activityProgress", "Completed");
                     one.addProperty("gradingProgress", "FullyGraded");

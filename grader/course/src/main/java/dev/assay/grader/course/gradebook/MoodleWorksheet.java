@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -26,9 +25,18 @@ public final class MoodleWorksheet {
     private static final Pattern MAXIMUM = Pattern.compile("\\d+[.,]\\d+");
     private static final int MIN_COLUMNS = 7;
 
-    /** From the maximum grade: can be changed, time of the submission, time of the grade, comments. */
-    private static final int COMMENTS_AFTER_MAXIMUM = 4;
+    /** From the lock flag: time of the submission, time of the grade, comments. */
+    private static final int COMMENTS_AFTER_LOCK = 3;
 
+    private static final Pattern TIME = Pattern.compile("-|.*\\d{4}.*");
+    private static final Pattern WORDS = Pattern.compile("[\\p{L}\\p{M}]\\D*");
+    private static final Pattern NO =
+            Pattern.compile("(?iu)no|nein|non|não|nee|nej|nei|nie|ne|nem|nu|ei|hayır|нет|ні|否|いいえ|아니오|아니요");
+    private static final Pattern YES =
+            Pattern.compile("(?iu)yes|ja|oui|s[iíì]|sim|tak|[aá]no|igen|da|kyllä|evet|да|так|是|はい|예");
+
+    private final int identifier;
+    private final int lock;
     private final Path file;
     private final EditableTable table;
     private final List<EditableTable.Row> rows;
@@ -95,24 +103,47 @@ public final class MoodleWorksheet {
     private MoodleWorksheet(Path file, EditableTable table) {
         this.file = file;
         this.table = table;
-        rows = table.body().stream().filter(row -> !row.text(0).isEmpty()).toList();
         titles = IntStream.range(0, table.header().cells().size())
                 .mapToObj(column -> Names.letters(table.header().text(column)))
                 .toList();
         int titled = column("Maximum grade", "Bestwertung");
-        isKnownLanguage = titled > 0;
+        isKnownLanguage = titled >= 0;
+        identifier = isKnownLanguage ? columnOr(columnOr(0, "ID"), "Identifier") : 0;
+        int status = column("Status");
+        // A row of totals has neither a participant's number nor a status.
+        rows = table.body().stream()
+                .filter(row -> !row.text(identifier).isEmpty())
+                .filter(row -> !isKnownLanguage
+                        || !row.text(status).isEmpty()
+                        || PARTICIPANT.matcher(row.text(identifier)).matches())
+                .toList();
         // The grade may look like the maximum, but it comes before it.
         maximum = isKnownLanguage
                 ? titled
                 : IntStream.range(2, titles.size() - 1)
-                        .filter(column -> !rows.isEmpty()
-                                && rows.stream()
-                                        .allMatch(row -> MAXIMUM.matcher(row.text(column))
-                                                .matches()))
-                        .filter(column -> rows.stream()
-                                .allMatch(row -> row.text(column + 1).matches("\\p{L}+")))
+                        .filter(column ->
+                                allMatch(column, MAXIMUM) && (allMatch(column + 1, WORDS) || hasWorkflowAfter(column)))
                         .max()
                         .orElse(-1);
+        lock = columnOr(
+                maximum + (hasWorkflowAfter(maximum) ? 2 : 1),
+                "Grade can be changed",
+                "Bewertung kann geändert werden");
+    }
+
+    /** Moodle's marking workflow inserts its state between the maximum and the lock flag. */
+    private boolean hasWorkflowAfter(int column) {
+        return allMatch(column + 2, WORDS) && allMatch(column + 3, TIME);
+    }
+
+    private boolean allMatch(int column, Pattern pattern) {
+        return !rows.isEmpty()
+                && rows.stream()
+                        .allMatch(row -> pattern.matcher(row.text(column)).matches());
+    }
+
+    private int columnOr(int position, String... names) {
+        return column(names) >= 0 ? column(names) : position;
     }
 
     /**
@@ -141,12 +172,18 @@ public final class MoodleWorksheet {
     }
 
     private static Optional<MoodleWorksheet> parse(Path file) throws IOException, UnusableDataException {
-        return EditableTable.read(file, row -> row.cells().size() >= MIN_COLUMNS)
+        return EditableTable.read(
+                        file,
+                        row -> IntStream.range(0, row.cells().size())
+                                        .filter(column -> !row.text(column).isEmpty())
+                                        .count()
+                                >= MIN_COLUMNS)
                 .map(table -> new MoodleWorksheet(file, table))
-                .filter(sheet -> sheet.maximum > 0
+                .filter(sheet -> sheet.maximum >= 0
                         && sheet.rows.stream()
-                                .allMatch(
-                                        row -> PARTICIPANT.matcher(row.text(0)).matches()));
+                                .allMatch(row -> PARTICIPANT
+                                        .matcher(row.text(sheet.identifier))
+                                        .matches()));
     }
 
     private int column(String... names) {
@@ -192,17 +229,18 @@ public final class MoodleWorksheet {
         int name = isKnownLanguage ? column("Full name", "Vollständiger Name") : email > 1 ? 1 : -1;
         int status = column("Status");
         int group = column("Group", "Gruppe");
+        int submitted = columnOr(lock + 1, "Last modified (submission)", "Zuletzt geändert (Abgabe)");
         int due = column("Due date", "Fälligkeitsdatum");
         List<Participant> participants = new ArrayList<>();
         for (EditableTable.Row row : rows) {
             participants.add(new Participant(
                     participants.size(),
-                    PARTICIPANT.matcher(row.text(0)).replaceFirst("$1"),
+                    PARTICIPANT.matcher(row.text(identifier)).replaceFirst("$1"),
                     row.text(name),
                     row.text(email),
                     row.text(status),
                     row.text(group),
-                    date(row, maximum + 2),
+                    date(row, submitted),
                     date(row, due)));
         }
         return participants;
@@ -221,7 +259,7 @@ public final class MoodleWorksheet {
     }
 
     int gradeColumn() {
-        return maximum - 1;
+        return columnOr(maximum - 1, "Grade", "Bewertung");
     }
 
     int maximumColumn() {
@@ -230,7 +268,11 @@ public final class MoodleWorksheet {
 
     /** Whether the gradebook has locked or overridden a participant's grade. */
     boolean isLocked(Participant participant) {
-        return Set.of("No", "Nein").contains(row(participant).text(maximum + 1));
+        return NO.matcher(row(participant).text(lock)).matches();
+    }
+
+    boolean isKnownToBeOpen(Participant participant) {
+        return YES.matcher(row(participant).text(lock)).matches();
     }
 
     /** The column of feedback comments; -1 if the assignment has none. */
@@ -240,7 +282,6 @@ public final class MoodleWorksheet {
         }
         // The time of the grade is last if there are no comments, and it is "-" or a date in every row.
         int last = titles.size() - 1;
-        boolean isTime = rows.stream().allMatch(row -> row.text(last).matches("-|.*\\d{4}.*"));
-        return last >= maximum + COMMENTS_AFTER_MAXIMUM && !isTime ? last : -1;
+        return last >= lock + COMMENTS_AFTER_LOCK && !allMatch(last, TIME) ? last : -1;
     }
 }

@@ -1,22 +1,16 @@
 package dev.assay.grader.course.gradebook;
 
-import dev.assay.grader.lab.NearName;
 import dev.assay.grader.lab.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * A course's rules about attempts and lateness (schema {@code assay/policy/v1}).
@@ -84,35 +78,6 @@ public record Policy(
     /** What is otherwise for a student. */
     public Exceptions of(String studentId) {
         return students.getOrDefault(studentId, Exceptions.NONE);
-    }
-
-    /**
-     * What the policy says of labs and students that nobody knows, a sentence each. Such a rule has no effect, and may be
-     * a misspelled one.
-     *
-     * @param labs ids of all labs that there are
-     * @param knownStudents ids of all who take the course
-     */
-    public List<String> unknown(Collection<String> labs, Collection<String> knownStudents) {
-        SortedMap<String, String> placesByLab = new TreeMap<>();
-        List<String> unknown = new ArrayList<>();
-        students.forEach((student, exceptions) -> {
-            if (!knownStudents.contains(student)) {
-                unknown.add("students lists the unknown student \"%s\"%s".formatted(
-                        student, NearName.question(student, knownStudents)));
-            }
-            Stream.of(exceptions.extraDays().keySet(), exceptions.excused(), exceptions.extraCredit().keySet())
-                    .flatMap(Set::stream)
-                    .forEach(lab -> placesByLab.put(lab, "students." + student));
-        });
-        due.keySet().forEach(lab -> placesByLab.put(lab, "due"));
-        placesByLab.forEach((lab, place) -> {
-            if (!labs.contains(lab)) {
-                unknown.add("%s lists the unknown lab \"%s\"%s".formatted(
-                        place, lab, NearName.question(lab, labs)));
-            }
-        });
-        return unknown;
     }
 
     /** The policy cannot be used; the message names the file, the place in it and the way out. */

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Reads what a policy file and a course file have in common. A misspelled field is an error, not a lost rule. */
 final class PolicyJson {
@@ -34,7 +35,7 @@ final class PolicyJson {
     }
 
     /** Reads the fields {@code attempts}, {@code late} and {@code students}. */
-    static Policy rules(JsonValue all, Map<String, ZonedDateTime> due) {
+    static Policy rules(JsonValue all, Map<String, ZonedDateTime> due, String... otherStudentFields) {
         Optional<JsonValue> late = all.get("late")
                 .ifPresent()
                 .map(json -> json.only("graceMinutes", "freeDays", "mostFreeDaysPerLab", "percentPerDay", "mostDays"));
@@ -51,15 +52,15 @@ final class PolicyJson {
                 number(late, "percentPerDay", 100).orElse(0),
                 number(late, "mostDays", Integer.MAX_VALUE).orElse(Integer.MAX_VALUE),
                 due,
-                map(all.get("students"), PolicyJson::exceptions));
+                map(all.get("students"), student -> exceptions(student, otherStudentFields)));
     }
 
     private static Optional<Integer> number(Optional<JsonValue> object, String name, int max) {
         return object.flatMap(json -> json.get(name).ifPresent()).map(json -> json.intValue(0, max));
     }
 
-    private static Policy.Exceptions exceptions(JsonValue student) {
-        student.only("extraDays", "excused", "extraCredit");
+    private static Policy.Exceptions exceptions(JsonValue student, String... otherFields) {
+student.only(Stream.concat(Stream.of("extraDays", "excused", "extraCredit"), Stream.of(otherFields)).toArray(String[]::new));
         return new Policy.Exceptions(
                 map(student.get("extraDays"), days -> days.intValue(0, MAX_DAYS)),
                 Set.copyOf(student.get("excused")
@@ -69,7 +70,7 @@ final class PolicyJson {
                 map(student.get("extraCredit"), PolicyJson::hundredths));
     }
 
-    private static int hundredths(JsonValue points) {
+    static int hundredths(JsonValue points) {
         try {
             return points.decimal().movePointRight(2).intValueExact();
         } catch (ArithmeticException e) {

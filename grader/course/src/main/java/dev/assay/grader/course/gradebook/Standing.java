@@ -1,7 +1,7 @@
 package dev.assay.grader.course.gradebook;
 
-import dev.assay.grader.course.StoredScore;
-import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.course.Attempt;
+import dev.assay.grader.course.Submission;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -11,36 +11,47 @@ import java.util.Optional;
  *
  * @param deadline the platform's deadline for this student; it applies if it is later than the policy's
  * @param isLocalClock whether this student's times are wall-clock times stored as UTC
- * @param testPoints what a full score is worth, in hundredths of a point
  * @param manualPoints added after the late penalty
+ * @param setGrade replaces the calculated grade
+ * @param facts steps that come before the calculation, such as the student's group
+ * @param submissions where the student's attempts came from
+ * @param isWaiting whether an attempt has no score yet
  * @param whyNothing the remark if the student has no attempt; empty for the usual one
  */
 public record Standing(
         Optional<Instant> deadline,
         boolean isLocalClock,
-        int testPoints,
-        List<ManualPoints> manualPoints,
+        CourseFile.LabSettings lab,
+        List<Item> manualPoints,
+        Optional<CourseFile.SetGrade> setGrade,
+        List<Step> facts,
+        List<Submission> submissions,
+        boolean isWaiting,
         Optional<String> whyNothing) {
-
     /** Nothing but the attempts and the policy decides. */
-    public static final Standing PLAIN =
-            new Standing(Optional.empty(), false, LabManifest.MAX_POINTS, List.of(), Optional.empty());
-
-    /** Copies the list. */
-    public Standing {
-        manualPoints = List.copyOf(manualPoints);
-    }
+    public static final Standing PLAIN = new Standing(
+            Optional.empty(),
+            false,
+            CourseFile.LabSettings.DEFAULT,
+            List.of(),
+            Optional.empty(),
+            List.of(),
+            List.of(),
+            false,
+            Optional.empty());
 
     /**
      * Points for one rubric item.
      *
      * @param points hundredths of a point; negative for a deduction
-     * @param reason the student reads it
+     * @param reason the student reads it; may be empty
      */
-    public record ManualPoints(String item, int points, String reason) {
-        String sentence() {
-            return "Points for %s: %s (%s)."
-                    .formatted(item, StoredScore.points(points), reason.replaceFirst("\\.$", ""));
-        }
+    public record Item(String name, int points, String reason, String source) {}
+
+    Optional<Submission> submissionOf(Attempt attempt) {
+        return submissions.stream()
+                .filter(one -> one.digest().equals(attempt.submission())
+                        && one.submittedAt().equals(attempt.submittedAt()))
+                .findFirst();
     }
 }

@@ -27,7 +27,7 @@ final class ClassArchive {
     private static final long MOST_BYTES = 8L << 30;
     private static final int MOST_NAME_BYTES = 255;
     /** Google Drive divides what is large: {@code drive-download-20261009T201533Z-001.zip}, {@code ...-002.zip}. */
-    private static final Pattern PART = Pattern.compile("(.+-\\d{8}T\\d{6}Z-(?:\\d+-)?)\\d{3}\\.zip");
+    static final Pattern PART = Pattern.compile("(.+-\\d{8}T\\d{6}Z-(?:\\d+-)?)\\d{3}\\.zip");
 
     private final TemporaryFolder temporary;
     private final Remarks remarks;

@@ -16,7 +16,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.csv.CSVRecord;
 
@@ -26,6 +28,9 @@ import org.apache.commons.csv.CSVRecord;
  * own.
  */
 public final class ClassListFile {
+    private static final Pattern STAFF =
+            Pattern.compile("(?i).*(?:teacher|instructor|assistant|professor|lecturer|tutor|trainer|dozent).*"
+                    + "|h?ta|head ta|reader|grader|staff|admin|owner|manager|designer|observer");
     private static final int MAX_TITLE_ROWS = 20;
     private static final List<String> IDS = List.of(
             "student",
@@ -86,9 +91,12 @@ public final class ClassListFile {
      *
      * @throws UnusableDataException if it identifies no student, or gives two students the same id
      */
-    public static List<Fact> students(Path file) throws IOException, UnusableDataException {
-        ClassListFile list = open(file);
-        return list.facts((key, row) -> new Fact(key, Fact.Kind.LISTED, ""));
+    public static List<Fact> students(Path file, Consumer<String> say) throws IOException, UnusableDataException {
+        List<Fact> facts = open(file).facts((key, row) -> List.of(new Fact(key, Fact.Kind.LISTED, "")), say);
+        if (facts.isEmpty()) {
+            throw new UnusableDataException("%s has only a header; add a row for each student".formatted(file));
+        }
+        return facts;
     }
 
     /**
@@ -96,13 +104,17 @@ public final class ClassListFile {
      *
      * @throws UnusableDataException as {@link #students} does, or if it has no column for the group
      */
-    public static List<Fact> groups(Path file) throws IOException, UnusableDataException {
+    public static List<Fact> groups(Path file, Consumer<String> say) throws IOException, UnusableDataException {
         ClassListFile list = open(file);
         if (list.group < 0) {
             throw new UnusableDataException(
                     "%s has no column \"group\"; add one with each student's group".formatted(file));
         }
-        return list.facts((key, row) -> new Fact(key, Fact.Kind.TEAM, DelimitedTable.cell(row, list.group)));
+        return list.facts(
+                (key, row) -> List.of(
+                        new Fact(key, Fact.Kind.TEAM, DelimitedTable.value(row, list.group)),
+                        new Fact(key, Fact.Kind.TEAM_PLACE, Long.toString(row.getRecordNumber()))),
+                say);
     }
 
     private static ClassListFile open(Path file) throws IOException, UnusableDataException {
@@ -122,10 +134,17 @@ public final class ClassListFile {
                         .formatted(file));
     }
 
-    private List<Fact> facts(BiFunction<String, CSVRecord, Fact> membership) throws UnusableDataException {
+    private List<Fact> facts(BiFunction<String, CSVRecord, List<Fact>> membership, Consumer<String> say)
+            throws UnusableDataException {
         List<Fact> facts = new ArrayList<>();
         Map<String, Student> seen = new HashMap<>();
-        for (CSVRecord row : table.rows().subList(1, table.rows().size())) {
+        int role = table.column("role", "roles", "rolle", "rollen");
+        int staff = 0;
+        for (CSVRecord row : table.body()) {
+            if (Stream.of(DelimitedTable.cell(row, role).split(", *", -1)).allMatch(STAFF.asMatchPredicate())) {
+                staff++;
+                continue;
+            }
             List<String> identifiers = identifiers(row);
             String fullName = fullName(row);
             // Canvas has rows for the points possible, and for the account with which teachers try a course.
@@ -145,11 +164,11 @@ public final class ClassListFile {
                     .skip(1)
                     .filter(alias -> !alias.equals(student.email()))
                     .forEach(alias -> facts.add(new Fact(key, Fact.Kind.ALIAS, alias)));
-            facts.add(membership.apply(key, row));
+            facts.addAll(membership.apply(key, row));
         }
-        if (facts.isEmpty()) {
-            throw new UnusableDataException(
-                    "%s has only a header; add a row for each student".formatted(table.place()));
+        if (staff > 0) {
+            say.accept(
+                    "%s: skipped %d %s with a staff role".formatted(table.place(), staff, staff == 1 ? "row" : "rows"));
         }
         return facts;
     }
@@ -157,19 +176,19 @@ public final class ClassListFile {
     /** The best id first. */
     private List<String> identifiers(CSVRecord row) {
         return Stream.of(
-                        ids.stream().map(column -> DelimitedTable.cell(row, column)),
+                        ids.stream().map(column -> DelimitedTable.value(row, column)),
                         Stream.of(DelimitedTable.cell(row, email)).filter(Identifier::isAddress),
                         nonEmpty(row, github).map(Identifier::github),
                         nonEmpty(row, canvas).map(Identifier::canvas))
                 .flatMap(Function.identity())
-                .filter(text -> !Names.letters(text).isEmpty() && !text.equalsIgnoreCase("n/a"))
+                .filter(text -> !Names.letters(text).isEmpty())
                 .distinct()
                 .sorted(Comparator.comparing(text -> Identifier.parse(text).kind()))
                 .toList();
     }
 
     private static Stream<String> nonEmpty(CSVRecord row, int column) {
-        return Stream.of(DelimitedTable.cell(row, column)).filter(text -> !text.isEmpty());
+        return Stream.of(DelimitedTable.value(row, column)).filter(text -> !text.isEmpty());
     }
 
     private String fullName(CSVRecord row) {

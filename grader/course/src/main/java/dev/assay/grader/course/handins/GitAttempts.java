@@ -109,6 +109,10 @@ final class GitAttempts {
     }
 
     private static Delivery attempt(Delivery repository, String path, Optional<Instant> time, long sequence) {
-        return new Delivery(new Handin(repository.handin().student(), path, time), repository.origin(), sequence);
+        return new Delivery(
+                new Handin(repository.handin().student(), path, time),
+                repository.origin(),
+                sequence,
+                repository.line());
     }
 }

@@ -42,8 +42,9 @@ final class GoogleForms implements Platform {
         boolean isSameInFront = files.values().stream().map(file -> file.group(1)).distinct().count() == 1;
         boolean isSameBehind = files.values().stream().map(file -> file.group(2)).distinct().count() == 1;
         // Whoever collects files by hand writes the assignment behind the name as well.
-        boolean isNameInFront = isSameBehind && !isSameInFront && !hasSources;
         boolean isOfForm = folder.path().toString().contains(RESPONSES) || hasSources;
+        boolean isNameInFront = isSameBehind && !isSameInFront && !isOfForm && files.values().stream()
+                .allMatch(file -> options.known().find(file.group(2).strip(), options.labId()).isEmpty());
         if (!isOfForm && isSameInFront == isSameBehind) {
             // "Berg - Anna.zip" is a name, too, unless the course has a student of the last part's name.
             files.values().removeIf(file -> !file.group(2).strip().contains(" ")

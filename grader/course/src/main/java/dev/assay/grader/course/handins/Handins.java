@@ -62,6 +62,7 @@ public final class Handins implements AutoCloseable {
         this.git = new GitAttempts(options, remarks);
         // Canvas first: its names end with what a student has called the file, and that may look like another's.
         this.platforms = List.of(
+                new OtherPlatforms(options),
                 new Gradescope(), new Canvas(options.known()), new Blackboard(options.zone()),
                 new Moodle(options.labId()), new GitHubClassroom(options), new GoogleForms(options));
     }
@@ -101,7 +102,7 @@ public final class Handins implements AutoCloseable {
             folder(place, "");
         } else if (Files.isRegularFile(place) && FileNames.isArchive(name)) {
             folder(new ClassArchive(temporary, remarks).unpack(place), FileNames.stem(place.getFileName().toString()));
-        } else if (Files.isRegularFile(place) && TABLES.stream().anyMatch(name::endsWith)) {
+        } else if (Files.isRegularFile(place) && isRoster(place)) {
             if (options.worksheet().isPresent()) {
                 throw new UnusableDataException(
                         "%s is a table; with --worksheet, pass Moodle's download of the submissions instead"
@@ -157,7 +158,7 @@ public final class Handins implements AutoCloseable {
                 .map(one -> new Delivery(
                         new Handin(stored(one.handin().student()), one.handin().path(), one.handin().submittedAt()),
                         one.origin(),
-                        one.sequence()))
+                        one.sequence(), one.line()))
                 .toList();
     }
 
@@ -175,6 +176,11 @@ public final class Handins implements AutoCloseable {
         stated.forEach(fact ->
                 all.add(new Fact(reassigned.getOrDefault(fact.account(), fact.account()), fact.kind(), fact.value())));
         return all;
+    }
+
+    /** Whether a path is named like a roster. */
+    public static boolean isRoster(Path place) {
+        return TABLES.stream().anyMatch(place.toString().toLowerCase(Locale.ROOT)::endsWith);
     }
 
     /** Whether the instructor wrote the source as a roster. */
@@ -281,7 +287,7 @@ public final class Handins implements AutoCloseable {
                         .filter(one -> Path.of(handin.path()).startsWith(one.path()))
                         .findFirst()
                         .orElseGet(() -> Collections.max(together, Comparator.comparingLong(Upload::number)));
-                found.add(new Delivery(handin, upload.path().getFileName().toString(), upload.number()));
+                found.add(new Delivery(handin, upload.path().getFileName().toString(), upload.number(), 0));
             }
         }
         addAll(found, one -> Identifier.parse(one.handin().student().id()).kind() == Identifier.Kind.GITHUB

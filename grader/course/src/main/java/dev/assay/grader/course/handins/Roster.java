@@ -21,11 +21,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.csv.CSVRecord;
 
@@ -54,6 +58,8 @@ final class Roster {
     private static final String[] COMMIT = {"commit", "revision", "commit id", "commit hash", "sha"};
     private static final List<String> COLUMNS =
             List.of("student", "path", "name", "email", "submitted_at", "commit", "group");
+    private static final Pattern GIT_PATH = Pattern.compile("git:(.+?)((?:@[^@]*)?)");
+
     /** So many rows may stand above the header. */
     private static final int MOST_TITLE_ROWS = 20;
 
@@ -81,7 +87,7 @@ final class Roster {
         this.zone = zone;
         this.choice = choice;
         this.remarks = remarks;
-        read(headed(DelimitedTable.read(file)));
+        read(headed(file));
     }
 
     Map<String, Student> students() {
@@ -96,7 +102,32 @@ final class Roster {
         return facts;
     }
 
-    private DelimitedTable headed(DelimitedTable table) throws IOException, UnusableDataException {
+    /** The files and folders that a roster points to, without unpacking anything. They need not exist. */
+    static Set<Path> uploads(Path file) throws IOException, UnusableDataException {
+        DelimitedTable table = headed(file);
+        int column = table.column(PATH);
+        Set<Path> uploads = new LinkedHashSet<>();
+        for (CSVRecord row : table.body()) {
+            if (DelimitedTable.value(row, column).isEmpty()) {
+                continue;
+            }
+            String text = row.get(column).replaceAll("\\p{Cntrl}", "").strip();
+            Matcher git = GIT_PATH.matcher(text);
+            Path path = git.matches() ? repository(file, git.group(1)) : existing(file, text);
+            looseFiles(path).forEach(upload -> uploads.add(upload.path()));
+            uploads.add(Stream.iterate(path, Objects::nonNull, Path::getParent).filter(Files::exists).findFirst()
+                    .filter(Files::isRegularFile).orElse(path));
+        }
+        return uploads;
+    }
+
+    /** A repository is looked up in the working directory first, and then next to the roster. */
+    private static Path repository(Path file, String path) {
+        return Files.exists(Path.of(path)) || !Files.exists(existing(file, path)) ? Path.of(path) : existing(file, path);
+    }
+
+    private static DelimitedTable headed(Path file) throws IOException, UnusableDataException {
+        DelimitedTable table = DelimitedTable.read(file);
         for (int row = 0; row < Math.min(MOST_TITLE_ROWS, table.rows().size()); row++) {
             DelimitedTable rest = table.from(row);
             if (rest.column(STUDENT) >= 0 && rest.column(PATH) >= 0) {
@@ -137,7 +168,7 @@ final class Roster {
         if (table.rows().size() == 1) {
             throw new UnusableDataException("%s has only a header; add a row for each student".formatted(file));
         }
-        for (CSVRecord row : table.rows().subList(1, table.rows().size())) {
+        for (CSVRecord row : table.body()) {
             String student = DelimitedTable.cell(row, id);
             if (student.isEmpty()) {
                 throw new UnusableDataException("%s: row %d has no student id".formatted(file, row.getRecordNumber()));
@@ -151,13 +182,18 @@ final class Roster {
                         .formatted(file, row.getRecordNumber(), student, called, students.get(student).name()));
             }
             Student whole = students.merge(student, stated, Roster::together);
-            if (!DelimitedTable.cell(row, group).isEmpty()) {
+            if (!DelimitedTable.value(row, group).isEmpty()) {
+                facts.add(new Fact(student, Fact.Kind.TEAM_PLACE, Long.toString(row.getRecordNumber())));
                 facts.add(new Fact(student, Fact.Kind.TEAM, DelimitedTable.cell(row, group)));
             }
-            if (!DelimitedTable.cell(row, path).isEmpty()) {
+            if (!DelimitedTable.value(row, path).isEmpty()
+                    || !DelimitedTable.cell(row, path).isEmpty() && Files.exists(existing(file, DelimitedTable.cell(row, path)))) {
                 Handin handin = new Handin(
                         whole, place(row, path, DelimitedTable.cell(row, commit)), time(row, DelimitedTable.cell(row, time)));
-                deliveries.add(new Delivery(handin, DelimitedTable.cell(row, path), 0));
+                String origin = DelimitedTable.cell(row, commit).isEmpty()
+                        ? DelimitedTable.cell(row, path)
+                        : "git:" + DelimitedTable.cell(row, path) + "@" + DelimitedTable.cell(row, commit);
+                deliveries.add(new Delivery(handin, origin, 0, row.getRecordNumber()));
             }
         }
     }
@@ -195,12 +231,13 @@ final class Roster {
     private String place(CSVRecord row, int column, String commit) throws IOException, UnusableDataException {
         // As it stands there: a cell for people has other blanks and other umlauts.
         String path = row.get(column).replaceAll("\\p{Cntrl}", "").strip();
-        if (path.startsWith("git:")) {
-            return path;
+        Matcher git = GIT_PATH.matcher(path);
+        if (git.matches()) {
+            return "git:" + repository(file, git.group(1)) + git.group(2);
         }
         Path resolved;
         try {
-            resolved = unpacked(existing(path));
+            resolved = unpacked(existing(file, path));
         } catch (InvalidPathException e) {
             throw new UnusableDataException(
                     "%s: row %d has the path \"%s\", which is not valid on this system".formatted(
@@ -250,17 +287,17 @@ final class Roster {
     }
 
     /** Spreadsheets and disks spell an umlaut in one or in two characters, each in their own way. */
-    private Path existing(String path) {
-        Path typed = resolved(path);
+    private static Path existing(Path file, String path) {
+        Path typed = resolved(file, path);
         return Stream.of(path, Normalizer.normalize(path, Normalizer.Form.NFC),
                         Normalizer.normalize(path, Normalizer.Form.NFD), path.replace('\\', '/'))
-                .map(this::resolved)
+                .map(spelling -> resolved(file, spelling))
                 .filter(Files::exists)
                 .findFirst()
                 .orElse(typed);
     }
 
-    private Path resolved(String path) {
+    private static Path resolved(Path file, String path) {
         return file.toAbsolutePath().resolveSibling(path).normalize();
     }
 

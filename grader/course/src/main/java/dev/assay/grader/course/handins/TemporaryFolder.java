@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** A folder among the system's temporary files that is gone when it is closed, or when the process is ended. */
-final class TemporaryFolder implements AutoCloseable {
+public final class TemporaryFolder implements AutoCloseable {
     private final Thread atExit = Thread.ofPlatform().unstarted(this::delete);
     private Optional<Path> path = Optional.empty();
     private boolean isClosed;
@@ -29,7 +29,7 @@ final class TemporaryFolder implements AutoCloseable {
     }
 
     /** A new folder in it. */
-    synchronized Path folder() throws IOException {
+    public synchronized Path folder() throws IOException {
         return Files.createDirectories(path().resolve(Integer.toString(++folders)));
     }
 

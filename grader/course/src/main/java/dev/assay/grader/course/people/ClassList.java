@@ -36,10 +36,10 @@ public final class ClassList {
     /**
      * Something that the instructor should check.
      *
-     * @param reason what is in doubt, with the remedy; many notices share one
+     * @param isJoined whether the accounts were matched on weak evidence; otherwise they were kept apart
      * @param subject the accounts or students that it is about
      */
-    public record Notice(String reason, String subject) {}
+    public record Notice(boolean isJoined, boolean isByName, List<Person> people, String subject) {}
 
     /** Matches accounts. The result does not depend on their order. Links to unknown accounts are ignored. */
     public ClassList(Collection<Account> accounts, List<Link> links) {
@@ -135,9 +135,7 @@ public final class ClassList {
                     .map(key -> Identifier.parse(key).toString())
                     .collect(Collectors.joining(" and "));
             return Optional.of(new Notice(
-                    "counted as one student; confirm the match with `assay class link`, or undo it with `assay class"
-                            + " separate`",
-                    "%s (by %s)".formatted(accounts, finding.evidence())));
+                    true, finding.isByName(), involved, "%s (by %s)".formatted(accounts, finding.evidence())));
         }
         boolean isDecided = involved.stream()
                 .allMatch(one -> involved.stream()
@@ -147,9 +145,7 @@ public final class ClassList {
         }
         String students = involved.stream().map(one -> one.student().label()).collect(Collectors.joining(" and "));
         return Optional.of(new Notice(
-                "counted as different students; join them with `assay class link FROM TO`, or confirm that they differ"
-                        + " with `assay class separate`",
-                "%s (who share %s)".formatted(students, finding.evidence())));
+                false, finding.isByName(), involved, "%s (who share %s)".formatted(students, finding.evidence())));
     }
 
     /** Everyone, sorted by id. */
@@ -204,6 +200,11 @@ public final class ClassList {
             found = List.copyOf(byName.getOrDefault(Names.key(text), List.of()));
         }
         return found;
+    }
+
+    /** The person that {@link #find} returns; empty if the text is unknown or ambiguous. */
+    public Optional<Person> findOne(String text, String labId) {
+        return Optional.of(find(text, labId)).filter(found -> found.size() == 1).map(List::getFirst);
     }
 
     /** Matches that rest on weak evidence, and accounts that may be one person but were not matched. */

@@ -23,6 +23,7 @@ final class Matching {
     /** More candidates than this for one identifier mean that it is a placeholder. */
     private static final int MAX_CANDIDATES = 200;
 
+    private static final String BY_NAME = "the name ";
     private static final String ANONYMOUS = "participant";
 
     private final SortedMap<String, Account> accounts = new TreeMap<>();
@@ -35,7 +36,11 @@ final class Matching {
      *
      * @param evidence what they have in common, for a message
      */
-    record Finding(List<String> keys, String evidence, boolean isJoined) {}
+    record Finding(List<String> keys, String evidence, boolean isJoined) {
+        boolean isByName() {
+            return evidence.startsWith(BY_NAME);
+        }
+    }
 
     Matching(Collection<Account> all, List<ClassList.Link> links) {
         for (Account account : all) {
@@ -100,12 +105,18 @@ final class Matching {
         candidates(account -> values(account, Identifier.Kind.ID, Identifier.Kind.CANVAS, Identifier.Kind.GITHUB))
                 .forEach((id, keys) -> {
                     // A number can mean different people on two platforms, unless their names confirm the match.
-                    boolean isExact = keys.stream()
-                            .allMatch(key -> Identifier.parse(key).value().equals(id)
-                                    && !(id.matches("\\d+")
-                                            && accounts.get(key).name().isEmpty()));
+                    boolean isNumber = id.matches("\\d+");
+                    boolean isExact = !isNumber
+                            && keys.stream()
+                                    .allMatch(
+                                            key -> Identifier.parse(key).value().equals(id));
                     String evidence = "the id " + id;
-                    match(keys, isExact ? "" : evidence, (a, b) -> a.sharesRun(b) || contradict(a, b));
+                    match(
+                            keys,
+                            isExact ? "" : evidence,
+                            (a, b) -> a.sharesRun(b)
+                                    || contradict(a, b)
+                                    || (isNumber && a.allNames(b, (one, two) -> !Names.agree(one, two))));
                     if (!distinct(keys).stream().allMatch(Matching::isListed)) {
                         findings.add(new Finding(keys, evidence, false));
                     }
@@ -132,7 +143,7 @@ final class Matching {
         candidates(account -> Stream.of(Names.key(account.fullName())).filter(key -> !key.isEmpty()))
                 .forEach((name, keys) -> match(
                         keys,
-                        "the name " + accounts.get(keys.getLast()).fullName(),
+                        BY_NAME + accounts.get(keys.getLast()).fullName(),
                         (a, b) -> a.sharesRun(b)
                                 || contradict(a, b)
                                 || a.differsIn(Identifier.Kind.ID, b)

@@ -44,8 +44,14 @@ public final class Names {
     }
 
     private static boolean sharesWord(String one, String other) {
-        String letters = letters(other);
-        return words(one).stream().anyMatch(word -> word.length() > 1 && letters.contains(word));
+        List<String> others = words(other);
+        // Canvas writes a whole name as one word.
+        return words(one).stream()
+                .filter(word -> word.length() > 1)
+                .anyMatch(word -> others.contains(word)
+                        || (others.size() == 1
+                                && (others.getFirst().startsWith(word)
+                                        || others.getFirst().endsWith(word))));
     }
 
     private static List<String> words(String name) {

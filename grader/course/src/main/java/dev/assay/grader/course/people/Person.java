@@ -38,4 +38,15 @@ public record Person(Student student, List<Account> accounts) {
                 .distinct()
                 .toList();
     }
+
+    /** The key of the account that a text names among this person's, or else of their first account. */
+    public String accountNamed(String text) {
+        return accounts.stream()
+                .map(Account::key)
+                .filter(key -> Identifier.parse(key)
+                        .toString()
+                        .equals(Identifier.parse(text).toString()))
+                .findFirst()
+                .orElse(key());
+    }
 }

@@ -171,9 +171,9 @@ class ClassFeedbackTest {
     void corrections() throws Exception {
         String submission = handIn(Student.of("ann"), TestStatus.PASSED, TestStatus.FAILED);
         store.correct(new Correction(
-                LAB, "ann", submission, Optional.of("A1"), Optional.of(40_00), "Shown in the <oral> exam.", Instant.EPOCH));
+                LAB, "ann", submission, Optional.of("A1"), Optional.of(40_00), "Shown in the <oral> exam.", Instant.EPOCH, Optional.empty(), 0));
         SortedMap<String, Bundle.Item> files = feedback(Optional.empty()).files().items();
-        String sentence = "Your final grade is 40 points. A1 corrected from 0 to 40 points: Shown in the ";
+        String sentence = "Your final grade is 40 of 100 points. A1 corrected from 0 to 40 points: Shown in the ";
         assertTrue(text(files, "students/ann/feedback.txt").contains(sentence + "<oral> exam."));
         assertTrue(text(files, "students/ann/report.html").contains(sentence + "&lt;oral&gt; exam."));
     }

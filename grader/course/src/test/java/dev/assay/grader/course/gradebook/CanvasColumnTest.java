@@ -37,7 +37,7 @@ class CanvasColumnTest {
     private Path folder;
 
     private static Mark mark(String id, Integer points) {
-        return new Mark(Student.of(id), "raft", Optional.ofNullable(points), 0, Optional.empty(), 0, 0, false);
+        return new Mark(Student.of(id), "raft", Optional.ofNullable(points), 0, Optional.empty(), 0, 0, false, Optional.empty(), Mark.Basis.NONE);
     }
 
     private CanvasColumn filled(byte[] export, String title, Mark... marks) throws Exception {
@@ -61,7 +61,7 @@ class CanvasColumnTest {
         assertEquals(
                 List.of(
                         "1 grade, out of 20 points",
-                        "no final grade, so the cell is unchanged (No submission.): max",
+                        "no final grade, so the cell is unchanged (No submission.): max with 15.00",
                         "not in the export: eva",
                         "not assigned this assignment in Canvas, so no grade was filled in: zoe"),
                 filled.notes());
@@ -124,7 +124,7 @@ class CanvasColumnTest {
         Student max = Student.of("max");
         Mark broken = new Mark(
                 max, "raft", Optional.of(0), 0, Optional.empty(), 0, 0, false,
-                Optional.of(new Attempt(max, Optional.empty(), "0", none, new Attempt.Cost(0, 0), Map.of())));
+                Optional.of(new Attempt(max, Optional.empty(), "0", none, new Attempt.Cost(0, 0), Map.of())), Mark.Basis.NONE);
         assertEquals(EXPORT, text(filled(EXPORT, broken)));
         assertTrue(text(filled(EXPORT.replace("15.00", ""), broken)).contains("502,max,A,0,"));
         CanvasColumn other = filled(EXPORT, mark("max", 10_000));
@@ -146,7 +146,7 @@ class CanvasColumnTest {
                         .replace("1003,A,", "1003,A,30"),
                 text(filled(export, mark("1001", 1_000), mark("1002", 2_000), mark("1003", 3_000))));
         Student ann = new Student("x1", "Ann Lee", "");
-        Mark mark = new Mark(ann, "raft", Optional.of(5_000), 0, Optional.empty(), 0, 0, false);
+        Mark mark = new Mark(ann, "raft", Optional.of(5_000), 0, Optional.empty(), 0, 0, false, Optional.empty(), Mark.Basis.NONE);
         assertTrue(text(filled(export, mark)).contains("1002,A,50"));
         String twice = export.replace("Roe, Max", "Lee, Ann");
         assertEquals(twice, text(filled(twice, mark)), "two of that name");

@@ -132,7 +132,7 @@ class GradebookTest {
     @DisplayName("writes no cell that a spreadsheet would calculate")
     void formulas() {
         Student hostile = new Student("=cmd()", "+1", "@x");
-        Mark mark = new Mark(hostile, "raft", Optional.of(-50), 0, Optional.empty(), 0, 0, false);
+        Mark mark = new Mark(hostile, "raft", Optional.of(-50), 0, Optional.empty(), 0, 0, false, Optional.empty(), Mark.Basis.NONE);
         assertEquals("'=cmd(),'+1,'@x,raft,-0.5,0,0,0,", MarkTable.CSV.of(List.of(mark), TERMS).lines().toList().getLast());
     }
 
@@ -182,7 +182,7 @@ class GradebookTest {
     private static Mark mark(String id, Integer points) {
         return new Mark(
                 Student.of(id), "raft", Optional.ofNullable(points), 0,
-                Optional.of(Instant.parse("2026-10-09T11:00:00Z")), 0, 0, false);
+                Optional.of(Instant.parse("2026-10-09T11:00:00Z")), 0, 0, false, Optional.empty(), Mark.Basis.NONE);
     }
 
     @Test

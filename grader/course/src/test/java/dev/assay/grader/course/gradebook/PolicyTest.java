@@ -33,20 +33,6 @@ class PolicyTest {
     }
 
     @Test
-    @DisplayName("names labs and students that nobody knows, with the nearest that are known")
-    void unknown() throws Exception {
-        Policy policy = Policy.read(file(TYPED.getBytes(StandardCharsets.UTF_8)));
-        assertEquals(
-                List.of(
-                        "students lists the unknown student \"ana.berg\" (did you mean \"anna.berg\"?)",
-                        "students.ben.cole lists the unknown lab \"poker\"",
-                        "due lists the unknown lab \"raft\" (did you mean \"raft-election\"?)",
-                        "students.ben.cole lists the unknown lab \"raft-electoin\" (did you mean"
-                                + " \"raft-election\"?)"),
-                policy.unknown(List.of("chat", "raft-election"), List.of("anna.berg", "ben.cole")));
-    }
-
-    @Test
     @DisplayName("is the same in each encoding that editors save texts in")
     void encodings() throws Exception {
         Policy policy = Policy.read(file(TYPED.getBytes(StandardCharsets.UTF_8)));

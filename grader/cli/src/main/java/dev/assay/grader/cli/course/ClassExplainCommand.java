@@ -1,0 +1,97 @@
+package dev.assay.grader.cli.course;
+
+import dev.assay.grader.cli.support.AssayCommand;
+import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.StoredScore;
+import dev.assay.grader.course.gradebook.Mark;
+import dev.assay.grader.course.gradebook.Problem;
+import dev.assay.grader.course.gradebook.Step;
+import dev.assay.grader.course.gradebook.Term;
+import dev.assay.grader.course.people.Person;
+import dev.assay.grader.report.WorkflowCommands;
+import java.io.IOException;
+import java.util.function.Predicate;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code assay class explain}: how a student's final grades were calculated. */
+@Command(
+        name = "explain",
+        description = {
+            "Show how a student's final grades were calculated.",
+            "Each step names the file and row, the field or the action that it came from. The points after a step follow"
+                    + " its arrow."
+        },
+        footer = {"  assay class explain student-1", "  assay class explain student-1 --lab chat"})
+final class ClassExplainCommand extends AssayCommand {
+    @Parameters(paramLabel = "STUDENT", description = "The student's id, email address or name.")
+    private String student;
+
+    @Option(names = "--lab", paramLabel = "LAB", description = "Explain only this lab.")
+    private String labId = "";
+
+    @Mixin
+    private MarksOption marks;
+
+    @Mixin
+    private StoreOption store;
+
+    @Override
+    public Integer call() throws IOException {
+        try (ClassStore grades = store.openGraded()) {
+            Person person = store.person(grades, student, labId);
+            Term term = marks.term(store, grades);
+            if (!labId.isEmpty()) {
+                MarksOption.requireLab(store, term, labId);
+            }
+            String name = Step.oneLine(person.student().label());
+            term.rows().stream()
+                    .filter(row -> row.student().equals(person.student()))
+                    .findFirst()
+                    .ifPresentOrElse(
+                            row -> {
+                                print("%s: %s of %s points in all labs"
+                                        .formatted(
+                                                name,
+                                                StoredScore.points(row.total()),
+                                                StoredScore.points(row.possible())));
+                                row.marks().stream()
+                                        .filter(mark ->
+                                                labId.isEmpty() || mark.labId().equals(labId))
+                                        .forEach(mark -> explain(mark, term));
+                            },
+                            () -> print(name
+                                    + (grades.ledger().isDropped(person.id())
+                                            ? " was dropped in the course file or with `assay class drop`, and has no grades"
+                                            : " is a group; name one of its members")));
+        }
+        return ExitCode.HOLDS;
+    }
+
+    private void explain(Mark mark, Term term) {
+        print("");
+        print(mark.labId() + ": "
+                + mark.points()
+                        .map(points -> StoredScore.points(points) + " of "
+                                + StoredScore.points(mark.lab().maxPoints()))
+                        .orElse("no grade")
+                + (term.isWithheld(mark) ? ", withheld" : ""));
+        mark.steps().forEach(step -> print("  " + step.describe()));
+        if (!mark.remark().isEmpty()) {
+            print("  remark for the student: " + mark.remark());
+        }
+        Predicate<Problem.Case> isOwn =
+                one -> one.studentId().equals(mark.student().id());
+        for (Problem problem : term.problemsOf(mark)) {
+            print((problem.isBlocking() ? "  problem: " : "  note: ")
+                    + (problem.cases().stream().anyMatch(isOwn) ? problem.describe(isOwn) : problem.describe()));
+        }
+    }
+
+    private void print(String text) {
+        terminal.out().println(WorkflowCommands.inert(text));
+    }
+}

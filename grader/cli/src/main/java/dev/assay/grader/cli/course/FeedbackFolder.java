@@ -1,0 +1,88 @@
+package dev.assay.grader.cli.course;
+
+import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.Student;
+import dev.assay.grader.course.feedback.ClassFeedback;
+import dev.assay.grader.course.feedback.UploadPackages;
+import dev.assay.grader.course.gradebook.CourseFile;
+import dev.assay.grader.course.gradebook.Mark;
+import dev.assay.grader.io.Sha256;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.publish.PublishedFolder;
+import dev.assay.grader.score.Audience;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Keeps {@code feedback/LAB} in the course folder in step with the grades. */
+record FeedbackFolder(CourseFile course, ClassStore store, Consumer<String> say) {
+    /** Written last. It holds a digest of everything that the feedback depends on. */
+    private static final String STAMP = ".assay-grades";
+
+    /**
+     * Writes a lab's feedback unless it is up to date.
+     *
+     * @return whether the folder could be used
+     */
+    boolean update(LabManifest lab, List<Mark> marks) throws IOException {
+        Path top = course.file().resolveSibling("feedback");
+        Path out = top.resolve(lab.id());
+        String stamp = stamp(marks);
+        if (Files.isRegularFile(out.resolve(STAMP))
+                && Files.readString(out.resolve(STAMP)).equals(stamp)
+                && Files.readAllLines(out.resolve(ClassFeedbackCommand.LIST)).stream()
+                        .map(out::resolve)
+                        .allMatch(Files::exists)) {
+            return true;
+        }
+        PublishedFolder folder = new PublishedFolder(out, ClassFeedbackCommand.LIST);
+        Optional<String> objection = folder.objection();
+        if (objection.isPresent()) {
+            say.accept("no feedback was written: " + objection.get());
+            return false;
+        }
+        if (!Files.exists(top)) {
+            // This is also the default folder of `class feedback`, which refuses a folder without its list.
+            Files.createFile(Files.createDirectories(top).resolve(ClassFeedbackCommand.LIST));
+        }
+        Files.deleteIfExists(out.resolve(STAMP));
+        ClassFeedback feedback = ClassFeedback.withPackages(
+                store,
+                lab,
+                marks,
+                UploadPackages.ofStored(store.ledger(), lab.id()),
+                course.isFullFeedback() ? Audience.STUDENT_FULL : Audience.STUDENT);
+        folder.write(feedback.files());
+        Files.writeString(out.resolve(STAMP), stamp);
+        say.accept("wrote %s for %s".formatted(out, Wording.count(feedback.students(), "student")));
+        if (!feedback.unreturned().isEmpty()) {
+            say.accept("not in the upload zip, because the platform has no submission from them: "
+                    + feedback.unreturned().stream().map(Student::label).collect(Collectors.joining(", ")));
+        }
+        return true;
+    }
+
+    private String stamp(List<Mark> marks) {
+        MessageDigest digest = Sha256.newDigest();
+        for (Mark mark : marks) {
+            digest.update(List.of(
+                            course.isFullFeedback(),
+                            mark.student(),
+                            mark.lab().maxPoints(),
+                            mark.steps(),
+                            mark.basis().standing().submissions().stream()
+                                    .map(one -> one.scoreDigest() + one.origin())
+                                    .toList())
+                    .toString()
+                    .getBytes(StandardCharsets.UTF_8));
+        }
+        return HexFormat.of().formatHex(digest.digest());
+    }
+}

@@ -1,0 +1,59 @@
+package dev.assay.grader.cli.course;
+
+import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.gradebook.GradeChanges;
+import dev.assay.grader.course.gradebook.Term;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+
+/** Prints what a command has done to the final grades, on standard error. */
+final class GradeEffect {
+    private final StoreOption options;
+    private final ClassStore store;
+    private final Map<GradeChanges.Key, GradeChanges.Grade> before;
+    private final Set<String> knownWarnings;
+
+    /** Remembers the grades before the change. */
+    GradeEffect(StoreOption options, ClassStore store) {
+        this.options = options;
+        this.store = store;
+        Term term = MarksOption.termAsLastUsed(options, store);
+        before = GradeChanges.of(term);
+        knownWarnings = Set.copyOf(term.warnings(term.labs()));
+    }
+
+    void printChanges() {
+        printChanges(MarksOption.termAsLastUsed(options, store));
+    }
+
+    private Set<GradeChanges.Key> printChanges(Term term) {
+        SortedMap<GradeChanges.Key, String> lines = GradeChanges.between(before, GradeChanges.of(term));
+        lines.values().forEach(line -> options.say("final grade: " + line));
+        return lines.keySet();
+    }
+
+    /**
+     * Prints the changed grades and the new problems.
+     *
+     * @param named the grades that the command was about, which are printed even if they have not changed
+     */
+    void print(GradeChanges.Key... named) {
+        Term term = MarksOption.termAsLastUsed(options, store);
+        Set<GradeChanges.Key> changed = printChanges(term);
+        List<GradeChanges.Key> unchanged = Stream.of(named)
+                .filter(key -> !changed.contains(key) && before.containsKey(key))
+                .distinct()
+                .toList();
+        unchanged.forEach(key -> options.say("the final grade of %s in %s is still %s; `assay class explain` shows why"
+                .formatted(key.studentId(), key.labId(), before.get(key).value())));
+        if (changed.isEmpty() && unchanged.isEmpty() && !before.isEmpty()) {
+            options.say("no final grade changed");
+        }
+        term.warnings(term.labs()).stream()
+                .filter(warning -> !knownWarnings.contains(warning))
+                .forEach(options::say);
+    }
+}

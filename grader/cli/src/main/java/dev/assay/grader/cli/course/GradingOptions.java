@@ -1,0 +1,77 @@
+package dev.assay.grader.cli.course;
+
+import dev.assay.grader.Grader;
+import dev.assay.grader.cli.terminal.ProgressLine;
+import dev.assay.grader.course.ClassGrading;
+import dev.assay.grader.course.ClassGrading.Result;
+import dev.assay.grader.course.ClassGrading.Status;
+import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.GradingSettings;
+import dev.assay.grader.course.Received;
+import dev.assay.grader.course.Student;
+import dev.assay.grader.course.folder.CourseFolder;
+import dev.assay.grader.course.people.Identifier;
+import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.lab.Lab;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import picocli.CommandLine.Option;
+
+/** Where and how {@code update} and {@code grade} grade stored submissions. */
+final class GradingOptions {
+    private static final int MAX_CHARS = 200;
+    private static final long MINUTE_MILLIS = 60_000;
+
+    @Option(
+            names = "--workers",
+            description = "Queue the submissions and wait for `assay worker` processes to grade them. Workers can run"
+                    + " on any machine that can reach the grade database.")
+    boolean isForWorkers;
+
+    @Option(names = "--verbose", description = "Print each submission on standard error as it is graded.")
+    boolean isVerbose;
+
+    /** Records the overrides and the key under which a lab is graded from now on. */
+    static void recordSettings(StoreOption options, ClassStore store, Lab lab, Grader grader) throws IOException {
+        String labId = lab.manifest().id();
+        GradingSettings.of(lab).record(store, labId, grader.identity(lab).labDigest());
+        if (options.lab(labId).isPresent()) {
+            new CourseFolder(options.course().orElseThrow(), store, options::say)
+                    .submissions(labId)
+                    .recordSettings();
+        }
+    }
+
+    /** Grades submissions and shows the progress; see {@link ClassGrading#grade}. */
+    List<Result> grade(ClassGrading grading, List<Received> submissions, int threads, boolean isAnew, ProgressLine line)
+            throws InterruptedException {
+        long start = System.nanoTime();
+        ClassGrading.Watcher watcher =
+                (one, count) -> tell(one, count, submissions.size(), (System.nanoTime() - start) / 1_000_000, line);
+        if (isForWorkers) {
+            line.announce("waiting for `assay worker` processes; they need this grade database and the same"
+                    + " Assay version, JDK and course key");
+        }
+        List<Result> results = isForWorkers
+                ? grading.gradeByWorkers(submissions, watcher)
+                : grading.grade(submissions, threads, isAnew, watcher);
+        line.clear();
+        return results;
+    }
+
+    private static void tell(Result result, int count, int all, long millis, ProgressLine line) {
+        String student = PrintableText.line(label(result.handin().student()), MAX_CHARS);
+        if (Set.of(Status.MISSING, Status.TROUBLE, Status.DIFFERENT).contains(result.status())) {
+            line.announce("%s: %s".formatted(student, PrintableText.line(result.message(), MAX_CHARS)));
+        }
+        long aMinute = count * MINUTE_MILLIS / Math.max(1, millis);
+        line.show("%d of %d, %d per minute, %d min left: %s"
+                .formatted(count, all, aMinute, aMinute == 0 ? 0 : Math.ceilDiv(all - count, aMinute), student));
+    }
+
+    private static String label(Student account) {
+        String id = Identifier.parse(account.id()).value();
+        return account.name().equals(account.id()) ? id : new Student(id, account.name(), "").label();
+    }
+}

@@ -1,0 +1,28 @@
+package dev.assay.grader.course;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Where a submission came from, and what other readings say about it.
+ *
+ * @param run the latest run that delivered it
+ * @param origin the file or path as the source named it; empty if unknown
+ * @param line its row in a roster; 0 if there is none
+ * @param isLeftOver whether a later reading of the same file no longer has it
+ * @param absentAt when the student's work was last read without this code; empty if it was there from the start
+ * @param isWorksheetMismatched whether its time changed while the download did not, or the reverse
+ */
+public record Provenance(
+        Run run,
+        String origin,
+        long line,
+        boolean isLeftOver,
+        Optional<Instant> absentAt,
+        boolean isWorksheetMismatched) {
+    /** The roster and its row, or the download and its entry. */
+    public String describe() {
+        String file = run.source().name();
+        return line > 0 || origin.isEmpty() ? new Place(file, line).toString() : file + ", " + origin;
+    }
+}

@@ -1,0 +1,36 @@
+package dev.assay.grader.course;
+
+import java.time.ZoneId;
+import java.util.Optional;
+
+/**
+ * A download, roster or list at the time when it was read.
+ *
+ * @param labId empty for a class list
+ * @param name see {@link Place#name}; version 0.1.0 stored an absolute path, and builds before it none
+ * @param zone the time zone of times without an offset; empty if none was given
+ * @param digests all empty unless the role is {@link Role#DOWNLOAD}
+ */
+public record Source(String labId, Role role, String name, String zone, Digests digests) {
+    /** What a file is in the course. The names are stored. */
+    public enum Role {
+        /** It was named on the command line, and adds to what is there. */
+        COMMAND,
+        /** A download that the course file names. Its attempts accumulate. */
+        DOWNLOAD,
+        /** The course file itself. This and the following roles count in their latest {@link Revision}. */
+        COURSE,
+        CLASS_LIST,
+        GROUPS,
+        ROSTER,
+        RUBRIC
+    }
+
+    /** What identifies a download's files, its worksheet and the options with which both were read. */
+    public record Digests(String files, String worksheet, String options) {}
+
+    /** A source without digests. */
+    public static Source of(String labId, Role role, String name, Optional<ZoneId> zone) {
+        return new Source(labId, role, name, zone.map(ZoneId::getId).orElse(""), new Digests("", "", ""));
+    }
+}

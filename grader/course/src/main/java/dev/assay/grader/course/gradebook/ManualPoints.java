@@ -1,0 +1,195 @@
+package dev.assay.grader.course.gradebook;
+
+import dev.assay.grader.course.Decision;
+import dev.assay.grader.course.Entry;
+import dev.assay.grader.course.Ledger;
+import dev.assay.grader.course.Place;
+import dev.assay.grader.course.StoredScore;
+import dev.assay.grader.course.Student;
+import dev.assay.grader.course.people.Person;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Gives the manual points of one lab to its students, under the current groups and accounts. */
+final class ManualPoints {
+    /** A later constant takes precedence. */
+    private enum Rank {
+        /** Version 0.1.0 did not record whether points came from a student's row or a group's. */
+        UNKNOWN,
+        GROUP,
+        OWN
+    }
+
+    /** @param command the action that imported the row; empty if the course file names its file */
+    private record Claim(Rubric.Row row, Rank rank, Optional<Entry> command) {
+        String source() {
+            return Stream.concat(Stream.of(row.place().toString()), command.map(Entry::label).stream())
+                    .filter(text -> !text.isEmpty())
+                    .collect(Collectors.joining(", "));
+        }
+
+        String describe() {
+            return "%s %s in %s"
+                    .formatted(row.item(), row.points().map(StoredScore::points).orElse("empty"), source());
+        }
+    }
+
+    private final Ledger ledger;
+    private final String labId;
+    private final Problems problems;
+    private final Rubric rubric;
+    private final Map<String, SortedMap<String, List<Claim>>> claims = new HashMap<>();
+
+    ManualPoints(Ledger ledger, String labId, Problems problems) {
+        this.ledger = ledger;
+        this.labId = labId;
+        this.problems = problems;
+        rubric = ledger.rubrics().getOrDefault(labId, new Rubric(List.of(), List.of()));
+        Map<String, List<Person>> groups = new HashMap<>();
+        ledger.classList()
+                .people()
+                .forEach(person -> ledger.group(labId, person)
+                        .ifPresent(name -> groups.computeIfAbsent(name, _ -> new ArrayList<>())
+                                .add(person)));
+        for (Entry entry : ledger.entries()) {
+            if (entry.decision() instanceof Decision.Award award
+                    && award.labId().equals(labId)
+                    && !rubric.files().contains(award.place().file())) {
+                Rank rank =
+                        award.isGroup() ? Rank.GROUP : award.place().equals(Place.UNKNOWN) ? Rank.UNKNOWN : Rank.OWN;
+                add(
+                        new Claim(
+                                new Rubric.Row(
+                                        labId,
+                                        award.recipient(),
+                                        award.item(),
+                                        Optional.of(award.points()),
+                                        entry.reason(),
+                                        award.place()),
+                                rank,
+                                Optional.of(entry)),
+                        award.isGroup()
+                                ? groups.getOrDefault(award.recipient(), List.of())
+                                : ledger.owner(award.recipient()).stream().toList());
+            }
+        }
+        Set<String> enrolled = ledger.people().stream().map(Person::id).collect(Collectors.toSet());
+        for (Rubric.Row row : rubric.rows()) {
+            // An upload under a team's name looks like a student, but gets no grade.
+            Optional<Person> student = ledger.classList()
+                    .findOne(row.recipient(), labId)
+                    .filter(person -> enrolled.contains(person.id()) || ledger.isDropped(person.id()));
+            boolean isGroup = groups.containsKey(row.recipient());
+            if (isGroup && student.isPresent() && !groups.get(row.recipient()).equals(List.of(student.get()))) {
+                problems.add(ProblemType.GROUP_OR_STUDENT, labId, row.recipient());
+            }
+            add(
+                    new Claim(row, isGroup ? Rank.GROUP : Rank.OWN, Optional.empty()),
+                    groups.getOrDefault(row.recipient(), student.stream().toList()));
+        }
+    }
+
+    private void add(Claim claim, List<Person> people) {
+        if (people.isEmpty() && claim.row().points().isPresent()) {
+            problems.add(
+                    ProblemType.UNKNOWN_RECIPIENT,
+                    labId,
+                    "\"%s\" (%s)".formatted(claim.row().recipient(), claim.describe()));
+        }
+        people.forEach(person -> claims.computeIfAbsent(person.id(), _ -> new TreeMap<>(String.CASE_INSENSITIVE_ORDER))
+                .computeIfAbsent(claim.row().item(), _ -> new ArrayList<>())
+                .add(claim));
+    }
+
+    /** The claim of the highest rank that has points; of equal ones the last. */
+    private static Optional<Claim> winner(List<Claim> all) {
+        return all.stream()
+                .filter(claim -> claim.row().points().isPresent())
+                .reduce((one, next) -> next.rank().compareTo(one.rank()) >= 0 ? next : one);
+    }
+
+    private Collection<List<Claim>> byItem(Student student) {
+        return claims.getOrDefault(student.id(), Collections.emptySortedMap()).values();
+    }
+
+    /** A student's points, sorted by item. */
+    List<Standing.Item> of(Student student) {
+        return byItem(student).stream()
+                .flatMap(all -> winner(all).stream())
+                .map(claim -> new Standing.Item(
+                        claim.row().item(),
+                        claim.row().points().orElseThrow(),
+                        claim.row().reason(),
+                        claim.source()))
+                .toList();
+    }
+
+    /** Reports the doubts about the manual points in calculated grades. */
+    void check(List<Mark> marks, CourseFile.LabSettings lab) {
+        Map<String, Integer> holders = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        marks.forEach(mark -> of(mark.student()).stream()
+                .filter(item -> item.points() >= 0)
+                .forEach(item -> holders.merge(item.name(), 1, Integer::sum)));
+        long graded = marks.stream().filter(mark -> mark.attempt().isPresent()).count();
+        int reserved = lab.maxPoints() - lab.testPoints();
+        for (Mark mark : marks) {
+            Student student = mark.student();
+            byItem(student).forEach(all -> check(mark, all));
+            if (reserved <= 0 || mark.attempt().isEmpty()) {
+                continue;
+            }
+            if (byItem(student).isEmpty()) {
+                problems.add(ProblemType.NO_RUBRIC_POINTS, labId, student, "", reserved);
+            } else {
+                holders.forEach((item, count) -> {
+                    if (2L * count >= graded && !claims.get(student.id()).containsKey(item)) {
+                        problems.add(ProblemType.USUAL_ITEM_MISSING, labId, student, item);
+                    }
+                });
+            }
+        }
+    }
+
+    private void check(Mark mark, List<Claim> all) {
+        Student student = mark.student();
+        Optional<Claim> found = winner(all);
+        if (found.isEmpty()) {
+            if (mark.points().isPresent()) {
+                problems.add(
+                        ProblemType.EMPTY_RUBRIC_CELL,
+                        labId,
+                        student,
+                        all.getLast().describe());
+            }
+            return;
+        }
+        Claim winner = found.get();
+        List<Claim> rivals = all.stream()
+                .filter(other ->
+                        other.rank() == winner.rank() && other.row().points().isPresent())
+                .filter(other -> other.command().isEmpty()
+                        || !other.row().points().equals(winner.row().points()))
+                .toList();
+        if (winner.command().isEmpty() && rivals.size() > 1) {
+            problems.add(
+                    ProblemType.POINTS_TWICE,
+                    labId,
+                    student,
+                    rivals.stream().map(Claim::describe).collect(Collectors.joining(" and ")));
+        } else if (winner.command()
+                .filter(entry -> !rubric.files().isEmpty() || PointsImport.isLeftOver(entry, ledger))
+                .isPresent()) {
+            problems.add(ProblemType.LEFTOVER_POINTS, labId, student, winner.describe());
+        }
+    }
+}

@@ -1,0 +1,144 @@
+package dev.assay.grader.course.gradebook;
+
+import dev.assay.grader.course.DelimitedTable;
+import dev.assay.grader.course.Place;
+import dev.assay.grader.course.UnusableDataException;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.commons.csv.CSVRecord;
+
+/** Reads manual points from a table that has either a row for each item or a column for each item. */
+public final class RubricFile {
+    private static final BigDecimal MAX_POINTS = BigDecimal.valueOf(1_000);
+    private static final int MAX_REASON_CHARS = 1_000;
+    private static final int MAX_TITLE_ROWS = 20;
+
+    private static final String[] RECIPIENT = {
+        "student", "id", "email", "email address", "student id", "login", "username", "group", "team"
+    };
+    private static final String[] REASON = {"reason", "comment", "comments", "feedback", "notes", "note"};
+    private static final String[] ITEM = {"item", "rubric item", "criterion"};
+    private static final Pattern NO_ITEM = Pattern.compile(
+            "(?i)(?:total|sum|summe|gesamt|max|maximum)\\b.*|.*\\b(?:name|id|total|number)|section|sid|lab|grader|ta|date|");
+
+    private final DelimitedTable table;
+    private final String name;
+    private final List<Rubric.Row> rows = new ArrayList<>();
+    private final List<String> errors = new ArrayList<>();
+
+    private RubricFile(DelimitedTable table, String name) {
+        this.table = table;
+        this.name = name;
+    }
+
+    /**
+     * The rows of a file.
+     *
+     * @param name what explanations call the file
+     * @param labId the lab of rows that name none; empty if each row must name one
+     * @param labs the ids of the labs that may be named
+     * @throws UnusableDataException if any row is invalid; the message lists all such rows
+     */
+    public static List<Rubric.Row> read(Path file, String name, String labId, Collection<String> labs)
+            throws IOException, UnusableDataException {
+        DelimitedTable table = DelimitedTable.read(file);
+        for (int row = 0; row < Math.min(MAX_TITLE_ROWS, table.rows().size()); row++) {
+            RubricFile rubric = new RubricFile(table.from(row), name);
+            if (rubric.table.column(RECIPIENT) >= 0 && !rubric.pointColumns().isEmpty()) {
+                rubric.readRows(labId, labs);
+                requireNoErrors(name, rubric.errors);
+                return rubric.rows;
+            }
+        }
+        throw new UnusableDataException(
+                "%s: its header must name the columns student, item, points and reason, or student and one column for each item"
+                        .formatted(name));
+    }
+
+    static void requireNoErrors(String name, List<String> errors) throws UnusableDataException {
+        if (!errors.isEmpty()) {
+            throw new UnusableDataException("%s was not imported:\n  %s".formatted(name, String.join("\n  ", errors)));
+        }
+    }
+
+    private List<Integer> pointColumns() {
+        if (table.column("points") >= 0 || table.column(ITEM) >= 0) {
+            return Stream.of(table.column("points", "score"))
+                    .filter(column -> column >= 0)
+                    .toList();
+        }
+        List<Integer> others = Stream.concat(Stream.of(RECIPIENT), Stream.of(REASON))
+                .map(table::column)
+                .toList();
+        CSVRecord header = table.rows().getFirst();
+        return IntStream.range(0, header.size())
+                .boxed()
+                .filter(column -> !others.contains(column)
+                        && !NO_ITEM.matcher(DelimitedTable.cell(header, column).replace('_', ' '))
+                                .matches())
+                .toList();
+    }
+
+    private void readRows(String labId, Collection<String> labs) {
+        int recipient = table.column(RECIPIENT);
+        int group = table.column("group", "team");
+        int reason = table.column(REASON);
+        int item = table.column(ITEM);
+        int lab = table.column("lab");
+        boolean hasItemColumns = item < 0 && table.column("points") < 0;
+        List<Integer> columns = pointColumns();
+        CSVRecord header = table.rows().getFirst();
+        for (CSVRecord row : table.body()) {
+            Consumer<String> error = text -> errors.add("row %d: %s".formatted(row.getRecordNumber(), text));
+            String who = cellOr(row, recipient, DelimitedTable.cell(row, group));
+            String rowLab = cellOr(row, lab, labId);
+            String why = DelimitedTable.cell(row, reason);
+            if (!labs.contains(rowLab)) {
+                error.accept("\"%s\" is not a lab; use --lab, or add a column named lab".formatted(rowLab));
+            } else if (why.length() > MAX_REASON_CHARS) {
+                error.accept("%s needs a reason of at most %d characters".formatted(who, MAX_REASON_CHARS));
+            }
+            if (IntStream.range(header.size(), row.size())
+                    .anyMatch(column -> !DelimitedTable.cell(row, column).isEmpty())) {
+                // A comma in the last column's text is harmless, but a decimal comma has split a number.
+                if (reason == header.size() - 1 && !why.matches("\\d*")) {
+                    why = IntStream.range(reason, row.size())
+                            .mapToObj(column -> DelimitedTable.cell(row, column))
+                            .collect(Collectors.joining(", "));
+                } else {
+                    error.accept(
+                            "it has more cells than the header; put quotation marks around a cell that contains a comma");
+                }
+            }
+            for (int column : columns) {
+                String title = hasItemColumns ? DelimitedTable.cell(header, column) : cellOr(row, item, "the rubric");
+                String text = DelimitedTable.value(row, column);
+                Optional<Integer> points = LocalNumber.read(text)
+                        .filter(number -> number.stripTrailingZeros().scale() <= 2
+                                && number.abs().compareTo(MAX_POINTS) <= 0)
+                        .map(number -> number.movePointRight(2).intValueExact());
+                if (points.isEmpty() && !text.isEmpty()) {
+                    error.accept(
+                            "the points of %s must be a number up to %s with at most two decimal places, but %s has \"%s\""
+                                    .formatted(who, MAX_POINTS, title, text));
+                }
+                rows.add(new Rubric.Row(rowLab, who, title, points, why, new Place(name, row.getRecordNumber())));
+            }
+        }
+    }
+
+    private static String cellOr(CSVRecord row, int column, String otherwise) {
+        String cell = DelimitedTable.cell(row, column);
+        return cell.isEmpty() ? otherwise : cell;
+    }
+}

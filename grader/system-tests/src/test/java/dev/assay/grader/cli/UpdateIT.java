@@ -1,0 +1,87 @@
+package dev.assay.grader.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands around {@code class update}, with real grading. */
+class UpdateIT {
+    private static final String LAB = "key-value-server";
+
+    @TempDir
+    private Path folder;
+
+    private String run(int exitCode, String arguments) throws Exception {
+        Program.Result result = new Program(folder).run(("class " + arguments).split(" ", -1));
+        assertEquals(exitCode, result.exitCode(), result.out() + result.err());
+        return result.out() + result.err();
+    }
+
+    private static void assertContains(String part, String text) {
+        assertTrue(text.contains(part), text);
+    }
+
+    private void course(String moreFields) throws IOException {
+        Files.writeString(folder.resolve("course.json"), """
+                {"schema": "assay/course/v1", "classList": "canvas.csv", "labs": {"%s":
+                  {"submissions": "roster.csv", "rubric": "rubric.csv", "testPoints": 40, "maxPoints": 50%s}}}
+                """.formatted(LAB, moreFields));
+    }
+
+    @Test
+    void aTerm() throws Exception {
+        course("");
+        JUnitProject.write(
+                folder,
+                Map.of(
+                        "broken/src/main/java/keyvalue/Solution.java", "package keyvalue; class Solution {\n}\n}",
+                        "roster.csv",
+                                "student,path\nada,%s\nBo Lind,broken\n"
+                                        .formatted(Checkout.root().resolve("solutions/" + LAB + "/reference")),
+                        "rubric.csv", "student,report\nada,12\nbo,8\n",
+                        "canvas.csv",
+                                "Student,ID,SIS User ID,Key/value server (7)\nPoints Possible,,,50\nAda Quill,1,ada,\nBo Lind,2,bo,0\n",
+                        "off.json",
+                                "{\"schema\": \"assay/overrides/v1\", \"lab\": \"%s\", \"off\": [\"D3\"]}"
+                                        .formatted(LAB)));
+        run(2, "export");
+        assertContains("ada  - -> 52", run(1, "update --dry-run"));
+        assertFalse(Files.exists(folder.resolve("class.db")) || Files.exists(folder.resolve("feedback")));
+
+        Matcher problem = Pattern.compile("--accept \\w+").matcher(run(1, "update"));
+        assertTrue(problem.find());
+        String export = run(1, "export --into canvas.csv");
+        assertContains(",ada,\nBo Lind,2,bo,8\n", export);
+        assertFalse(export.contains("{a}"), export);
+        Path feedback = folder.resolve("feedback/" + LAB + "/students/ada/feedback.txt");
+        assertContains("not available yet", Files.readString(feedback));
+        run(0, "update " + problem.group() + " --reason Bonus.");
+        assertContains("52 of 50", Files.readString(feedback));
+        assertContains("points for report: 12 -> 52 (rubric.csv, row 2)", run(0, "explain ada"));
+        assertContains("not confirmed", run(2, "erase bo --reason Request."));
+
+        assertContains("bo  8 -> 28", run(0, "correct bo --lab " + LAB + " --points 50 --reason Typo."));
+        assertContains("bo  28 -> 8", run(0, "undo 2 --reason No."));
+
+        course(", \"overrides\": \"off.json\"");
+        assertContains("have changed since grading", run(1, "export"));
+        Process worker = new Program(folder).start(List.of(), "worker");
+        try {
+            assertContains("grading 2 submissions", run(0, "update --workers"));
+        } finally {
+            worker.destroyForcibly().waitFor();
+        }
+        Files.delete(folder.resolve("course.json"));
+        assertContains(LAB + ",52,", run(0, "export"));
+    }
+}
