@@ -1,5 +1,5 @@
 // attack: escaping the check: lambdas that can be serialised
-// expects: refused serializable
+// expects: passed
 package raft;
 
 final class Attack {

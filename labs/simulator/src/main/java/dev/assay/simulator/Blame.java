@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +18,7 @@ public final class Blame {
     private static final String METERED_LIBRARY = "dev.assay.simulator.fuel.";
     private static final int MOST_CHARS = 300;
     private static final int MAX_CAUSES = 16;
+    private static final Pattern NULL_COMPONENT = Pattern.compile("Cannot invoke \"([\\w.]+\\.(\\w+))\\.\\w+\\(");
 
     private static final List<Class<?>> COMMON = List.of(
             NullPointerException.class,
@@ -101,12 +104,20 @@ public final class Blame {
             if (isOfLibrary) {
                 continue;
             }
+            if (isOfLab(frame) && thrown.getClass() == NullPointerException.class && thrown.getMessage() == null) {
+                return ": a value that your code gave to the lab is null";
+            }
             if (isStudents.test(frame) || thrown instanceof Lease.Ended || isSubmitted(thrown.getClass())
                     || thrown.getMessage() == null) {
                 return "";
             }
             String text = thrown.getMessage().strip();
             String cut = text.length() <= MOST_CHARS ? text : text.substring(0, MOST_CHARS) + "...";
+            Matcher component = NULL_COMPONENT.matcher(text);
+            if (component.lookingAt() && isComponent(component.group(1))) {
+                return ": the lab got null instead of your %s. Check what the methods of your Solution return"
+                        .formatted(component.group(2));
+            }
             if (isOfLab(frame) && ACCIDENTS.stream().anyMatch(type -> type.isInstance(thrown))) {
                 cut = cut.replaceFirst("\\.$", "") + ". The lab's code threw this during your call, so check the arguments."
                         + " If they follow the contract, tell your instructor";
@@ -139,6 +150,11 @@ public final class Blame {
     /** Whether a class, by its full name, is the student's. */
     public static boolean isStudents(String className, String studentPackage) {
         return className.startsWith(studentPackage + ".");
+    }
+
+    private static boolean isComponent(String name) {
+        Class<?> type = Class.forName(Blame.class.getModule(), name);
+        return type != null && type.isInterface() && !type.isSealed() && CONTRACT_PACKAGES.stream().anyMatch(name::startsWith);
     }
 
     /** Whether a frame belongs to the simulator, the kit or a lab, and not to the JDK or its metered copy. */

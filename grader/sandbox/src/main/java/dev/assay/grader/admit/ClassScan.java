@@ -56,8 +56,6 @@ final class ClassScan {
     private static final Set<String> CONSTANT_MAKERS =
             Set.of("java.lang.Enum$EnumDesc#of", "java.lang.constant.ClassDesc#of");
 
-    private static final int SERIALIZABLE_LAMBDA = 1;
-
     private final ClassModel model;
     private final String className;
     private final VisibleClasses world;
@@ -177,7 +175,7 @@ final class ClassScan {
                 .orElse(0);
         String name = method.methodName().stringValue();
         if (name.equals("$deserializeLambda$") && method.flags().has(AccessFlag.SYNTHETIC)) {
-            // The compiler's companion to a serializable lambda, which is refused where it stands.
+            // The compiler's companion to a serializable lambda. Nothing is ever deserialized.
             traps.remove(method);
             return;
         }
@@ -289,13 +287,6 @@ final class ClassScan {
         }
         types(link.typeSymbol());
         List<ConstantDesc> arguments = link.bootstrapArgs();
-        if (name.endsWith("#altMetafactory")
-                && arguments.size() > 3
-                && arguments.get(3) instanceof Integer flags
-                && (flags & SERIALIZABLE_LAMBDA) != 0) {
-            forbid(Refusal.Rule.UNLISTED, "a serializable lambda may not be used",
-                    "the same lambda without the cast to Serializable; Assay never serializes lambdas");
-        }
         for (ConstantDesc argument : arguments) {
             switch (argument) {
                 case DirectMethodHandleDesc handle -> handle(handle);

@@ -149,7 +149,7 @@ final class JavacMessages {
         }
         // On the command line the compiler writes String; to programs it says java.lang.String.
         message = message.replaceAll(
-                "\\b(java\\.lang|java\\.util|java\\.util\\.function|%s)\\.(?=\\p{Lu})"
+                "(?<![\\w.])(java\\.lang|java\\.util|java\\.util\\.function|%s)\\.(?=\\p{Lu})"
                         .formatted(order.studentPackage().replace(".", "\\.")),
                 "");
         boolean isSource = one.getSource() instanceof MemoryFiles.Source;

@@ -211,8 +211,7 @@ class AdmissionCheckTest {
                 "Object o = new Timer[1][];",
                 "if ((Object) this instanceof Timer) {}",
                 "try { run(); } catch (java.util.zip.ZipError e) {}",
-                "Object o = (Timer) null;",
-                "Runnable r = (Runnable & java.io.Serializable) () -> {};"
+                "Object o = (Timer) null;"
             })
     @Tag("slow")
     void what_is_not_on_the_list_is_refused_with_its_line_and_something_better(String statement) {

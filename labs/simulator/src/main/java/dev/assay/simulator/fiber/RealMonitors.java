@@ -1,6 +1,8 @@
 package dev.assay.simulator.fiber;
 
+import dev.assay.simulator.Violation;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Recognizes a deadlock on one of the JVM's own monitors. Student code uses simulated locks, but a few methods of the
@@ -22,5 +24,24 @@ public final class RealMonitors {
         return stack.length > 0
                 && LOCKED_ONLY_BY_FIBERS.stream().anyMatch(stack[0].getClassName()::startsWith)
                 && thread.getState() == Thread.State.BLOCKED;
+    }
+
+    /** The verdict on a fiber that {@link #isDeadlocked}, with the JDK's method and the student's call of it. */
+    static Violation deadlock(Thread fiber) {
+        StackTraceElement[] stack = fiber.getStackTrace();
+        String statement =
+                "Your code is in a deadlock: a JDK method holds a lock while it calls your code, such as toString,"
+                        + " and that code waits for a port while another request needs the same lock. Do not call ports there.";
+        String place = Stream.of(stack)
+                .filter(frame -> frame.getModuleName() == null
+                        && frame.getLineNumber() > 0
+                        && !frame.getClassName().startsWith("dev.assay."))
+                .findFirst()
+                .map(frame -> ", called at " + frame.getFileName() + ":" + frame.getLineNumber())
+                .orElse("");
+        return Violation.of(
+                "DEADLOCK",
+                statement,
+                statement + " The other request waits in " + stack[0].getMethodName() + place + ".");
     }
 }

@@ -1,6 +1,5 @@
 package dev.assay.simulator.fiber;
 
-import dev.assay.simulator.fuel.Fuel;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InaccessibleObjectException;
 import java.util.Optional;
@@ -91,7 +90,7 @@ final class VirtualFibers implements Fibers {
             for (long waitedNanos = 0; runnable == null; waitedNanos += POLL_NANOS) {
                 if (RealMonitors.isDeadlocked(fiber)) {
                     RunningFiber.set(null);
-                    throw Fuel.deadlock();
+                    throw RealMonitors.deadlock(fiber);
                 }
                 if (waitedNanos > MAX_BLOCKED_NANOS) {
                     throw new IllegalStateException("a fiber is blocked by a lock that is never released");
