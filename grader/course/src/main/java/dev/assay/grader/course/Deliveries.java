@@ -23,6 +23,7 @@ final class Deliveries {
     private final List<Scored> scored = new ArrayList<>();
     private final List<Reading.Row> ungraded = new ArrayList<>();
     private final Map<List<String>, String> successors = new HashMap<>();
+    private final Map<List<Object>, String> firstCodeOfRow = new HashMap<>();
     private final Set<Long> reread = new HashSet<>();
 
     /** @param ordinal its position in the run, from 1; 0 if it was stored before schema 5 */
@@ -64,6 +65,9 @@ final class Deliveries {
                             counts && (row.getLong(8) == 0 || withdrawn.contains(row.getLong(8)))),
                     run.number())) {
                 latest.merge(one.row().attempt(), one, (old, next) -> next.counts() ? next : old);
+                if (run.is(Source.Role.ROSTER) && one.row().isReceived()) {
+                    firstCodeOfRow.putIfAbsent(asWritten(one.row()), one.row().submission());
+                }
                 if (!withdrawn.contains(run.number()) && (counts || !run.is(Source.Role.ROSTER))) {
                     byAccount
                             .computeIfAbsent(one.row().account(), _ -> new ArrayList<>())
@@ -182,7 +186,21 @@ final class Deliveries {
                                 : other.counts()
                                         && other.run().number() < first
                                         && other.row().submittedAt().equals(row.submittedAt()));
-        return new Provenance(run, row.origin(), row.line(), reread.contains(run.number()), absentAt, isMismatched);
+        return new Provenance(
+                run,
+                row.origin(),
+                row.line(),
+                reread.contains(run.number()),
+                absentAt,
+                isMismatched,
+                row.submittedAt().isPresent()
+                        && !firstCodeOfRow
+                                .getOrDefault(asWritten(row), row.submission())
+                                .equals(row.submission()));
+    }
+
+    private static List<Object> asWritten(Reading.Row row) {
+        return List.of(row.account(), row.origin(), row.submittedAt());
     }
 
     /** Whether an earlier download had other code at the same time, so that this time came from an old worksheet. */

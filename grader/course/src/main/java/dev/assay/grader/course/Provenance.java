@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param isLeftOver whether a later reading of the same file no longer has it
  * @param absentAt when the student's work was last read without this code; empty if it was there from the start
  * @param isWorksheetMismatched whether its time changed while the download did not, or the reverse
+ * @param isOverwritten whether its roster row had other code with the same path and time
  */
 public record Provenance(
         Run run,
@@ -19,7 +20,8 @@ public record Provenance(
         long line,
         boolean isLeftOver,
         Optional<Instant> absentAt,
-        boolean isWorksheetMismatched) {
+        boolean isWorksheetMismatched,
+        boolean isOverwritten) {
     /** The roster and its row, or the download and its entry. */
     public String describe() {
         String file = run.source().name();

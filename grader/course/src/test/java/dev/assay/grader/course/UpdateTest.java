@@ -377,4 +377,24 @@ class UpdateTest {
             assertEquals(1, course.store.history().entries().size());
         }
     }
+
+    @Test
+    void anEmptiedUploadKeepsItsCodeAndAnOverwrittenOneBlocks() throws Exception {
+        update("", "");
+        Files.delete(folder.resolve("partial/src/main/java/kv/Solution.java"));
+        assertEquals(List.of(), course.update());
+        course.project("partial", 100);
+        course.write(
+                "roster.csv",
+                ROSTER + "ada,full,2019-10-12 22:00\nbo,partial,2020-10-09 22:00\nbo,partial,2020-10-12 22:00\n");
+        course.update();
+        assertExported("- -", ProblemType.OVERWRITTEN_ATTEMPT, ProblemType.DISTANT_TIME);
+    }
+
+    @Test
+    void aMisspelledItemBesideTheRightOneIsReported() throws Exception {
+        course.write("rubric.csv", RUBRIC + "ada,report,5,x\nbo,report,5,x\nbo,reprot,3,x\n");
+        update(WITH_RUBRIC, "");
+        assertTrue(course.warnings().contains("bo [report and reprot]"), course.warnings());
+    }
 }

@@ -71,7 +71,7 @@ class UpdateIT {
         assertContains("not confirmed", run(2, "erase bo --reason Request."));
 
         assertContains("bo  8 -> 28", run(0, "correct bo --lab " + LAB + " --points 50 --reason Typo."));
-        assertContains("bo  28 -> 8", run(0, "undo 2 --reason No."));
+        assertContains("bo  28 -> 8", run(0, "undo 2"));
 
         course(", \"overrides\": \"off.json\"");
         assertContains("have changed since grading", run(1, "export"));

@@ -8,6 +8,7 @@ import dev.assay.grader.course.Entry;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code assay class undo}: reverts an action. */
@@ -22,8 +23,11 @@ final class ClassUndoCommand extends AssayCommand {
     @Parameters(paramLabel = "ACTION", description = "The action's number, as listed by `assay class history`.")
     private long number;
 
-    @Mixin
-    private ReasonOption reason;
+    @Option(
+            names = "--reason",
+            paramLabel = "TEXT",
+            description = "The reason for the change, shown by `assay class history`.")
+    private String reason = "It was a mistake.";
 
     @Mixin
     private StoreOption store;
@@ -41,7 +45,7 @@ final class ClassUndoCommand extends AssayCommand {
                 throw usage("erased data cannot be restored; grade the student's submissions again");
             }
             GradeEffect effect = new GradeEffect(store, grades);
-            long undo = grades.history().add(new Decision.Undo(number), reason.text());
+            long undo = grades.history().add(new Decision.Undo(number), reason.strip());
             ReasonOption.confirm(terminal, undo, "undone: " + ClassHistoryCommand.describe(action.decision()));
             effect.print();
         }

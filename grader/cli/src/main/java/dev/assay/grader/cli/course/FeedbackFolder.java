@@ -57,7 +57,7 @@ record FeedbackFolder(CourseFile course, ClassStore store, Consumer<String> say)
                 store,
                 lab,
                 marks,
-                UploadPackages.ofStored(store.ledger(), lab.id()),
+                UploadPackages.ofStored(store, lab.id()),
                 course.isFullFeedback() ? Audience.STUDENT_FULL : Audience.STUDENT);
         folder.write(feedback.files());
         Files.writeString(out.resolve(STAMP), stamp);

@@ -43,6 +43,10 @@ final class GradeEffect {
     void print(GradeChanges.Key... named) {
         Term term = MarksOption.termAsLastUsed(options, store);
         Set<GradeChanges.Key> changed = printChanges(term);
+        if (changed.stream()
+                .anyMatch(key -> !term.settings(key.labId()).submissions().isEmpty())) {
+            options.say("run `assay class update` to rewrite the feedback");
+        }
         List<GradeChanges.Key> unchanged = Stream.of(named)
                 .filter(key -> !changed.contains(key) && before.containsKey(key))
                 .distinct()

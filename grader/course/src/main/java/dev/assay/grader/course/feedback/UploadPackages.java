@@ -1,6 +1,8 @@
 package dev.assay.grader.course.feedback;
 
+import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.Ledger;
+import dev.assay.grader.course.Reading;
 import dev.assay.grader.course.Student;
 import dev.assay.grader.course.Submission;
 import dev.assay.grader.course.UnusableDataException;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
@@ -56,10 +59,11 @@ public final class UploadPackages {
     }
 
     /** Empty packages for the names of a lab's stored submissions; none if no platform has named them. */
-    public static Optional<UploadPackages> ofStored(Ledger ledger, String labId) {
-        PlatformNames names = PlatformNames.of(ledger.submissions(labId).values().stream()
-                .flatMap(List::stream)
-                .map(Submission::origin));
+    public static Optional<UploadPackages> ofStored(ClassStore store, String labId) {
+        Ledger ledger = store.ledger();
+        PlatformNames names = PlatformNames.of(ledger.runs(labId).reversed().stream()
+                .flatMap(run -> store.readings().rows(run.number(), Set.of()).stream())
+                .map(Reading.Row::origin));
         return names.isEmpty() ? Optional.empty() : Optional.of(new UploadPackages(names, ledger));
     }
 

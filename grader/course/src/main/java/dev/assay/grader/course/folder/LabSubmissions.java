@@ -1,6 +1,7 @@
 package dev.assay.grader.course.folder;
 
 import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.DelimitedTable;
 import dev.assay.grader.course.Delivery;
 import dev.assay.grader.course.GradingSettings;
 import dev.assay.grader.course.Ledger;
@@ -199,8 +200,9 @@ public final class LabSubmissions {
             }
             if (isDeleted || sheet.isPresent() != lab.worksheet().isPresent()) {
                 throw new UnusableDataException(
-                        "%s and its worksheet are needed together, because one has changed; download both again"
-                                .formatted(name));
+                        "%s and %s are needed together, because one has changed; download both again"
+                                .formatted(
+                                        name, lab.worksheet().map(folder::name).orElse("its worksheet")));
             }
             Reading reading =
                     read(download, Source.Role.DOWNLOAD, sheet, receiver.orElseThrow(() -> changed(List.of(download))));
@@ -223,12 +225,24 @@ public final class LabSubmissions {
         });
     }
 
-    private static boolean isEmpty(Path download) throws IOException {
-        if (!Files.isDirectory(download)) {
-            return !Files.exists(download);
+    private static boolean isEmptied(String upload) throws IOException {
+        return !upload.startsWith("git:") && isEmpty(Path.of(upload));
+    }
+
+    /** Whether a path is gone, or only empty folders and hidden files are left of it. */
+    private static boolean isEmpty(Path path) throws IOException {
+        if (!Files.isDirectory(path) || !Files.isReadable(path)) {
+            return !Files.exists(path);
         }
-        try (Stream<Path> entries = Files.list(download)) {
-            return entries.allMatch(entry -> entry.getFileName().toString().startsWith("."));
+        try (Stream<Path> entries = Files.list(path)) {
+            for (Path entry : entries.filter(
+                            one -> !one.getFileName().toString().startsWith("."))
+                    .toList()) {
+                if (Files.isSymbolicLink(entry) || !isEmpty(entry)) {
+                    return false;
+                }
+            }
+            return true;
         }
     }
 
@@ -268,7 +282,14 @@ public final class LabSubmissions {
             Receiver present = receiver.orElseThrow(() -> changed(lab.submissions()));
             List<Reading> readings = new ArrayList<>();
             for (Path roster : rosters) {
-                readings.add(read(roster, Source.Role.ROSTER, Optional.empty(), present));
+                readings.add(
+                        DelimitedTable.read(roster).body().isEmpty()
+                                        && lab.submissions().size() > 1
+                                ? new Reading(
+                                        Source.of(labId, Source.Role.ROSTER, folder.name(roster), course.zone()),
+                                        List.of(),
+                                        List.of())
+                                : read(roster, Source.Role.ROSTER, Optional.empty(), present));
             }
             store.readings().add(revision.get(), "", readings);
         }
@@ -292,20 +313,22 @@ public final class LabSubmissions {
                         store.history().setting(labId, PREFIX_SETTING),
                         MAX_COMMITS,
                         store.ledger().classList()))) {
-            handins.remarks().forEach(remark -> say.accept(labId + ": " + remark));
+            // A late mark that still matters is reported as a problem.
+            handins.remarks().stream()
+                    .filter(remark -> !remark.contains("marked LATE"))
+                    .forEach(remark -> say.accept(labId + ": " + remark));
             handins.repositoryPrefix().ifPresent(prefix -> store.history().record(labId, PREFIX_SETTING, prefix));
             List<Received> all = receiver.receive().apply(handins.deliveries());
-            Map<String, List<Reading.Row>> stored =
-                    role == Source.Role.ROSTER && all.stream().anyMatch(Received::isMissing)
-                            ? storedByOrigin()
-                            : Map.of();
+            Map<String, List<Reading.Row>> stored = role == Source.Role.ROSTER ? storedByOrigin() : Map.of();
             List<Reading.Row> rows = new ArrayList<>();
             SkippedStudents notes = new SkippedStudents();
             for (Received one : all) {
+                List<Reading.Row> earlier = stored.getOrDefault(one.row().origin(), List.of());
                 rows.addAll(
                         one.isMissing()
-                                ? withStoredCode(
-                                        one.row(), stored.getOrDefault(one.row().origin(), List.of()))
+                                        || (!earlier.isEmpty()
+                                                && isEmptied(one.handin().path()))
+                                ? withStoredCode(one.row(), earlier)
                                 : List.of(one.row()));
                 one.failure()
                         .filter(_ -> !one.isMissing())

@@ -163,9 +163,13 @@ final class Calculation {
                 score.isGraded() ? StoredScore.points(score.score()) : "cannot be graded",
                 score.score(),
                 "",
-                attempt.hasPoints()
+                attempt.hasPoints() || standing.setGrade().isPresent()
                         ? ""
-                        : "Cannot be graded: " + shortened(score.problem().orElse("no reason was recorded")));
+                        : "Cannot be graded: "
+                                + shortened(score.problem()
+                                        .orElse("no reason was recorded")
+                                        .strip()
+                                        .replaceAll("\\R\\s*", "; ")));
         if (chosen.daysLate() > 0) {
             steps.add(new Step(
                     "late",

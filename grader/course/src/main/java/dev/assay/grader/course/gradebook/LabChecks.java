@@ -17,6 +17,7 @@ import dev.assay.grader.course.StoredScore;
 import dev.assay.grader.course.Submission;
 import dev.assay.grader.course.handins.CanvasName;
 import dev.assay.grader.course.people.Identifier;
+import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
@@ -27,6 +28,9 @@ import java.util.stream.Collectors;
 
 /** Finds the doubts about the files, attempts and corrections behind the grades of one lab. */
 record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) {
+    private static final int MIN_SUSPICIOUS_FAILURES = 3;
+    private static final int MAX_PLAUSIBLE_DAYS = 183;
+
     /** Also for a lab without grades, and with an empty id for the files of the whole course. */
     void checkFiles(boolean hasGrades) {
         for (ProblemType type : hasGrades ? List.of(ProblemType.values()) : List.of(ProblemType.UNREAD_SUBMISSIONS)) {
@@ -70,6 +74,10 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
         }
         Map<String, List<Correction>> corrections =
                 ledger.corrections(labId).stream().collect(Collectors.groupingBy(Correction::studentId));
+        List<Attempt> all = ledger.attempts(labId);
+        if (all.size() >= MIN_SUSPICIOUS_FAILURES && all.stream().noneMatch(Attempt::hasPoints)) {
+            problems.add(ProblemType.NOTHING_GRADABLE, labId, all.size() + " submissions");
+        }
         boolean hasRoster = runs.stream().anyMatch(run -> run.is(Source.Role.ROSTER));
         for (Mark mark : marks) {
             checkCompleteness(mark);
@@ -79,6 +87,7 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
             counted.ifPresent(one -> checkOrigin(mark, one, hasRoster));
             if (mark.basis().deadline().isPresent()) {
                 checkZones(mark);
+                checkRosterRows(mark);
                 counted.filter(_ -> policy.lossPerDay() > 0 || policy.mostDays() < Integer.MAX_VALUE)
                         .ifPresent(one -> checkTime(mark, one));
             }
@@ -138,8 +147,37 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
         Provenance from = counted.provenance();
         if (hasRoster && from.run().is(Source.Role.COMMAND) && from.run().number() > 0) {
             add(ProblemType.LEFTOVER_ATTEMPT, mark, from.describe(), counted.digest());
+        } else if (from.run().number() == 0 && !ledger.runs(labId).isEmpty()) {
+            add(ProblemType.ERASED_UPLOADER, mark, "");
         } else if (from.isLeftOver()) {
             add(ProblemType.EARLIER_DOWNLOAD, mark, Submission.abbreviate(counted.digest()));
+        }
+    }
+
+    private void checkRosterRows(Mark mark) {
+        List<Submission> rows = mark.basis().standing().submissions().stream()
+                .filter(one -> one.provenance().line() > 0 && one.retiming().isEmpty() && !isCommit(one))
+                .toList();
+        for (Submission one : rows) {
+            if (one.provenance().isOverwritten()) {
+                boolean isPathReused = rows.stream()
+                                .filter(other -> other.origin().equals(one.origin()))
+                                .count()
+                        > 1;
+                add(
+                        isPathReused ? ProblemType.OVERWRITTEN_ATTEMPT : ProblemType.CHANGED_UPLOAD,
+                        mark,
+                        one.provenance().describe(),
+                        one.digest());
+            }
+            one.submittedAt()
+                    .filter(time ->
+                            Duration.between(time, mark.basis().deadline().orElseThrow())
+                                            .abs()
+                                            .toDays()
+                                    > MAX_PLAUSIBLE_DAYS)
+                    .ifPresent(time ->
+                            add(ProblemType.DISTANT_TIME, mark, one.provenance().describe(), time));
         }
     }
 

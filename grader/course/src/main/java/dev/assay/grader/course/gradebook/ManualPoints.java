@@ -7,6 +7,7 @@ import dev.assay.grader.course.Place;
 import dev.assay.grader.course.StoredScore;
 import dev.assay.grader.course.Student;
 import dev.assay.grader.course.people.Person;
+import dev.assay.grader.lab.NearName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -145,6 +147,27 @@ final class ManualPoints {
         for (Mark mark : marks) {
             Student student = mark.student();
             byItem(student).forEach(all -> check(mark, all));
+            List<String> items = of(student).stream().map(Standing.Item::name).toList();
+            // Numbered items, such as "part 1" and "part 2", are similar on purpose.
+            items.stream()
+                    .filter(item ->
+                            items.size() > 1 && holders.getOrDefault(item, 0) < graded && item.matches("\\D*\\p{L}{4}"))
+                    .forEach(item -> NearName.of(
+                                    item,
+                                    items.stream()
+                                            .filter(other -> !other.equals(item))
+                                            .toList())
+                            .ifPresent(other -> problems.add(
+                                    ProblemType.SIMILAR_ITEMS,
+                                    labId,
+                                    student,
+                                    String.join(" and ", new TreeSet<>(List.of(item, other))))));
+            if (!items.isEmpty()
+                    && graded > 0
+                    && !mark.isWaiting()
+                    && mark.basis().standing().submissions().isEmpty()) {
+                problems.add(ProblemType.POINTS_WITHOUT_WORK, labId, student, "");
+            }
             if (reserved <= 0 || mark.attempt().isEmpty()) {
                 continue;
             }

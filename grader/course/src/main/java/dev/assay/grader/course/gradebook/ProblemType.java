@@ -16,7 +16,7 @@ public enum ProblemType {
     UNREAD_SUBMISSIONS(
             Kind.STALE,
             Reach.LAB_ATTEMPTS,
-            "the submissions are not in the grade database; run `assay class update` once the file is in" + " order"),
+            "the latest submissions have not been read; run `assay class update`, after fixing any error in the file"),
     UNREAD_GROUPS(
             Kind.STALE, Reach.LAB_ATTEMPTS, "the groups cannot be read; fix the file, or its path in the course file"),
     UNREAD_RUBRIC(
@@ -107,6 +107,16 @@ public enum ProblemType {
             Reach.ATTEMPTS,
             "the commit was not there when the repository was read after its date and after the deadline;"
                     + " check when it was pushed, and use `assay class retime`"),
+    OVERWRITTEN_ATTEMPT(
+            Kind.IMPLAUSIBLE,
+            Reach.ATTEMPTS,
+            "a later upload has overwritten an earlier attempt and got its time; give each attempt its own path, or"
+                    + " delete the earlier row"),
+    DISTANT_TIME(Kind.IMPLAUSIBLE, Reach.ATTEMPTS, "submitted more than half a year from the deadline; check the year"),
+    NOTHING_GRADABLE(
+            Kind.IMPLAUSIBLE,
+            Reach.LAB_ATTEMPTS,
+            "no submission can be graded; check that they belong to this lab, and see `assay class status --lab`"),
     UNUSED_CORRECTION(
             Kind.INEFFECTIVE,
             Reach.ATTEMPTS,
@@ -140,6 +150,16 @@ public enum ProblemType {
             Reach.LAB_ATTEMPTS,
             "an exception has no effect; use an id that `assay class status` lists"),
     UNKNOWN_LAB(Kind.INEFFECTIVE, Reach.ATTEMPTS, "a rule has no effect; fix the lab's id"),
+    CHANGED_UPLOAD(
+            Kind.NOTE,
+            Reach.POINTS,
+            "the code has changed, but its row has kept its time; fix the time if this is a resubmission"),
+    SIMILAR_ITEMS(Kind.NOTE, Reach.POINTS, "two rubric items with similar names both count; check the spelling"),
+    POINTS_WITHOUT_WORK(Kind.NOTE, Reach.POINTS, "manual points, but no submission"),
+    ERASED_UPLOADER(
+            Kind.NOTE,
+            Reach.POINTS,
+            "has the upload of an erased teammate, whatever the groups say now; `assay class withdraw` removes it"),
     WEAK_MATCH(
             Kind.NOTE,
             Reach.POINTS,

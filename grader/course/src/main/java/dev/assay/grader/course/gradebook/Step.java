@@ -23,7 +23,10 @@ public record Step(String topic, String value, Optional<Integer> total, String s
     /** For example "late penalty: 20 % -> 80 (course.json, late)". */
     public String describe() {
         return oneLine(topic + ": " + value
-                + total.map(points -> " -> " + StoredScore.points(points)).orElse("")
+                + total.map(StoredScore::points)
+                        .filter(points -> !(topic.equals("score") && points.equals(value)))
+                        .map(" -> "::concat)
+                        .orElse("")
                 + (source.isEmpty() ? "" : " (" + source + ")"));
     }
 
