@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -75,6 +76,7 @@ final class Deliveries {
                 }
             }
         }
+        removeFormerSubmitters(latest);
         List<Scored> all = readScores(database, labId, latest);
         all.stream()
                 .collect(Collectors.groupingBy(
@@ -89,6 +91,22 @@ final class Deliveries {
                 .filter(one ->
                         one.row().isReceived() || !reread.contains(one.run().number()))
                 .forEach(one -> ungraded.add(one.row()));
+    }
+
+    /** The latest download that has an upload says whose it is. Gradescope lists a group's members in this way. */
+    private static void removeFormerSubmitters(Map<List<Object>, Delivered> latest) {
+        Function<Delivered, List<Object>> upload = one ->
+                List.of(one.row().origin(), one.row().submission(), one.row().submittedAt());
+        Predicate<Delivered> isDownloaded = one -> one.counts()
+                && one.run().is(Source.Role.DOWNLOAD)
+                && one.row().submittedAt().isPresent();
+        Map<List<Object>, Long> lastRun = latest.values().stream()
+                .filter(isDownloaded)
+                .collect(Collectors.toMap(upload, one -> one.run().number(), Math::max));
+        latest.replaceAll((_, one) -> isDownloaded.test(one)
+                        && lastRun.get(upload.apply(one)) > one.run().number()
+                ? new Delivered(one.row(), one.run(), one.ordinal(), false)
+                : one);
     }
 
     private static List<Scored> readScores(StoreDatabase database, String labId, Map<List<Object>, Delivered> latest) {

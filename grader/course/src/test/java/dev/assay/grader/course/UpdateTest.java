@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.assay.grader.Parallel;
 import dev.assay.grader.course.gradebook.FilledWorksheet;
 import dev.assay.grader.course.gradebook.MoodleWorksheet;
+import dev.assay.grader.course.gradebook.Policy;
 import dev.assay.grader.course.gradebook.Problem;
 import dev.assay.grader.course.gradebook.ProblemType;
 import dev.assay.grader.course.gradebook.Term;
@@ -116,7 +117,7 @@ class UpdateTest {
     void aRubricMayHaveATitleTotalsAndAColumnForEachItem() throws Exception {
         course.write(
                 "rubric.csv",
-                "Lab 1;;;;\nStudent;Name;Report;Style;Total\nada;Ada;17,5;\u22122;15,5\nbo;Bo;5;0;5\nTotal;;22,5;-2;20,5\n");
+                "Lab 1;;;;\nStudent;Name;Report;Style;Subtotal\nada;Ada;17,5;\u22122;15,5\nbo;Bo;5;0;5\nTotal;;22,5;-2;20,5\n");
         update(WITH_RUBRIC, "");
         assertExported("95.5 53");
     }
@@ -270,6 +271,7 @@ class UpdateTest {
     @Test
     void importsFromTheCommandLineReportWhatTheyLeaveBehind() throws Exception {
         course.zone = Optional.of(ZoneId.of(zone));
+        course.policy = Policy.LENIENT;
         course.importGroups(course.write("groups.csv", "student,group\nada,red\nbo,red\n"), "kv");
         course.grade("roster.csv");
         course.importPoints(course.write("own.csv", RUBRIC + "ada,demo,-9,Absent.\n"));
@@ -396,5 +398,18 @@ class UpdateTest {
         course.write("rubric.csv", RUBRIC + "ada,report,5,x\nbo,report,5,x\nbo,reprot,3,x\n");
         update(WITH_RUBRIC, "");
         assertTrue(course.warnings().contains("bo [report and reprot]"), course.warnings());
+    }
+
+    @Test
+    void aStudentWhoLeavesAGradescopeGroupLosesItsSubmission() throws Exception {
+        submissions = "export";
+        course.project("export/submission_1", 100);
+        String metadata = "submission_1:\n  :created_at: 2020-10-09 12:00:00 Z\n  :submitters:\n  - :sid: ada\n";
+        course.write("export/submission_metadata.yml", metadata + "  - :sid: bo\n");
+        update("", "");
+        assertExported("100 100");
+        course.write("export/submission_metadata.yml", metadata);
+        course.update();
+        assertExported("100 -");
     }
 }

@@ -151,6 +151,11 @@ public final class CourseFolder {
             for (Path file : files) {
                 List<Rubric.Row> all =
                         RubricFile.read(file, name(file), labId, course.labs().keySet());
+                say.accept("%s: read %s, with the items %s"
+                        .formatted(
+                                labId,
+                                name(file),
+                                all.stream().map(Rubric.Row::item).distinct().toList()));
                 all.stream().filter(row -> row.labId().equals(labId)).forEach(rows::add);
                 all.stream()
                         .map(Rubric.Row::labId)

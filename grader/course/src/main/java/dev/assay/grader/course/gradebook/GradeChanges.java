@@ -76,16 +76,19 @@ public final class GradeChanges {
                                             .equals(old.inputs().get("maxPoints")))) {
                         lines.put(
                                 key,
-                                Step.oneLine(
-                                        "%s  %s  %s -> %s  %s"
-                                                .formatted(
-                                                        key.labId(),
-                                                        key.studentId(),
-                                                        old.value(),
-                                                        now.value(),
-                                                        after.containsKey(key)
-                                                                ? cause(old, now)
-                                                                : "dropped, joined with another id, or no longer in any file")));
+                                Step.oneLine("%s  %s  %s -> %s  %s"
+                                        .formatted(
+                                                key.labId(),
+                                                key.studentId(),
+                                                old.value(),
+                                                now.value(),
+                                                after.containsKey(key)
+                                                        ? cause(old, now)
+                                                        : after.keySet().stream()
+                                                                        .anyMatch(other -> other.labId()
+                                                                                .equals(key.labId()))
+                                                                ? "dropped, joined with another id, or no longer in any file"
+                                                                : "the lab has no submissions or was removed")));
                     }
                 });
         return lines;

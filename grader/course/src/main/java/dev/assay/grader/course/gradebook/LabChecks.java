@@ -146,12 +146,24 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
     private void checkOrigin(Mark mark, Submission counted, boolean hasRoster) {
         Provenance from = counted.provenance();
         if (hasRoster && from.run().is(Source.Role.COMMAND) && from.run().number() > 0) {
-            add(ProblemType.LEFTOVER_ATTEMPT, mark, from.describe(), counted.digest());
+            add(ProblemType.LEFTOVER_ATTEMPT, mark, withdrawal(mark, counted));
         } else if (from.run().number() == 0 && !ledger.runs(labId).isEmpty()) {
-            add(ProblemType.ERASED_UPLOADER, mark, "");
+            add(ProblemType.ERASED_UPLOADER, mark, withdrawal(mark, counted));
         } else if (from.isLeftOver()) {
-            add(ProblemType.EARLIER_DOWNLOAD, mark, Submission.abbreviate(counted.digest()));
+            add(ProblemType.EARLIER_DOWNLOAD, mark, withdrawal(mark, counted));
         }
+    }
+
+    private String withdrawal(Mark mark, Submission submission) {
+        return "assay class withdraw '%s' --lab %s --submission %s%s --reason Outdated"
+                .formatted(
+                        mark.student().id().replace("'", "'\\''"),
+                        labId,
+                        Submission.abbreviate(submission.digest()),
+                        submission
+                                .submittedAt()
+                                .map(time -> " --submitted-at " + time)
+                                .orElse(""));
     }
 
     private void checkRosterRows(Mark mark) {

@@ -95,6 +95,11 @@ record PeopleChecks(Ledger ledger, Problems problems) {
         Map<String, Long> spellings =
                 groups.keySet().stream().collect(Collectors.groupingBy(PeopleChecks::folded, Collectors.counting()));
         groups.forEach((team, members) -> {
+            if (List.of("Default group", "Standard-Gruppe").contains(team)) {
+                members.stream()
+                        .filter(member -> !ledger.counted(labId, member.id()).isEmpty())
+                        .forEach(member -> problems.add(ProblemType.DEFAULT_GROUP, labId, member.student(), ""));
+            }
             List<Set<Run>> sources = members.stream()
                     .map(member -> ledger.memberships(labId, member).stream()
                             .filter(row -> row.team().equals(team))

@@ -160,6 +160,10 @@ public enum ProblemType {
             Kind.NOTE,
             Reach.POINTS,
             "has the upload of an erased teammate, whatever the groups say now; `assay class withdraw` removes it"),
+    DEFAULT_GROUP(
+            Kind.NOTE,
+            Reach.POINTS,
+            "in Moodle's default group, where all students without a group share one submission"),
     WEAK_MATCH(
             Kind.NOTE,
             Reach.POINTS,

@@ -29,7 +29,10 @@ public final class RubricFile {
     private static final String[] REASON = {"reason", "comment", "comments", "feedback", "notes", "note"};
     private static final String[] ITEM = {"item", "rubric item", "criterion"};
     private static final Pattern NO_ITEM = Pattern.compile(
-            "(?i)(?:total|sum|summe|gesamt|max|maximum)\\b.*|.*\\b(?:name|id|total|number)|section|sid|lab|grader|ta|date|");
+            "(?i)(?:(?:sub)?total|sum|summe|gesamt|max|maximum)\\b.*|.*\\b(?:name|id|total|number)|section|sid|lab|grader|ta|date|"
+                    + "|#|n[or]\\.?|row|days late|late days");
+
+    private static final Pattern RESULT = Pattern.compile("(?i)(?:final |overall )?(?:score|grade|result|percent|%)");
 
     private final DelimitedTable table;
     private final String name;
@@ -81,11 +84,16 @@ public final class RubricFile {
                 .map(table::column)
                 .toList();
         CSVRecord header = table.rows().getFirst();
-        return IntStream.range(0, header.size())
+        List<Integer> columns = IntStream.range(0, header.size())
                 .boxed()
                 .filter(column -> !others.contains(column)
                         && !NO_ITEM.matcher(DelimitedTable.cell(header, column).replace('_', ' '))
                                 .matches())
+                .toList();
+        // Beside other items, a score is their total.
+        return columns.stream()
+                .filter(column -> columns.size() == 1
+                        || !RESULT.matcher(DelimitedTable.cell(header, column)).matches())
                 .toList();
     }
 
