@@ -167,7 +167,7 @@ final class ClassExportCommand extends AssayCommand {
         if (withheld > 0) {
             isIncomplete = true;
             store.say("%s: %s withheld; `assay class update` lists the problems and how to resolve them"
-                    .formatted(lab, Wording.count((int) withheld, "grade")));
+                    .formatted(lab, Wording.count(withheld, "grade")));
         }
         return all;
     }

@@ -217,7 +217,7 @@ final class ClassUpdateCommand extends LabCommand {
         if (!blocking.isEmpty()) {
             print("%s withheld from exports and feedback. Fix each problem and run `assay class update` again."
                     .formatted(Wording.count(
-                            (int) term.marks().stream().filter(term::isWithheld).count(), "grade")));
+                            term.marks().stream().filter(term::isWithheld).count(), "grade")));
             blocking.stream()
                     .filter(problem -> problem.type().isAcceptable())
                     .findFirst()
