@@ -1,8 +1,11 @@
 package dev.assay.exam;
 
 import dev.assay.kit.Entry;
+import dev.assay.simulator.Schedule;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
@@ -95,7 +98,21 @@ final class CheckExtension implements ParameterResolver, InvocationInterceptor {
     public void interceptTestMethod(
             Invocation<Void> invocation, ReflectiveInvocationContext<Method> what, ExtensionContext context)
             throws Throwable {
-        guarded(invocation::proceed);
+        guarded(() -> {
+            TestContext testContext = Submission.testContext();
+            Optional<Schedule> replayed = testContext.repeated();
+            // A replay has one run, which is either the test's own or that of one workload.
+            List<StressWorkload> workloads = StressWorkload.of(what.getExecutable(), testContext).stream()
+                    .filter(one -> replayed.isEmpty() || replayed.get().trial().isGiven(one.marker()))
+                    .toList();
+            if (replayed.isPresent() && !workloads.isEmpty()) {
+                invocation.skip();
+            } else {
+                invocation.proceed();
+            }
+            workloads.forEach(workload -> workload.run(testContext));
+            return null;
+        });
     }
 
     @Override

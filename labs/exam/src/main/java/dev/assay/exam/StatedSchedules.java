@@ -4,8 +4,10 @@ import dev.assay.simulator.Portfolio;
 import dev.assay.simulator.Strategy;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
@@ -20,6 +22,14 @@ public final class StatedSchedules {
 
     /** The schedules of a check before any factor is applied. */
     public static int count(Method method, Check check) {
+        AlsoRuns[] workloads = method.getAnnotationsByType(AlsoRuns.class);
+        if (workloads.length > 0 && !AnnotationSupport.isAnnotated(method, Test.class)) {
+            throw new IllegalArgumentException("has @AlsoRuns, which works only with @Test");
+        }
+        return ownCount(method, check) + Arrays.stream(workloads).mapToInt(AlsoRuns::schedules).sum();
+    }
+
+    private static int ownCount(Method method, Check check) {
         if (method.isAnnotationPresent(Explore.class)) {
             return portfolio(method, check).count();
         }

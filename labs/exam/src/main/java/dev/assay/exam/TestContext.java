@@ -6,9 +6,11 @@ import dev.assay.simulator.Mix;
 import dev.assay.simulator.ProcessProxy;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
+import dev.assay.simulator.fuel.Fuel;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -31,6 +33,8 @@ public final class TestContext {
     private final Optional<Schedule> repeated;
 
     private TestProgress progress = new TestProgress();
+    private Optional<StressWorkload> workload = Optional.empty();
+    private Optional<Long> ownFuel = Optional.empty();
     private Optional<Verdict> verdict = Optional.empty();
     private Optional<FailedSchedule> failed = Optional.empty();
 
@@ -267,5 +271,36 @@ public final class TestContext {
     /** How many schedules have been begun. */
     public int schedulesBegun() {
         return progress.begun();
+    }
+
+    /** Whether this is a student's copy of the tests, in which their own classes stand in for the reference. */
+    boolean isStudentsCopy() {
+        return reference.equals(Optional.of(solution));
+    }
+
+    /** The schedules of a workload, which are numbered after those that have run. */
+    Schedules begin(StressWorkload next) {
+        workload = Optional.of(next);
+        progress.continueNumbering();
+        // Each workload has the whole budget, as it has in `assay stress`.
+        Fuel.check();
+        ownFuel = ownFuel.or(() -> Optional.of(Fuel.spent()));
+        Fuel.renew();
+        return new Schedules("graded " + next.check().id(), next.portfolio().times(seedFactor), this, progress);
+    }
+
+    /** The stress test that a graded test was running last; empty if it was running its own schedules. */
+    public Optional<Check> workload() {
+        return workload.map(StressWorkload::check);
+    }
+
+    /** The acts that a replay needs in order to run that stress test; none for the test's own schedules. */
+    public List<Long> workloadActs() {
+        return workload.map(StressWorkload::marker).stream().toList();
+    }
+
+    /** The steps that the test spent before its stress workloads, or else those of the part that exceeded a budget. */
+    public long fuelSpent() {
+        return ownFuel.filter(_ -> !Fuel.tripped()).orElseGet(Fuel::spent);
     }
 }

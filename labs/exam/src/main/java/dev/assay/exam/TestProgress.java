@@ -11,9 +11,10 @@ final class TestProgress {
 
     private int current = NONE;
     private int begun;
+    private int first;
 
     void begin(int index) {
-        current = index;
+        current = first + index;
         begun++;
         Chance.restart(index);
         Statics.restart();
@@ -34,5 +35,10 @@ final class TestProgress {
 
     int begun() {
         return begun;
+    }
+
+    /** The following schedules are numbered after those that have begun. */
+    void continueNumbering() {
+        first = begun;
     }
 }

@@ -494,6 +494,7 @@ public final class Cluster<M, N extends Node<M, C>, C extends Context<M>> {
     }
 
     void arm(Timer timer, long delayMs) {
+        observation.armed(timer.name, delayMs);
         if (timeline.pace().isRestless()) {
             stopRestless(timer.machine.id, "armed the timer %.40s for %d ms later".formatted(timer.name, delayMs));
         }

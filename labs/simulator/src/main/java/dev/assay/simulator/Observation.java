@@ -205,6 +205,12 @@ final class Observation<M> {
         stopIfBroken();
     }
 
+    void armed(String timer, long delayMillis) {
+        if (recording != null) {
+            recording.armed(timer, delayMillis);
+        }
+    }
+
     void asked(int id) {
         if (recording != null) {
             recording.asked(id);

@@ -1,5 +1,6 @@
 package dev.assay.simulator;
 
+import dev.assay.simulator.fuel.Fuel;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -59,6 +60,18 @@ public final class Recording {
      * @param value its value in words
      */
     public record Field(String name, String value) {}
+
+    /**
+     * Something that an event did.
+     *
+     * @param place the student's line that did it, such as {@code raft/RaftServer.java:42}; empty if there is none
+     */
+    public record Action(String text, String place) {
+        /** A text followed by this action's place. */
+        public String locate(String words) {
+            return place.isEmpty() ? words : words + " [" + place + "]";
+        }
+    }
 
     /** A message, and what became of it. */
     public static final class Message {
@@ -152,6 +165,7 @@ public final class Recording {
         private final List<String> effects = new ArrayList<>();
         private final List<String> journal = new ArrayList<>();
         private final List<String> shown = new ArrayList<>();
+        private final List<Action> actions = new ArrayList<>();
         private final List<String> remarks = new ArrayList<>();
         private final List<Field> written = new ArrayList<>();
         private final List<Field> writtenAsCompared = new ArrayList<>();
@@ -216,6 +230,11 @@ public final class Recording {
         /** The journal as people read it: more of it than two runs are compared by. */
         public List<String> shown() {
             return List.copyOf(shown);
+        }
+
+        /** The {@linkplain #shown shown journal} and the timers that were set, with places. Runs are not compared by it. */
+        public List<Action> actions() {
+            return List.copyOf(actions);
         }
 
         /** What is different in the data of a service afterwards; two runs are not compared by it. */
@@ -507,6 +526,13 @@ public final class Recording {
         }
     }
 
+    void armed(String timer, long delayMillis) {
+        if (current != null && current.actions.size() < MOST_JOURNAL_LINES) {
+            current.actions.add(
+                    new Action("set timer " + shortened(timer) + " to " + delayMillis + " ms", Fuel.hereInSubmission()));
+        }
+    }
+
     void asked(int node) {
         if (current != null && current.node == node) {
             journal("asked by the tests");
@@ -575,9 +601,12 @@ public final class Recording {
         if (current.journal.size() < MOST_JOURNAL_LINES) {
             current.journal.add(line);
             current.shown.add(shown);
+            // A service answers on its caller's stack.
+            current.actions.add(new Action(shown, isOutside(current.node) ? "" : Fuel.hereInSubmission()));
         } else if (current.journal.size() == MOST_JOURNAL_LINES) {
             current.journal.add("and more");
             current.shown.add("and more");
+            current.actions.add(new Action("and more", ""));
         }
     }
 

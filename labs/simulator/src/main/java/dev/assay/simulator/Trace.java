@@ -36,7 +36,7 @@ public record Trace(int size, List<Recording.Event> events, List<Recording.Messa
      *
      * @param recording the failing run
      * @param violation how it failed; nodes named in its sentence are looked at
-     * @param mostEvents how many events are picked at most, at least 1
+     * @param mostEvents how many events are picked at most, at least 1; as many again for the votes and replies behind them
      */
     public static Trace of(Recording recording, Violation violation, int mostEvents) {
         // Where there are services outside, nothing is known of an instance's state, but of what it reads and writes.
@@ -91,7 +91,36 @@ public record Trace(int size, List<Recording.Event> events, List<Recording.Messa
                 open.add(sent.get(event.message()).sentBy());
             }
         }
+        if (!isOfServices) {
+            addQuietCauses(all, sent, picked, 2 * mostEvents);
+        }
         return picked;
+    }
+
+    /**
+     * Adds the earlier messages of the same type that a node received without a visible change, with their senders. A
+     * node counts votes and replies in fields that no test sees, and only the last of them shows an effect.
+     */
+    private static void addQuietCauses(
+            List<Recording.Event> all, List<Recording.Message> sent, Set<Integer> picked, int maxEvents) {
+        for (int id : List.copyOf(picked).reversed()) {
+            Recording.Event effect = all.get(id);
+            if (effect.message() < 0 || !effect.isNotable() && id < all.size() - 1) {
+                continue;
+            }
+            Recording.Message last = sent.get(effect.message());
+            Set<Integer> heard = new TreeSet<>(Set.of(last.from()));
+            for (Recording.Event event : all.subList(0, id).reversed()) {
+                if (event.node() == effect.node() && event.kind() == Recording.Kind.BOOT || picked.size() + 2 > maxEvents) {
+                    break;
+                }
+                Recording.Message other = event.node() == effect.node() && event.message() >= 0 ? sent.get(event.message()) : null;
+                if (other != null && other.type().equals(last.type()) && heard.add(other.from())) {
+                    picked.add(event.id());
+                    picked.add(other.sentBy() < 0 ? event.id() : other.sentBy());
+                }
+            }
+        }
     }
 
     private static Trace of(Recording recording, Set<Integer> picked) {

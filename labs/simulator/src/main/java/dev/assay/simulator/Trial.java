@@ -323,4 +323,8 @@ public final class Trial {
         }
     }
 
+    /** Whether the run is restricted to some acts, and this is one of them. */
+    public boolean isGiven(long act) {
+        return only != null && only.contains(act);
+    }
 }

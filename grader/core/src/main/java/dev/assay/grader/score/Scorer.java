@@ -1,5 +1,6 @@
 package dev.assay.grader.score;
 
+import dev.assay.exam.protocol.Finished;
 import dev.assay.grader.admit.Refusal;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Outcome;
@@ -15,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -23,6 +25,8 @@ import java.util.TreeMap;
  * in it counts nothing, and a test without an outcome wins nothing.
  */
 public final class Scorer {
+    private static final Set<String> INCIDENTAL_RULES = Set.of("API", "FORBIDDEN", "DEADLOCK", "livelock");
+
     private static final String TRACES = "traces/";
 
     private final LabManifest lab;
@@ -139,13 +143,14 @@ public final class Scorer {
                         .toList());
     }
 
-    /** Of the failures whose rule is closest to the cause, the first; public tests come first in every lab. */
+    /** A failure that the student can run, if there is one; of those, the first whose rule is closest to the cause. */
     private Optional<String> closestToCause(ExaminationResult.Outcomes outcomes) {
         return lab.tests().stream()
                 .filter(test -> test.points() > 0 || !test.isHidden())
                 .flatMap(test -> outcomes.of(test.id()).stream())
                 .filter(outcome -> !outcome.hasPassed() && outcome.status() != Outcome.Status.SKIPPED)
-                .min(Comparator.comparingInt(outcome -> lab.guidance().distance(outcome.rule())))
+                .min(Comparator.comparing((Outcome outcome) -> lab.test(outcome.testId()).orElseThrow().isHidden())
+                        .thenComparingInt(outcome -> lab.guidance().distance(outcome.rule())))
                 .map(Outcome::testId);
     }
 
@@ -180,8 +185,13 @@ public final class Scorer {
         return outcome.status() == Outcome.Status.FAILED
                 ? present(outcome.hint())
                         .or(() -> lab.guidance().hint(outcome.rule()))
-                        .or(() -> present(test.hint()))
+                        .or(() -> present(test.hint()).filter(_ -> isWhatTheTestChecks(outcome)))
                 : Optional.empty();
+    }
+
+    /** Any test can meet a crash or a deadlock, and a stress workload has another subject than the test that runs it. */
+    private boolean isWhatTheTestChecks(Outcome outcome) {
+        return lab.isJUnit() || !(INCIDENTAL_RULES.contains(outcome.rule()) || outcome.message().contains(Finished.IN_WORKLOAD));
     }
 
     private TestScore ungraded(LabManifest.Test test) {

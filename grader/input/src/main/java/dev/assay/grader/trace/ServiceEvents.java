@@ -2,6 +2,7 @@ package dev.assay.grader.trace;
 
 import dev.assay.grader.trace.FailedRun.Event;
 import dev.assay.grader.trace.FailedRun.EventKind;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -29,5 +30,10 @@ public final class ServiceEvents {
                     case "unavailable" -> "gets Unavailable";
                     default -> event.what().replaceFirst(" stands still$", " pauses");
                 });
+    }
+
+    /** Whether fields are the text of a call or an answer, which is stored under a name that says nothing. */
+    public static boolean isWholeBody(List<FailedRun.Field> fields) {
+        return fields.size() == 1 && fields.getFirst().name().equals("of");
     }
 }

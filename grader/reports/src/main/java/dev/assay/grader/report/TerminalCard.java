@@ -213,9 +213,11 @@ public final class TerminalCard {
         String worth = test.max() == 0 ? "" : "%s%s / %s".formatted(
                 test.isHidden() ? "hidden  " : "", points(test.score()), points(test.max()));
         String head = safe(test.id()) + "  " + safe(test.title());
-        String cut = Cells.cut(head, width - 3 - Cells.width(worth), ellipsis());
+        List<String> heading = Cells.wrap(head, width - 3 - Cells.width(worth));
+        String cut = heading.getFirst();
         String gap = worth.isEmpty() ? "" : " ".repeat(width - 2 - Cells.width(cut) - Cells.width(worth));
         line(paint(Colour.RED, mark) + " " + paint(Colour.BOLD, cut) + gap + paint(Colour.DIM, worth));
+        heading.stream().skip(1).forEach(rest -> line("  " + paint(Colour.BOLD, rest)));
         if (test.message().isEmpty()) {
             indented("", Sentences.NO_MORE, Colour.DIM);
         }
@@ -227,7 +229,7 @@ public final class TerminalCard {
                 "at", test.line().isPresent() ? file + ":" + test.line().getAsInt() : file, Colour.CYAN));
         if (test.schedule().orElse(0) > 0) {
             int number = test.schedule().getAsInt() + 1;
-            indented("run", "schedule %d of %d was the first to fail".formatted(number, test.schedules()), Colour.DIM);
+            indented("when", "schedule %d of %d was the first to fail".formatted(number, test.schedules()), Colour.DIM);
         }
         test.hint().ifPresent(hint -> indented("hint", hint, Colour.YELLOW));
         // Students cannot run a hidden test again, and instructors know how to. Not broken into lines: it is there to

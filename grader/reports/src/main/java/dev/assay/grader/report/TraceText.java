@@ -65,7 +65,7 @@ public final class TraceText {
 
     /** Two lines: which test failed, and which rule was broken. */
     public static String head(TraceFile trace) {
-        return "%s  %s\n%s  %s\n".formatted(
+        return "%s  %s\n%s: %s\n".formatted(
                 trace.test().id(),
                 PrintableText.line(trace.test().title(), MOST_HEAD_CHARS),
                 PrintableText.line(trace.run().verdict().rule(), MOST_HEAD_CHARS),
@@ -219,7 +219,7 @@ public final class TraceText {
 
     private static String fields(List<Field> fields) {
         return fields.stream()
-                .map(field -> safe(field.name()) + "=" + safe(field.value()))
+                .map(field -> (ServiceEvents.isWholeBody(fields) ? "" : safe(field.name()) + "=") + safe(field.value()))
                 .collect(Collectors.joining(" "));
     }
 

@@ -45,12 +45,12 @@ class TerminalCardTest {
                 M1    S0 voted for S1 in term 4, and then for S2 in the
                       same term 4.
                 at    sample/Solution.java:12
-                run   schedule 3 of 10 was the first to fail
+                when  schedule 3 of 10 was the first to fail
                 hint  Hint of A1.
 
             ◌ B1  Walks far                               hidden  0 / 37
                 FUEL  Spent.
-                run   schedule 42 of 100 was the first to fail
+                when  schedule 42 of 100 was the first to fail
 
             ✗ B2  Walks farther                            hidden  0 / 3
                 M9    A secret value: 4711.

@@ -10,6 +10,7 @@ import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Examiner;
+import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.report.ReportContent;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -119,5 +121,23 @@ class TracedFailuresIT {
                             folder.resolve("assay-out/traces/" + ExaminationOrder.OWN_PREFIX + strategy + ".json")),
                     result.out());
         }
+    }
+
+    @Test
+    @DisplayName("a failure in a graded stress workload names the workload and the student's lines, and replays")
+    void workload(@TempDir Path folder) throws Exception {
+        for (SourceFile file : Overlay.flawed(Checkout.root(), "paxos", "RecoveryDropsRepeats")
+                .submission()
+                .files()) {
+            JUnitProject.write(folder, Map.of("project/src/main/java/" + file.path(), file.text()));
+        }
+        Program assay = new Program(folder);
+        assay.run("grade", "paxos", "project", "--audience", "instructor", "--out", "out");
+        String score = Files.readString(folder.resolve("out/score.json"));
+        assertTrue(score.contains("in the workload of stress test X5"), score);
+        String replay = assay.run("replay", "out/traces/E4.json", "project").out();
+        assertTrue(
+                replay.contains("REPRODUCED: it fails in the same way") && replay.contains("[paxos/PaxosServer.java:"),
+                replay);
     }
 }

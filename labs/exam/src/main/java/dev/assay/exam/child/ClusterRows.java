@@ -84,12 +84,14 @@ final class ClusterRows {
     private List<Action> actions(Event event) {
         Iterator<Message> sent = bySender.getOrDefault(event.id(), List.of()).iterator();
         List<Action> actions = new ArrayList<>();
-        for (String line : event.shown()) {
+        for (Recording.Action action : event.actions()) {
+            String line = action.text();
             if (line.startsWith(SEND) && sent.hasNext()) {
                 Message message = sent.next();
-                actions.add(new Action((message.type() + " " + fields(message)).strip(), message.to(), fate(message)));
-            } else if (!line.equals(QUESTION)) {
-                actions.add(new Action(line, -1, Outcome.OK));
+                actions.add(new Action(
+                        action.locate((message.type() + " " + fields(message)).strip()), message.to(), fate(message)));
+            } else if (!line.equals(QUESTION) && !line.startsWith("set timer ")) {
+                actions.add(new Action(action.locate(line), -1, Outcome.OK));
             }
         }
         return actions;

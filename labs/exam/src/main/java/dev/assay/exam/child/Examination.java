@@ -155,22 +155,26 @@ final class Examination {
         return isShort ? verdict.saying(verdict.message() + SHORT) : verdict;
     }
 
+    private static String workloadNote(TestContext testContext) {
+        return testContext.workload().map(stress -> Finished.IN_WORKLOAD + stress.id() + ": " + stress.title() + ".").orElse("");
+    }
+
     private static Finished finished(ExaminationOrder.Test test, TestContext testContext, Optional<Verdict> verdict) {
         int schedulesRun = Math.max(1, testContext.schedulesBegun());
         return verdict.map(one -> new Finished(
                         test.id(),
                         status(one.kind()),
                         one.rule(),
-                        one.message(),
+                        one.message() + workloadNote(testContext),
                         one.file(),
                         one.line(),
                         testContext.schedule(),
                         schedulesRun,
-                        Fuel.spent(),
-                        one.statement(),
+                        testContext.fuelSpent(),
+                        one.statement().isEmpty() ? "" : one.statement() + workloadNote(testContext),
                         one.hint()))
                 .orElseGet(() -> new Finished(
-                        test.id(), Finished.Status.PASSED, "", "", "", 0, -1, schedulesRun, Fuel.spent()));
+                        test.id(), Finished.Status.PASSED, "", "", "", 0, -1, schedulesRun, testContext.fuelSpent()));
     }
 
     /** A failure with its small form. Whoever reads the sentence sees the small run, so the sentence is that run's. */
@@ -182,13 +186,13 @@ final class Examination {
         if (traceable.isPresent()) {
             channel.send(Working.TRACING);
         }
-        Optional<Traced> traced = traceable.flatMap(failed -> trace(finished.testId(), failed));
-        return new TestResult(traced.map(one -> finished.saying(one.message())).orElse(finished), traced);
+        Optional<Traced> traced = traceable.flatMap(failed -> trace(finished.testId(), failed, testContext));
+        return new TestResult(traced.map(one -> finished.saying(one.message() + workloadNote(testContext))).orElse(finished), traced);
     }
 
-    private Optional<Traced> trace(String testId, FailedSchedule failed) {
+    private Optional<Traced> trace(String testId, FailedSchedule failed, TestContext testContext) {
         long before = Fuel.spentInAll();
-        Optional<Traced> traced = new Tracer(ofTraces.next()).trace(testId, failed);
+        Optional<Traced> traced = new Tracer(ofTraces.next()).trace(testId, failed, testContext.workloadActs());
         ofTraces.spent(Fuel.spentInAll() - before);
         return traced;
     }

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Turns a run of services into rows of explore's diagram, and rates how important they are. A call and its reply are
@@ -283,7 +284,7 @@ final class ServiceRows {
     }
 
     /** The reply, and the event at the service whose effects are shown, may be null. */
-    private static RowDraft.Content call(Message call, Message reply, Outcome outcome, Event atService) {
+    private RowDraft.Content call(Message call, Message reply, Outcome outcome, Event atService) {
         return new RowDraft.Content(
                 call.from(),
                 call.to(),
@@ -292,11 +293,21 @@ final class ServiceRows {
                 text(call),
                 reply == null ? "" : text(reply),
                 outcome,
-                atService == null ? List.of() : notes(atService),
+                Stream.concat(atService == null ? Stream.empty() : notes(atService).stream(), placeOf(call))
+                        .toList(),
                 atService == null ? List.of() : RowDraft.values(atService.written()));
     }
 
     private static String text(Message message) {
         return message.shown().isEmpty() ? "" : message.shown().getFirst().value();
+    }
+
+    private Stream<Action> placeOf(Message call) {
+        return call.sentBy() < 0
+                ? Stream.empty()
+                : events.get(call.sentBy()).actions().stream()
+                        .filter(one ->
+                                one.text().startsWith("calls #") && !one.place().isEmpty())
+                        .map(one -> new Action("called at " + one.place(), -1, Outcome.OK));
     }
 }

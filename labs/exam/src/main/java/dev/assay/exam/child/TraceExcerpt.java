@@ -76,7 +76,8 @@ record TraceExcerpt(Recording recording, Trace trace) {
         int room = MOST_MESSAGES - handled.size();
         for (Recording.Message message : trace.messages()) {
             if (handled.contains(message.id()) || room-- > 0) {
-                messages.add(message(message, recording.isOutside(message.from()) && shown.contains(message.sentBy())));
+                boolean isLast = trace.events().getLast().message() == message.id();
+                messages.add(message(message, recording.isOutside(message.from()) && shown.contains(message.sentBy()) && !isLast));
             }
         }
         return messages;
@@ -117,7 +118,7 @@ record TraceExcerpt(Recording recording, Trace trace) {
                 },
                 cut(event.what(), MOST_CHARS),
                 event.message(),
-                lines(event.shown(), MOST_LINES),
+                lines(event.actions().stream().map(one -> one.locate(cut(one.text(), MOST_CHARS * 3 / 4))).toList(), MOST_LINES),
                 lines(event.remarks(), MOST_REMARKS),
                 values(event.changes().isEmpty() ? event.written() : event.changes()),
                 event.isStruck());

@@ -10,6 +10,7 @@ import dev.assay.simulator.Trace;
 import dev.assay.simulator.Violation;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Makes a failure small and turns it into a frame. Student code runs here as often as for many schedules, and it may be
@@ -42,14 +43,14 @@ final class Tracer {
      * @param failed how
      * @return empty if it does not fail in this way again, if no small failure was found, or if nothing was simulated
      */
-    Optional<Traced> trace(String testId, FailedSchedule failed) {
+    Optional<Traced> trace(String testId, FailedSchedule failed, List<Long> workloadActs) {
         return failed.smallest(new Shrinker.Limits(MOST_RUNS, MOST_RUN_EVENTS, MOST_FAILURES, fuel))
                 .flatMap(one -> frame(
                         testId,
                         Optional.of(one.violation()),
                         failed.index(),
                         one.recording(),
-                        new ReplayOrder(one.seed(), List.copyOf(one.acts()))));
+                        new ReplayOrder(one.seed(), Stream.concat(one.acts().stream(), workloadActs.stream()).toList())));
     }
 
     /**

@@ -32,6 +32,9 @@ public record Finished(
     public static final String TRACE_MISSING =
             " The trace of this failure is missing because of an error in Assay. The verdict is not affected.";
 
+    /** In a graded test's message, precedes the id and title of the stress test that found the failure. */
+    public static final String IN_WORKLOAD = " This happened in the workload of stress test ";
+
     /** A result without a statement and a hint. */
     public Finished(
             String testId, Status status, String rule, String message, String file, int line, int schedule,

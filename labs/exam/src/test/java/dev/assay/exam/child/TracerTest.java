@@ -24,6 +24,7 @@ import dev.assay.simulator.Trial;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.fuel.Fuel;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -119,7 +120,7 @@ class TracerTest {
 
     private static Optional<Traced> trace(Schedules.ScheduleBody body, long fuel) {
         Fuel.refill(FUEL);
-        return new Tracer(fuel).trace("T1", failed(body));
+        return new Tracer(fuel).trace("T1", failed(body), List.of());
     }
 
     @AfterEach

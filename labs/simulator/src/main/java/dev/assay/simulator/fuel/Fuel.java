@@ -197,6 +197,11 @@ public final class Fuel {
         refillMemory(bytes);
     }
 
+    /** Repeats the last {@link #refill} with the same number of steps. */
+    public static void renew() {
+        refill(budget);
+    }
+
     /** A fresh memory budget alone: what student code held so far has been dropped (a new schedule begins). */
     public static void refillMemory(long bytes) {
         byteBudget = bytes;
@@ -236,6 +241,11 @@ public final class Fuel {
     /** The line of student code that called us, {@code raft/RaftServer.java:42}; empty if none did. Slow. */
     public static String here() {
         return StudentLine.ofStudentCode();
+    }
+
+    /** Like {@link #here}, but empty if the reference solution called us. */
+    public static String hereInSubmission() {
+        return StudentLine.ofSubmission();
     }
 
     /**

@@ -16,6 +16,16 @@ final class StudentLine {
                 .orElse(""));
     }
 
+    /** The same line, unless it is in the reference solution, which a test may use for other parts. */
+    static String ofSubmission() {
+        return StackWalker.getInstance(Option.RETAIN_CLASS_REFERENCE).walk(frames -> frames
+                .filter(frame -> isStudents(frame) && frame.getLineNumber() > 0)
+                .findFirst()
+                .filter(frame -> !"reference".equals(frame.getDeclaringClass().getClassLoader().getName()))
+                .map(StudentLine::text)
+                .orElse(""));
+    }
+
     private static boolean isStudents(StackFrame frame) {
         return isStudents(frame.getDeclaringClass()) && !Names.isTestFile(frame.getFileName());
     }

@@ -138,7 +138,8 @@ public final class CheckCommand extends LabCommand {
             boolean isUnknown = card.status() == Scorecard.Status.GRADED
                     && card.tests().stream().noneMatch(test -> test.id().equals(id));
             if (isUnknown) {
-                throw usage("--test: test %s does not exist or does not compile; the supplied tests are %s".formatted(
+                throw usage(("--test: test %s does not exist or does not compile; the supplied tests are %s. Select one of"
+                        + " your own tests by its method, as in --test own.myMethod").formatted(
                         id, String.join(", ", lab.manifest().tests().stream().map(LabManifest.Test::id).toList())));
             }
         }

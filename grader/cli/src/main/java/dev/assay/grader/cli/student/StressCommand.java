@@ -30,7 +30,10 @@ import dev.assay.grader.score.Scorer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -180,9 +183,16 @@ public final class StressCommand extends LabCommand {
         var card = scorer.graded(sources, List.of(), trapped, outcomes);
         terminal.out().print(TerminalCard.render(card, terminal.style().of(path, out.toString())));
         terminal.out()
-                .println(("Run %d found this failure. `%s stress --seed %d --runs %d` repeats the search up to that"
+                .println(("Run %d found this failure. `%s stress%s --seed %d --runs %d` repeats the search up to that"
                                 + " run.")
-                        .formatted(stop.run(), Terminal.program(), seed, stop.run()));
+                        .formatted(stop.run(), Terminal.program(), projectArguments(), seed, stop.run()));
+        card.tests().stream()
+                .filter(test -> test.hasFailed() && test.trace().isEmpty())
+                .forEach(
+                        test -> terminal.out()
+                                .println(
+                                        test.id()
+                                                + " has no trace: it simulates no processes, exceeded a budget, or ran too long to record."));
         terminal.out().flush();
         page.write(card, sources.files(), scorer.traces(outcomes));
         return ExitCode.DOES_NOT_HOLD;
@@ -200,5 +210,14 @@ public final class StressCommand extends LabCommand {
         } catch (Rejected rejected) {
             throw usage(rejected.getMessage());
         }
+    }
+
+    /** The lab, the path and the packs as they were given, quoted for a shell. */
+    private String projectArguments() {
+        Stream<String> packs =
+                spec.findOption("--labs").originalStringValues().stream().flatMap(pack -> Stream.of("--labs", pack));
+        return Stream.concat(Stream.of(first, second).filter(Objects::nonNull), packs)
+                .map(word -> word.matches("[\\w./:@+-]+") ? " " + word : " '" + word.replace("'", "'\\''") + "'")
+                .collect(Collectors.joining());
     }
 }

@@ -147,7 +147,7 @@ final class EventWords {
     /** Values with their names, with dots between. */
     static String fields(List<Field> fields) {
         List<String> words = new ArrayList<>();
-        fields.forEach(field -> words.add(field.name() + " " + field.value()));
+        fields.forEach(field -> words.add((ServiceEvents.isWholeBody(fields) ? "" : field.name() + " ") + field.value()));
         return String.join(" · ", words);
     }
 

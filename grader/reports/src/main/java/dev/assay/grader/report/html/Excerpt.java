@@ -28,9 +28,14 @@ final class Excerpt {
      * @param column counted from 1; 0 if it is about the whole line
      */
     Element of(String file, int line, int column) {
+        return of(file, line, column, "");
+    }
+
+    /** @param context tells this excerpt from others of the same line, for screen readers */
+    Element of(String file, int line, int column, String context) {
         String place = line == 0 ? file : "%s, line %d".formatted(file, line);
         Element figure = Element.of("figure", "source").add(Element.of("figcaption").text("bdi", "path", place));
-        lines(file, line).ifPresent(text -> figure.add(code(place, text, line, column)));
+        lines(file, line).ifPresent(text -> figure.add(code(place + context, text, line, column)));
         return figure;
     }
 

@@ -4,6 +4,9 @@ import dev.assay.grader.trace.FailedRun;
 import dev.assay.grader.trace.FailedRun.Event;
 import dev.assay.grader.trace.FailedRun.Message;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** How a failure came about: a diagram, the same steps in words, and how to let it happen again. */
 final class FailureSection {
@@ -11,11 +14,20 @@ final class FailureSection {
     private static final int MOST_WIDTH_BESIDE = 740;
     private static final int MOST_HEIGHT_KEPT = 620;
 
+    /** How a line of the journal ends if student code caused it. */
+    private static final Pattern PLACE = Pattern.compile(" \\[([^\\s\\[]+\\.java):(\\d{1,9})]$");
+
+    private final Excerpt excerpt;
     private final String testId;
     private final FailedRun run;
     private final EventWords words;
 
     FailureSection(String testId, FailedRun run) {
+        this(testId, run, new Excerpt(List.of()));
+    }
+
+    FailureSection(String testId, FailedRun run, Excerpt excerpt) {
+        this.excerpt = excerpt;
         this.testId = testId;
         this.run = run;
         this.words = new EventWords(run);
@@ -41,8 +53,8 @@ final class FailureSection {
         }
         if (run.omitted() > 0) {
             told.text("p", "quiet", run.omitted() == 1
-                    ? "One unrelated event is omitted."
-                    : "%d unrelated events are omitted.".formatted(run.omitted()));
+                    ? "One other event of the run is not shown."
+                    : "%d other events of the run are not shown.".formatted(run.omitted()));
         }
         Element details = Element.of("details", "story");
         if (isOpen) {
@@ -54,6 +66,7 @@ final class FailureSection {
         }
         // A link to what is inside of a closed part opens it.
         details.add(Element.of("div", arrangement(diagram)).with("id", id).add(box, told));
+        lastLine().ifPresent(details::add);
         return file.isEmpty()
                 ? details
                 : details.add(again(file));
@@ -73,10 +86,10 @@ final class FailureSection {
     /** How to see it elsewhere. Who must not run it again can have its steps printed. */
     private Element again(String file) {
         return run.replay().isPresent()
-                ? Element.of("p", "again").text("Replay it: ").text("code", "", "assay replay " + file)
+                ? Element.of("p", "again").text("Replay it: ").text("code", "", "./assay replay " + file)
                 : Element.of("p", "again")
                         .text("Print the steps in a terminal: ")
-                        .text("code", "", "assay replay " + file + " --steps");
+                        .text("code", "", "./assay replay " + file + " --steps");
     }
 
     /** A wide diagram has the words below it; a low one stays in sight while the words beside it are read. */
@@ -114,7 +127,7 @@ final class FailureSection {
             step.add(Element.of("p", "now").text("now ").text("strong", "", EventWords.fields(event.changes())));
         }
         if (words.isFailing(event)) {
-            step.add(verdict("fails here"));
+            step.add(verdict("fails here")).text("p", "body", run.verdict().message());
         }
         return step;
     }
@@ -140,5 +153,19 @@ final class FailureSection {
         if (!deeds.isEmpty() || !event.remarks().isEmpty()) {
             step.add(list);
         }
+    }
+
+    /** The source of the last thing that student code did on the failing node. */
+    private Optional<Element> lastLine() {
+        Optional<Event> failing = run.events().stream().filter(words::isFailing).findFirst();
+        return run.events().reversed().stream()
+                .filter(event -> failing.isPresent() && event.id() <= failing.get().id() && event.lane().equals(failing.get().lane()))
+                .flatMap(event -> event.journal().reversed().stream())
+                .map(PLACE::matcher)
+                .filter(Matcher::find)
+                .findFirst()
+                .map(place -> Element.of("div")
+                        .text("p", "quiet", "The last action of your code on that node before the failure:")
+                        .add(excerpt.of(place.group(1), Integer.parseInt(place.group(2)), 0, " in the trace of " + testId)));
     }
 }

@@ -16,10 +16,12 @@ final class FailureSections {
 
     private final Map<String, TraceFile> traces;
     private final String folder;
+    private final Excerpt excerpt;
     private int chars;
 
     /** @param folder precedes a trace's path in commands: empty, or ending with a slash */
-    FailureSections(Map<String, TraceFile> traces, String folder) {
+    FailureSections(Map<String, TraceFile> traces, String folder, Excerpt excerpt) {
+        this.excerpt = excerpt;
         this.traces = traces;
         this.folder = folder;
     }
@@ -34,7 +36,7 @@ final class FailureSections {
         String command = trace.run().replay().isPresent() ? file : "";
         Element story;
         try {
-            story = new FailureSection(test.id(), trace.run()).told(chars == 0, command);
+            story = new FailureSection(test.id(), trace.run(), excerpt).told(chars == 0, command);
         } catch (RuntimeException e) {
             return Element.of("p", "quiet")
                     .text("The diagram is missing because of an error in Assay (%s). The trace is in ".formatted(e))
@@ -43,7 +45,7 @@ final class FailureSections {
         if (!command.isEmpty() && !trace.test().isHidden() && !test.id().startsWith(ExaminationOrder.OWN_PREFIX)) {
             story.add(Element.of("p", "again")
                     .text("Step through it in the browser and try other schedules: ")
-                    .text("code", "", "assay explore " + file));
+                    .text("code", "", "./assay explore " + file));
         }
         int length = story.toString().length();
         if (chars + length > MOST_CHARS) {

@@ -55,7 +55,7 @@ public final class HtmlReport {
      */
     public static byte[] ofCheck(
             Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces, String folder) {
-        Tests tests = new Tests(card, new Excerpt(sources), new FailureSections(traces, folder)::of);
+        Tests tests = new Tests(card, new Excerpt(sources), new FailureSections(traces, folder, new Excerpt(sources))::of);
         Element main = Element.of("main");
         tests.toMend().ifPresent(main::add);
         tests.notRun().ifPresent(main::add);
@@ -74,7 +74,7 @@ public final class HtmlReport {
             findings.diagnostics().ifPresent(main::add);
             findings.refusals().ifPresent(main::add);
         } else {
-            Tests tests = new Tests(card, excerpt, new FailureSections(traces, "")::of);
+            Tests tests = new Tests(card, excerpt, new FailureSections(traces, "", excerpt)::of);
             main.add(masthead.parts());
             tests.toMend().ifPresent(main::add);
             tests.notRun().ifPresent(main::add);

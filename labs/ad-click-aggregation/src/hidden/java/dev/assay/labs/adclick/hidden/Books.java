@@ -1,5 +1,6 @@
 package dev.assay.labs.adclick.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -89,6 +90,7 @@ final class Books {
             schedules = 16,
             hint = "A served count also needs a correction if the log has no clicks for its key. The input can be in"
                     + " any order.")
+    @AlsoRuns(stress = "Aggregation#reconciler", schedules = 4, submitted = "reconciler")
     void corrections(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("served");

@@ -1,5 +1,6 @@
 package dev.assay.labs.adclick.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -318,6 +319,7 @@ final class Endpoint {
             points = 3,
             hint = "Keep each logged impression in the shared cache for as long as its token is valid. The cache may"
                     + " lose an entry; a second copy in the log is then harmless.")
+    @AlsoRuns(stress = "Browsers#clicks", schedules = 6)
     void economy(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             World world = new World(setup(solution, schedule));

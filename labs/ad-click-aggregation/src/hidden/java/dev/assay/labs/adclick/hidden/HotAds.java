@@ -1,5 +1,6 @@
 package dev.assay.labs.adclick.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Explore;
 import dev.assay.exam.Part;
@@ -34,6 +35,7 @@ final class HotAds {
             schedules = 12,
             hint = "Choose the split by the time at which the impression was served, not by the time of the click. The"
                     + " % operator can return a negative number, so use Math.floorMod.")
+    @AlsoRuns(stress = "Rankings#partitioner", schedules = 2, submitted = {"partitioner", "reducer"})
     void together(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("plan");

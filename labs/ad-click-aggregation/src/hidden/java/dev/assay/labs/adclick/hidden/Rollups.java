@@ -1,5 +1,6 @@
 package dev.assay.labs.adclick.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -30,6 +31,7 @@ final class Rollups {
             schedules = 12,
             hint = "When a minute's count is corrected, change its hour and its day by the difference, which may be"
                     + " negative.")
+    @AlsoRuns(stress = "Rankings#cube", schedules = 2)
     void corrections(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("cube");

@@ -1,5 +1,6 @@
 package dev.assay.labs.adclick.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -47,6 +48,7 @@ final class TopLists {
             schedules = 30,
             hint = "Add up the counts of all partitions before you select the top ads. A per-partition top list drops"
                     + " counts that the sum needs.")
+    @AlsoRuns(stress = "Rankings#reducer", schedules = 8, submitted = {"partitioner", "reducer"})
     void tops(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("results");

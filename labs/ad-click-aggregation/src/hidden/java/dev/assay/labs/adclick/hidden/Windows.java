@@ -1,5 +1,6 @@
 package dev.assay.labs.adclick.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -103,6 +104,7 @@ final class Windows {
             schedules = 30,
             hint = "Use only event time. The watermark determines which clicks are late and when a window's rows are"
                     + " due.")
+    @AlsoRuns(stress = "Aggregation#aggregator", schedules = 6)
     void random(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             int partition = (int) (schedule.seed() & 3);

@@ -1,5 +1,6 @@
 package dev.assay.labs.adclick.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -73,6 +74,8 @@ final class Workers {
             points = 4,
             schedules = 40,
             hint = "The worker can also crash during recovery.")
+    @AlsoRuns(stress = "Pipeline#workers", schedules = 4, submitted = "worker")
+    @AlsoRuns(stress = "Pipeline#takeover", schedules = 2, submitted = "worker")
     void storms(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Scene scene = Scene.of(solution, schedule, 450);

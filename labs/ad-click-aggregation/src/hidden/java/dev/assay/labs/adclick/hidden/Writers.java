@@ -1,5 +1,6 @@
 package dev.assay.labs.adclick.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -224,6 +225,7 @@ final class Writers {
             schedules = 8,
             hint = "This test runs all of your components together. Fix the failures in the other parts first.",
             keeps = "The parts are judged one by one elsewhere; here they have to fit together.")
+    @AlsoRuns(stress = "Pipeline#writers", schedules = 4, submitted = "writer")
     void together(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             List<Fault> kinds = new ArrayList<>(Fault.COMMON);

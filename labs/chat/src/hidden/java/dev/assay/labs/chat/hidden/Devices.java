@@ -1,5 +1,6 @@
 package dev.assay.labs.chat.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -279,6 +280,7 @@ final class Devices {
             schedules = 40,
             hint = "What must be on disk before you take a step that cannot be undone? The history itself tells you"
                     + " the last message that was shown.")
+    @AlsoRuns(stress = "EndToEndStress#conversations", schedules = 4, submitted = "device")
     void crashes(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("talk");

@@ -1,5 +1,6 @@
 package dev.assay.labs.chat.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -283,6 +284,7 @@ final class Ratchets {
             hint = "Two sessions with the same bug can still talk to each other. Compare your code with the contract"
                     + " line by line.",
             keeps = "the wire format, against messages that the solution has not made itself")
+    @AlsoRuns(stress = "RatchetStress#conversation", schedules = 2)
     void another(ChatSolution solution, Schedules schedules) {
         ChatSolution reference = Submission.reference(ChatSolution.class);
         schedules.forEach(schedule -> {

@@ -1,5 +1,6 @@
 package dev.assay.labs.chat.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -123,6 +124,7 @@ final class Receipts {
             schedules = 12,
             hint = "Keep one position per user. It only increases and never exceeds the newest seq. Lock its row while"
                     + " you change it. Users who may not see the message do not count.")
+    @AlsoRuns(stress = "ServiceStress#requests", schedules = 6, submitted = "service")
     void ticks(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("walk");

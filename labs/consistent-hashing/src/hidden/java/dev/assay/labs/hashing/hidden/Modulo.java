@@ -1,5 +1,6 @@
 package dev.assay.labs.hashing.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -25,6 +26,7 @@ final class Modulo {
             schedules = 20,
             hint = "Use Long.remainderUnsigned, because half of all hashes are negative when read as signed. Copy"
                     + " the list of nodes unchanged, and reject null.")
+    @AlsoRuns(stress = "PartitionerStress#modulo", schedules = 4)
     void owner(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Hasher hasher = Inputs.hasher(schedule);

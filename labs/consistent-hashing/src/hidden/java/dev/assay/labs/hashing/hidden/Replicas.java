@@ -1,5 +1,6 @@
 package dev.assay.labs.hashing.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -33,6 +34,7 @@ final class Replicas {
             schedules = 20,
             hint = "Skip a node that has a point at a position but does not own that position.",
             keeps = "the definition itself, with collisions")
+    @AlsoRuns(stress = "RingStress#changes", schedules = 8)
     void preferenceLists(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             boolean crowded = schedule.stream("crowded").chance(500);

@@ -1,5 +1,6 @@
 package dev.assay.labs.hashing.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -108,6 +109,7 @@ final class Rivals {
             hint = "A bid is hash(node + \"/\" + key), compared as unsigned. The result must not depend on the order"
                     + " of the nodes, or on later changes to the caller's list. Hash once per node and key, for the"
                     + " list of winners too. Reject null.")
+    @AlsoRuns(stress = "PartitionerStress#rendezvous", schedules = 4)
     void rendezvous(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             boolean ties = schedule.stream("ties").chance(500);
@@ -210,6 +212,7 @@ final class Rivals {
             points = 2,
             hint = "The permutations reach every entry only if the size is prime. Copy the list of backends, because"
                     + " it belongs to the caller.")
+    @AlsoRuns(stress = "PartitionerStress#maglev", schedules = 3)
     void maglevEdges(HashingSolution solution) {
         Hasher hasher = new Hash64();
         for (int size : new int[] {-7, 0, 1, 4, 9, 12, 65_536, 65_535}) {
@@ -264,6 +267,7 @@ final class Rivals {
             points = 3,
             hint = "The tag is between the first opening brace and the first closing brace after it. An empty tag"
                     + " does not count. Hash the UTF-8 bytes.")
+    @AlsoRuns(stress = "SlotStress#keys", schedules = 1)
     void slotOfKey(HashingSolution solution) {
         Slots slots = solution.slots();
         slot(slots, "123456789", "123456789");

@@ -1,5 +1,6 @@
 package dev.assay.labs.filestorage.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -87,6 +88,7 @@ final class Chunking {
             schedules = 2,
             hint = "Check empty data, a single byte, all zeros, and bytes above 127. The same data must be cut the"
                     + " same way, regardless of earlier calls.")
+    @AlsoRuns(stress = "TransferStress#bounds", schedules = 10)
     void bounds(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("inputs");

@@ -1,5 +1,6 @@
 package dev.assay.labs.filestorage.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -248,6 +249,7 @@ final class Collecting {
             points = 3,
             schedules = 8,
             hint = "A chunk that is garbage now may be in use again a second later.")
+    @AlsoRuns(stress = "ServiceStress#races", schedules = 40, submitted = "garbageCollector")
     void chance(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("users");

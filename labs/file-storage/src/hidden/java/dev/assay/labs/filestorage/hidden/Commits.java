@@ -1,5 +1,6 @@
 package dev.assay.labs.filestorage.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -238,6 +239,7 @@ final class Commits {
             schedules = 25,
             hint = "Anything that you have read may change before you write. Check all of it in the transaction that"
                     + " writes.")
+    @AlsoRuns(stress = "ServiceStress#requests", schedules = 8, submitted = "fileService")
     void stress(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Office office =

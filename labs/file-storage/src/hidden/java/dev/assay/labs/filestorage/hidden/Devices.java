@@ -1,5 +1,6 @@
 package dev.assay.labs.filestorage.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -198,6 +199,8 @@ final class Devices {
             schedules = 24,
             hint = "A commit that timed out may have taken effect. Repeat it with the same opId before you fetch"
                     + " remote changes.")
+    @AlsoRuns(stress = "SyncStress#turns", schedules = 6, submitted = {"syncEngine", "syncAgent"})
+    @AlsoRuns(stress = "SyncStress#anyMoment", schedules = 8, submitted = {"syncEngine", "syncAgent"})
     void alone(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("users");

@@ -1,5 +1,6 @@
 package dev.assay.labs.filestorage.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -89,6 +90,7 @@ final class Transfer {
             points = 4,
             schedules = 150,
             hint = "A chunk that has moved can still be copied. The old file's last chunk may be short.")
+    @AlsoRuns(stress = "TransferStress#plans", schedules = 600, submitted = {"partPlanner", "uploader"})
     void minimum(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("files");
@@ -364,6 +366,7 @@ final class Transfer {
             points = 1,
             hint = "Retry after the first two failures, and let the third propagate. This applies to missing() as well"
                     + " as to putChunk().")
+    @AlsoRuns(stress = "TransferStress#uploads", schedules = 20, submitted = {"partPlanner", "uploader"})
     void patience(FileStorageSolution solution) {
         byte[] content = Cloud.bytes("abcdefgh");
         for (boolean isRefusing : new boolean[] {false, true}) {

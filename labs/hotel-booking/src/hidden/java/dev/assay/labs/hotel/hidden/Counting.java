@@ -1,5 +1,6 @@
 package dev.assay.labs.hotel.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -127,6 +128,7 @@ final class Counting {
             schedules = 100,
             hint = "The night with the fewest rooms left limits how often a stay can be sold. Do not add up the"
                     + " nights.")
+    @AlsoRuns(stress = "Calculations#stays", schedules = 3)
     void staysAsAWhole(HotelSolution solution, Schedules schedules) {
         Stays stays = solution.stays();
         List<NightRow> three = List.of(new NightRow(10, 3, 100), new NightRow(5, 0, 300), new NightRow(20, 12, 200));

@@ -1,5 +1,6 @@
 package dev.assay.labs.hotel.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -63,6 +64,9 @@ final class Payments {
             schedules = 60,
             hint = "A timeout does not mean that the payment was declined: the request can still take effect minutes"
                     + " later. Retry with the same key until you know the outcome.")
+    @AlsoRuns(stress = "OneAtATime#requests", schedules = 3, submitted = "booking")
+    @AlsoRuns(stress = "Crowds#rush", schedules = 4, submitted = "booking")
+    @AlsoRuns(stress = "Crowds#faults", schedules = 10, submitted = "booking")
     void unreliable(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             if (schedule.stream("late").chance(200)) {

@@ -1,5 +1,6 @@
 package dev.assay.labs.hotel.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -186,6 +187,7 @@ final class Searching {
             points = 4,
             schedules = 40,
             hint = "Use the version to decide which change is newer, not the order of arrival.")
+    @AlsoRuns(stress = "Calculations#search", schedules = 3, submitted = "search")
     void disorder(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("changes");

@@ -100,16 +100,22 @@ public final class FrontDesk {
         return checked(hotel.hold(server, request), (reply, from) -> {
             if (!isTrue(request, reply, from)) {
                 List<String> rooms = dates(request).stream()
+                        .filter(date ->
+                                !nights.since(nightId(request, date), from).isEmpty())
                         .map(date -> date + " "
                                 + nights.since(nightId(request, date), from).stream()
                                         .map(this::left)
                                         .toList())
                         .toList();
                 throw Violation.of(
-                        reply instanceof HoldReply.SoldOut ? "sold out" : "hold",
-                        "The answer to a hold was not true at any moment while the request ran.",
-                        request + " was answered " + reply + ". " + history(id, from) + " Rooms left in that time: "
-                                + rooms + ".");
+                                reply instanceof HoldReply.SoldOut ? "sold out" : "hold",
+                                "The answer to a hold was not true at any moment while the request ran.",
+                                "A hold's answer must be true at some moment of the request, but " + request
+                                        + " was answered "
+                                        + reply + ". " + history(id, from)
+                                        + (rooms.isEmpty() ? "" : " Rooms left in that time: " + rooms + "."))
+                        .withHint("A new request is answered from the rooms that are left, and a repeated one from its"
+                                + " stored reservation, whatever state that is in by then.");
             }
         });
     }

@@ -1,5 +1,6 @@
 package dev.assay.labs.keyvalue.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -152,6 +153,7 @@ final class Clerk {
     @Check(id = "B5", title = "Five clients, two keys, and one call in five is lost", points = 8, schedules = 40,
             hint = "All results must be consistent with a single order of all operations.",
             keeps = "Only here do many clerks meet while several calls of one operation are lost.")
+    @AlsoRuns(stress = "ClientStress#clerks", schedules = 30, submitted = "clerk")
     void chaos(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule ->
                 Explorer.seeds(schedule, KeyValueSystem.setup(solution, schedule), 200, Trouble.LOSSES, world -> {

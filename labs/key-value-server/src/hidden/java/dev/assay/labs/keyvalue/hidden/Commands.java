@@ -1,5 +1,6 @@
 package dev.assay.labs.keyvalue.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -115,6 +116,8 @@ final class Commands {
             hint = "You can recognize a late command by its number, which is lower than that of its client's latest"
                     + " command.",
             keeps = "Only here do commands arrive long after their answer, while others are on their way.")
+    @AlsoRuns(stress = "ServerStress#commands", schedules = 20, submitted = {"onceOnly", "session"})
+    @AlsoRuns(stress = "ClientStress#sessions", schedules = 20, submitted = {"onceOnly", "session"})
     void chaos(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule ->
                 Explorer.seeds(schedule, KeyValueSystem.setup(solution, schedule), 200, Trouble.LOSSES, world -> {

@@ -1,5 +1,6 @@
 package dev.assay.labs.keyvalue.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
@@ -123,6 +124,8 @@ final class Locks {
     @Check(id = "C4", title = "Four clients take turns, and one call in seven is lost", points = 7, schedules = 30,
             hint = "After MAYBE, only the store can tell you which client holds the lock.",
             keeps = "More than two clients meet, and several calls of one operation are lost.")
+    @AlsoRuns(stress = "ClientStress#locks", schedules = 20, submitted = "lock")
+    @AlsoRuns(stress = "ClientStress#waiting", schedules = 6, submitted = "lock")
     void chaos(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule ->
                 Explorer.seeds(schedule, KeyValueSystem.setup(solution, schedule), 150, Trouble.LOSSES, world -> {

@@ -1,5 +1,6 @@
 package dev.assay.labs.keyvalue.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -77,6 +78,7 @@ final class Server {
     @Test
     @Check(id = "A3", title = "A thousand writes leave one value", points = 2,
             hint = "With versions, the server does not have to remember which client wrote what.")
+    @AlsoRuns(stress = "ServerStress#store", schedules = 20)
     void memory(KeyValueSolution solution) {
         MemoryGrowth.requireBounded(solution.server(), 1_000);
     }

@@ -1,5 +1,6 @@
 package dev.assay.labs.leaderboard.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -79,6 +80,7 @@ final class Packing {
             points = 4,
             schedules = 100,
             hint = "Put the score in the upper bits, and the ticks that remain in the period in the lower bits.")
+    @AlsoRuns(stress = "Libraries#codec", schedules = 2)
     void order(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("pairs");

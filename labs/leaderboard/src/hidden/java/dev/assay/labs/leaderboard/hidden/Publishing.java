@@ -6,6 +6,7 @@ import static dev.assay.labs.leaderboard.testbed.Pushes.requireOrderly;
 import static dev.assay.labs.leaderboard.testbed.Pushes.requireTrue;
 import static dev.assay.labs.leaderboard.testbed.Pushes.shownAfter;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -109,6 +110,8 @@ final class Publishing {
             schedules = 40,
             hint = "If you skip a change because the last push was less than 500 ms ago, you must push it later. No"
                     + " further event may come to trigger that push.")
+    @AlsoRuns(stress = "LiveBoards#counting", schedules = 8, submitted = "service")
+    @AlsoRuns(stress = "LiveBoards#publishing", schedules = 4, submitted = "service")
     void trailingEdge(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("traffic");

@@ -1,5 +1,6 @@
 package dev.assay.labs.leaderboard.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Footprint;
 import dev.assay.exam.Part;
@@ -107,6 +108,7 @@ final class RankedSets {
             schedules = 50,
             hint = "Inserting or removing a node changes the span of every link that passes over it, including links"
                     + " above the node's own height.")
+    @AlsoRuns(stress = "Libraries#rankedSet", schedules = 3)
     void likeASortedList(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("operations");

@@ -1,5 +1,6 @@
 package dev.assay.labs.leaderboard.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -147,6 +148,7 @@ final class Shards {
             schedules = 40,
             hint = "A call that timed out may have taken effect. Which sorted-set command is safe to repeat, and which"
                     + " is not?")
+    @AlsoRuns(stress = "ShardedBoards#moves", schedules = 6, submitted = {"bands", "hashed"})
     void repeated(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (boolean isHashed : new boolean[] {false, true}) {

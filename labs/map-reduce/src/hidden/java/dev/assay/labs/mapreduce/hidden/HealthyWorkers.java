@@ -1,5 +1,6 @@
 package dev.assay.labs.mapreduce.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
@@ -110,6 +111,7 @@ final class HealthyWorkers {
     @Check(id = "A7", title = "Thirteen maps write twelve partitions each", points = 2,
             hint = "Attempt 1 with partition 11 needs a different file name from attempt 11 with partition 1. Report"
                     + " the files in partition order.")
+    @AlsoRuns(stress = "JobStress#healthy", schedules = 8, submitted = "worker")
     void many(MapReduceSolution solution, Schedules schedules) {
         String[] texts = Collections.nCopies(13, Workload.words(30)).toArray(String[]::new);
         schedules.forEach(schedule -> computed(solution, schedule, Workload.wordCount(12, texts), "a", "b", "c"));

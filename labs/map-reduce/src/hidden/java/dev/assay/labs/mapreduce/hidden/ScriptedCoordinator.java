@@ -1,5 +1,6 @@
 package dev.assay.labs.mapreduce.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
@@ -194,6 +195,7 @@ final class ScriptedCoordinator {
     @Check(id = "B7", title = "Requests, reports and idle periods in random order", points = 3, schedules = 40,
             hint = "A report can arrive at any moment, even for a task that you have just found to be overdue.",
             keeps = "It finds orders that no script has, for coordinators that are built unlike the reference.")
+    @AlsoRuns(stress = "JobStress#coordinator", schedules = 15, submitted = "coordinator")
     void random(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("script");

@@ -1,5 +1,6 @@
 package dev.assay.labs.mapreduce.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
@@ -97,6 +98,7 @@ final class TroubledWorkers {
     @Check(id = "C5", title = "A request or a report fails 120 times in a row", points = 3,
             hint = "A coordinator that does not reply may still be running. Never give up, and never sleep for more"
                     + " than 1,000 ms between attempts.")
+    @AlsoRuns(stress = "JobStress#losses", schedules = 8, submitted = "worker")
     void outage(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (String method : List.of("next", "finished")) {

@@ -1,5 +1,6 @@
 package dev.assay.labs.mapreduce.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
@@ -105,6 +106,7 @@ final class WholeJobs {
             schedules = 25,
             hint = "Parts B and C test each kind of fault separately. Fix their failures first.",
             keeps = "Only here do several faults meet, in both of the student's halves.")
+    @AlsoRuns(stress = "JobStress#faults", schedules = 20)
     void chaos(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Workload workload = growingLines(6, 7, 3)

@@ -1,5 +1,6 @@
 package dev.assay.labs.music.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -206,6 +207,7 @@ final class Edges {
             title = "Fresh, expired, stale and missing entries, to the millisecond",
             points = 4,
             hint = "Revalidate an expired entry with its etag. Never cache an error.")
+    @AlsoRuns(stress = "ServiceStress#edge", schedules = 4, submitted = "edge")
     void times(MusicSolution solution) {
         fresh(solution);
         forgotten(solution);

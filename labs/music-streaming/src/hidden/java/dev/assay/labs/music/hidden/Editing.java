@@ -1,5 +1,6 @@
 package dev.assay.labs.music.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -58,6 +59,7 @@ final class Editing {
             hint = "If another device wrote first, read the newest revision again. If you do not know whether your"
                     + " write succeeded, check the edit ids in the row.",
             keeps = "several devices and several failures at once; the others take one at a time")
+    @AlsoRuns(stress = "ServiceStress#playlists", schedules = 3, submitted = "playlists")
     void devices(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("devices");

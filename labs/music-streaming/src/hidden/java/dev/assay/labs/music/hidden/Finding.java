@@ -1,5 +1,6 @@
 package dev.assay.labs.music.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -42,6 +43,7 @@ final class Finding {
             schedules = 12,
             hint = "All words but the last must match completely. When a song is updated, remove its old words from"
                     + " the index.")
+    @AlsoRuns(stress = "LibraryStress#search", schedules = 3)
     void finds(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("songs");
@@ -189,6 +191,7 @@ final class Finding {
             schedules = 150,
             hint = "Add up the time between events while the track is playing. A seek adds no listening time, and"
                     + " events can arrive twice.")
+    @AlsoRuns(stress = "LibraryStress#plays", schedules = 40)
     void plays(MusicSolution solution, Schedules schedules) {
         jumped(solution);
         toTheMillisecond(solution);

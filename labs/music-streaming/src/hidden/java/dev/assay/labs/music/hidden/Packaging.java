@@ -1,5 +1,6 @@
 package dev.assay.labs.music.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -43,6 +44,7 @@ final class Packaging {
             points = 4,
             schedules = 60,
             hint = "A segment has a whole number of frames, rounded down. Round the boundaries, not the durations.")
+    @AlsoRuns(stress = "LibraryStress#plans", schedules = 20)
     void plans(MusicSolution solution, Schedules schedules) {
         HlsWriter writer = solution.hlsWriter();
         AudioFormat aac = new AudioFormat(44_100, 1_024);
@@ -123,6 +125,7 @@ final class Packaging {
             schedules = 40,
             hint = "Durations have six decimals, the target duration is rounded half up to whole seconds, and the"
                     + " order of the lines matters.")
+    @AlsoRuns(stress = "LibraryStress#playlists", schedules = 20)
     void playlists(MusicSolution solution, Schedules schedules) {
         HlsWriter writer = solution.hlsWriter();
         for (long[] row : new long[][] {{5_499_999, 5}, {5_500_000, 6}, {6_000_000, 6}, {6_499_999, 6}, {400_000, 1},
@@ -266,6 +269,7 @@ final class Packaging {
             points = 4,
             hint = "The row that you read may be stale by the time you write. Use compare-and-set, and read the row"
                     + " again if it fails.")
+    @AlsoRuns(stress = "ServiceStress#publishing", schedules = 20, submitted = "publishWorker")
     void pausedWorkers(MusicSolution solution) {
         Studio[] now = new Studio[1];
         TranscodeJob[] job = new TranscodeJob[1];

@@ -1,5 +1,6 @@
 package dev.assay.labs.music.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -107,6 +108,7 @@ final class Playing {
             points = 4,
             schedules = 60,
             hint = "The next segment is the one after the last appended segment, not after the last requested one.")
+    @AlsoRuns(stress = "PlayerStress#player", schedules = 50)
     void anyNetwork(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("session");
@@ -575,6 +577,7 @@ final class Playing {
             hint = "Every half second, check whether the segment will arrive in time, and whether the lowest"
                     + " rendition would arrive sooner.",
             keeps = "one collapse by itself, with a message that tells the story")
+    @AlsoRuns(stress = "PlayerStress#bitRates", schedules = 4)
     void collapse(MusicSolution solution) {
         for (int percent : new int[] {10, 25, 50}) {
             long silence = Collapse.longest(() -> solution.abr(OFFER), OFFER, percent);

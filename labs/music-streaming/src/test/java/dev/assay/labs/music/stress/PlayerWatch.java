@@ -165,7 +165,8 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
             throw Violation.of(
                     "abandon",
                     "abandon was not asked every 500 ms, counted from the beginning of the fetch.",
-                    "A fetch began at " + current.beganMs() + " ms. At " + device.nowMs() + " ms, abandon "
+                    "The player must call abandon every 500 ms during a fetch. A fetch began at " + current.beganMs()
+                            + " ms. At " + device.nowMs() + " ms, abandon "
                             + (isAskedNow ? "is asked after " : "has not been asked for ") + since + " ms.");
         }
     }

@@ -1,5 +1,6 @@
 package dev.assay.labs.paxos.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Explore;
 import dev.assay.exam.Part;
@@ -73,6 +74,9 @@ final class RandomFaultRuns {
             keeps = "It reaches long histories of ballots in one slot, which churn rarely does.",
             hint = "Forget everything about a ballot when you leave it, except what is on the disk. Run ./assay stress"
                     + " to get a trace.")
+    @AlsoRuns(stress = "PaxosStress#takeovers", schedules = 15)
+    @AlsoRuns(stress = "PaxosStress#churn", schedules = 6)
+    @AlsoRuns(stress = "PaxosStress#retries", schedules = 3)
     void manyTakeovers(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             PaxosCluster cluster =

@@ -7,11 +7,13 @@ import dev.assay.labs.paxos.PaxosSolution;
 import dev.assay.labs.paxos.testbed.Churn;
 import dev.assay.labs.paxos.testbed.PaxosCluster;
 import dev.assay.labs.paxos.testbed.SteadyState;
+import dev.assay.labs.paxos.testbed.Steering;
 import dev.assay.labs.paxos.testbed.Takeovers;
 import dev.assay.labs.paxos.testbed.Workloads;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A randomized search for mistakes, in clusters of every size. */
@@ -90,5 +92,27 @@ final class PaxosStress {
     private static void recover(PaxosCluster cluster) {
         cluster.awaitRecovery("the faults ended");
         cluster.awaitGarbageCollection("the faults ended");
+    }
+
+    @Test
+    @Check(
+            id = "X5",
+            title = "A client retries at the next leader, so one command has votes in two slots",
+            schedules = 3,
+            hint = "Recover each slot by itself. A command that may be chosen in a slot must stay there.")
+    void retries(PaxosSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            PaxosCluster cluster = new PaxosCluster(solution, 3, schedule);
+            Steering steering = new Steering(cluster);
+            List<Integer> ids = Draw.shuffled(schedule.stream("roles"), List.of(0, 1, 2));
+            int witness = ids.get(1);
+            String retried = cluster.newCommand();
+            cluster.world().bootAll();
+            steering.campaign(ids.getFirst(), witness).reachOnly().propose(retried);
+            steering.campaign(ids.getLast(), witness).reachOnly().propose();
+            steering.reachOnly(witness).propose(retried);
+            steering.campaign(ids.getFirst(), witness).reachOnly(witness).propose();
+            recover(cluster);
+        });
     }
 }

@@ -116,7 +116,11 @@ public final class Steering {
 
     /** Submits a new command to the candidate, waits for the first vote for it, and lets a round trip pass. */
     public Steering propose() {
-        String command = cluster.newCommand();
+        return propose(cluster.newCommand());
+    }
+
+    /** The same for a command that may have been submitted before, as by a client that retries. */
+    public Steering propose(String command) {
         cluster.submit(candidate, command);
         world.runUntil(() -> cluster.activity().hasVote(command), PROPOSAL_MILLIS);
         world.runFor(2 * HOP_MILLIS);

@@ -1,5 +1,6 @@
 package dev.assay.labs.payment.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
@@ -26,6 +27,7 @@ final class Comparing {
             schedules = 240,
             hint = "Find the good lines first, then the charged payments, and then compare them with the orders."
                     + " Follow the rules of Reconciler one by one.")
+    @AlsoRuns(stress = "Libraries#reconciliation", schedules = 2, submitted = "reconciler")
     void each(PaymentSolution solution, Schedules schedules) {
         Refusal.of("A reconciliation without orders (null)", () -> solution.reconciler().reconcile(null, List.of(), 0));
         Refusal.of("A reconciliation without lines (null)", () -> solution.reconciler().reconcile(List.of(), null, 0));

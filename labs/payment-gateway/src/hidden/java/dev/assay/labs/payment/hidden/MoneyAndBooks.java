@@ -10,6 +10,7 @@ import static dev.assay.labs.payment.testbed.MoneyChecks.refuses;
 import static dev.assay.labs.payment.testbed.MoneyChecks.split;
 import static dev.assay.labs.payment.testbed.MoneyChecks.writes;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -101,6 +102,7 @@ final class MoneyAndBooks {
             schedules = 400,
             hint = "10^15 times 10,000 overflows a long. After rounding down, give the remainder to the parts with the"
                     + " largest fractions. On a tie, the earlier part comes first.")
+    @AlsoRuns(stress = "Libraries#money", schedules = 2)
     void feesAndSplits(PaymentSolution solution, Schedules schedules) {
         MoneyCodec money = solution.money();
         fee(money, 0, 290);
@@ -245,6 +247,7 @@ final class MoneyAndBooks {
             schedules = 100,
             hint = "Store and return copies. Posting the same entry again has no effect, and a different entry with"
                     + " the same id is rejected.")
+    @AlsoRuns(stress = "Libraries#ledger", schedules = 3)
     void immutable(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("books");

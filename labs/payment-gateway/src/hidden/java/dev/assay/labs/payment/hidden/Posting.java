@@ -1,5 +1,6 @@
 package dev.assay.labs.payment.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -412,6 +413,9 @@ final class Posting {
             points = 2,
             schedules = 2,
             hint = "A wallet can change between your read and your write.")
+    @AlsoRuns(stress = "Gateway#quiet", schedules = 2, submitted = "service")
+    @AlsoRuns(stress = "Gateway#retries", schedules = 4, submitted = "service")
+    @AlsoRuns(stress = "Gateway#faults", schedules = 8, submitted = "service")
     void meeting(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             PaymentRequest request = Orders.single("c2", Cards.GOOD, "s0", "5.00");

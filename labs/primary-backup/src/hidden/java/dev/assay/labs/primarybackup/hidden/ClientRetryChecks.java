@@ -1,5 +1,6 @@
 package dev.assay.labs.primarybackup.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
@@ -39,6 +40,7 @@ final class ClientRetryChecks {
             points = 5,
             schedules = 8,
             hint = "Use one retry timer of 50 to 500 ms. When it expires, ask for the view, resend, and arm it again.")
+    @AlsoRuns(stress = "PrimaryBackupStress#client", schedules = 4)
     void silenceAndRefusals(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             ClientBench bench = new ClientBench(solution, schedule).begin();

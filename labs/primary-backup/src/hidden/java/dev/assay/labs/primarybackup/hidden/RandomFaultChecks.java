@@ -1,5 +1,6 @@
 package dev.assay.labs.primarybackup.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
@@ -26,6 +27,8 @@ final class RandomFaultChecks {
             keeps = "Finds mistakes in protocols that the scenarios do not anticipate.",
             hint = "Primary and backup must execute in the same order. Every message must say which view and which"
                     + " operation it belongs to. ./assay stress finds failures of this kind.")
+    @AlsoRuns(stress = "PrimaryBackupStress#servers", schedules = 30)
+    @AlsoRuns(stress = "PrimaryBackupStress#serversInLongRuns", schedules = 4)
     void churnOfThreeServers(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> Churn.runLong(solution, schedule));
     }

@@ -1,5 +1,6 @@
 package dev.assay.labs.primarybackup.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
@@ -83,6 +84,7 @@ final class ViewDecisionChecks {
             points = 6,
             schedules = 30,
             hint = "A server is alive for at least 100 ms after each Ping and dead after 200 ms, whatever its role.")
+    @AlsoRuns(stress = "PrimaryBackupStress#viewService", schedules = 8)
     void serversComeAndGo(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new ViewBench(solution, schedule).runAtRandom(50));
     }

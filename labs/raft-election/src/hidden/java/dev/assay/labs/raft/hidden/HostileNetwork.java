@@ -1,5 +1,6 @@
 package dev.assay.labs.raft.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Feedback;
 import dev.assay.exam.Part;
@@ -75,6 +76,8 @@ final class HostileNetwork {
             hint = "A failure here is usually caused by a bug that an earlier part also shows. Fix those failures"
                     + " first.",
             keeps = "catches the most of all tests: crashes inside handlers of a whole cluster")
+    @AlsoRuns(stress = "ElectionStress#faults", schedules = 6)
+    @AlsoRuns(stress = "ElectionStress#anyOrder", schedules = 4)
     void storm(RaftSolution solution, Schedules schedules) {
         int[] sizes = {3, 4, 5, 7};
         schedules.forEach(schedule -> {

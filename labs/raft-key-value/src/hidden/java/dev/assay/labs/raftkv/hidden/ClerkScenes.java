@@ -1,5 +1,6 @@
 package dev.assay.labs.raftkv.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
@@ -131,6 +132,7 @@ final class ClerkScenes {
             hint = "Other clients write too. A clerk must not cache values, and must report only what it knows for"
                     + " certain.",
             keeps = "It meets longer runs of different failures than the scenes have.")
+    @AlsoRuns(stress = "KeyValueStress#clerks", schedules = 15, submitted = "clerk")
     void rivals(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             ClerkBench bench = new ClerkBench(solution, machine(), 5, schedule);

@@ -1,5 +1,6 @@
 package dev.assay.labs.raftkv.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
@@ -72,6 +73,8 @@ final class GroupCosts {
     @Test
     @Check(id = "D4", title = "Replicas and their snapshots do not grow with the number of requests", points = 3,
             hint = "Forget a request once you have replied to it, and an entry once you have executed it.")
+    @AlsoRuns(stress = "KeyValueStress#replicas", schedules = 8, submitted = "replica")
+    @AlsoRuns(stress = "KeyValueStress#store", schedules = 3, submitted = "replica")
     void memory(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Costs.requireBoundedMemory(RunningTotal.group(solution, schedule), Plus::new);

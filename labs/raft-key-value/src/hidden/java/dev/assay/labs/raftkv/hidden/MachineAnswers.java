@@ -1,5 +1,6 @@
 package dev.assay.labs.raftkv.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -95,6 +96,7 @@ final class MachineAnswers {
     @Check(id = "B3", title = "Machine and snapshot do not grow with the number of commands", points = 2,
             hint = "Keep a value and a version for each key that was written. Reads and refused writes must store"
                     + " nothing.")
+    @AlsoRuns(stress = "KeyValueStress#machine", schedules = 6)
     void size(RaftKeyValueSolution solution) {
         Costs.requireBoundedMemory(solution.keyValues());
     }

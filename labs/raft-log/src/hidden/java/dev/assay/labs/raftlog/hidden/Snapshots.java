@@ -1,5 +1,6 @@
 package dev.assay.labs.raftlog.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Feedback;
 import dev.assay.exam.Part;
@@ -313,6 +314,9 @@ final class Snapshots {
             hint = "Saving a snapshot and restoring the state machine are two separate steps. What happens if the"
                     + " server crashes between them?",
             keeps = "crashes between saving a snapshot and telling of it, for mistakes that nobody thought of")
+    @AlsoRuns(stress = "ReplicationStress#follower", schedules = 15)
+    @AlsoRuns(stress = "ReplicationStress#leader", schedules = 12)
+    @AlsoRuns(stress = "ReplicationStress#faults", schedules = 3)
     void crashUnreliable(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster =

@@ -1,5 +1,6 @@
 package dev.assay.labs.ratelimiter.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Footprint;
 import dev.assay.exam.Part;
@@ -143,6 +144,7 @@ final class Algorithms {
             points = 2,
             hint = "Idle time earns no credit, and must not make the next call more expensive.",
             keeps = "the picture of the handout; A2 finds the same by chance")
+    @AlsoRuns(stress = "AlgorithmStress#leakingBucket", schedules = 8)
     void burstAfterIdle(RateLimiterSolution solution) {
         Departures book = new Departures(3, 100);
         LeakingBucket bucket = solution.leakingBucket(3, 100);
@@ -285,6 +287,7 @@ final class Algorithms {
             title = "A limiter for each key, forgotten when it is idle",
             points = 4,
             hint = "Keep the keys in the order of their last admission, so that all idle keys are at one end.")
+    @AlsoRuns(stress = "AlgorithmStress#keyed", schedules = 10)
     void keyed(RateLimiterSolution solution) {
         KeyedLimiter many = solution.keyed(() -> Definition.fixedWindow(2, 1_000_000_000), 5_000);
         OptionalLong early = OptionalLong.empty();
@@ -377,6 +380,7 @@ final class Algorithms {
             points = 3,
             schedules = 20,
             hint = "Use now = max(now, last), and check the arguments before you change anything.")
+    @AlsoRuns(stress = "AlgorithmStress#limiters", schedules = 10)
     void clocksAndArguments(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("parameters");

@@ -1,5 +1,6 @@
 package dev.assay.labs.ratelimiter.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -20,6 +21,7 @@ final class Client {
             title = "Full jitter over a range that doubles, added to the delay that the server asked for",
             points = 4,
             hint = "2^attempt overflows for realistic attempt numbers. Draw a new jitter each time, starting from 0.")
+    @AlsoRuns(stress = "RuleStress#retries", schedules = 8)
     void fullJitter(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("client");

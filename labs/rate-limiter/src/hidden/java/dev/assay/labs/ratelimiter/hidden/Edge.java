@@ -1,5 +1,6 @@
 package dev.assay.labs.ratelimiter.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
@@ -46,6 +47,7 @@ final class Edge {
             hint = "An older message must never lower a count that a region already knows.",
             keeps = "bursts in all regions at one moment, in which more passes than the limit allows until they are"
                     + " told")
+    @AlsoRuns(stress = "FleetStress#edge", schedules = 8, submitted = "edge")
     void bursts(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("requests");

@@ -1,5 +1,6 @@
 package dev.assay.labs.ratelimiter.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -60,6 +61,7 @@ final class Http {
             title = "Retry times are in whole seconds, and never too short",
             points = 3,
             hint = "Round up: 1,001 ms become 2 seconds.")
+    @AlsoRuns(stress = "RuleStress#http", schedules = 20, submitted = "httpGate")
     void waits(RateLimiterSolution solution) {
         long[] millis = {1, 499, 500, 999, 1_000, 1_001, 1_999, 2_000, 59_999, 60_001, 86_400_000, 2_678_400_000L};
         for (long wait : millis) {

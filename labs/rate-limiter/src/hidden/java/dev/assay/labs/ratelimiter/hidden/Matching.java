@@ -1,5 +1,6 @@
 package dev.assay.labs.ratelimiter.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -35,6 +36,7 @@ final class Matching {
             schedules = 200,
             hint = "Prefer more descriptors, then more exact values, then the earlier rule in the list. Attributes"
                     + " that no descriptor names do not matter.")
+    @AlsoRuns(stress = "RuleStress#matching", schedules = 20)
     void mostSpecific(RateLimiterSolution solution, Schedules schedules) {
         RuleMatcher matcher = solution.rules();
         schedules.forEach(schedule -> {
@@ -107,6 +109,7 @@ final class Matching {
             hint = "A counter belongs to one rule and one caller. Its key must include everything that distinguishes"
                     + " two rules, including their windows and limits. Any separator can also occur inside a value,"
                     + " so write the length before each value, for example.")
+    @AlsoRuns(stress = "RuleStress#counterKeys", schedules = 8)
     void counterKeys(RateLimiterSolution solution, Schedules schedules) {
         RuleMatcher matcher = solution.rules();
         Rule users = perUser("api", null, Algorithm.FIXED_WINDOW, 5, 1_000);
@@ -288,6 +291,7 @@ final class Matching {
             points = 4,
             schedules = 20,
             hint = "run() must never end, not even with an exception. A request never waits for rules to load.")
+    @AlsoRuns(stress = "RuleStress#cache", schedules = 6, submitted = "ruleCache")
     void refreshes(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("changes");

@@ -1,5 +1,6 @@
 package dev.assay.labs.ratelimiter.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -63,6 +64,8 @@ final class Shared {
             hint = "Other machines can read between your read and your write. atomically() runs a script without"
                     + " interruption.",
             keeps = "the race by itself, at one limit and in one window")
+    @AlsoRuns(stress = "FleetStress#oneByOne", schedules = 6, submitted = "distributed")
+    @AlsoRuns(stress = "FleetStress#races", schedules = 15, submitted = "distributed")
     void exactlyTheLimit(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("fleet");

@@ -1,5 +1,6 @@
 package dev.assay.labs.shards.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -138,6 +139,7 @@ final class ClerkChecks {
     @Test
     @Check(id = "D4", title = "A group has left and is switched off", points = 2,
             hint = "That group will never answer NotHere. What else should make the clerk reload the configuration?")
+    @AlsoRuns(stress = "ShardsStress#clerks", schedules = 8, submitted = "clerk")
     void formerOwnerIsGone(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofClerks(solution, schedules, runs -> OPERATIONS.forEach(operation ->
                 ShardedSystem.OUTAGES.forEach(outage -> runs.run(system -> {

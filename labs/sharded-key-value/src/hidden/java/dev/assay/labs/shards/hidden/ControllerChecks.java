@@ -1,5 +1,6 @@
 package dev.assay.labs.shards.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -207,6 +208,7 @@ final class ControllerChecks {
     @Check(id = "C8", title = "A group is unreachable for a long time while a controller needs it", points = 3,
             hint = "change, recover and initialize must all keep retrying, however long it takes, with pauses of 10"
                     + " to 1,000 ms.")
+    @AlsoRuns(stress = "ShardsStress#controllers", schedules = 20, submitted = "controller")
     void changeWaitsForGroup(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofControllers(solution, schedules, runs -> ShardedSystem.OUTAGES.forEach(outage -> {
             IntStream.of(1, 3).forEach(away -> runs.run(system -> {

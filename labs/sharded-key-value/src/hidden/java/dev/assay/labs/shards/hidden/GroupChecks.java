@@ -1,5 +1,6 @@
 package dev.assay.labs.shards.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -55,6 +56,7 @@ final class GroupChecks {
     @Check(id = "B5", title = "Replicas restart from snapshots, and get them from each other", points = 5,
             hint = "A snapshot must include frozen and deleted shards too. After restore, nothing of the previous"
                     + " state may remain.")
+    @AlsoRuns(stress = "ShardsStress#group", schedules = 15, submitted = "group")
     void snapshotsKeepEverything(ShardsSolution solution) {
         for (int interval = 1; interval <= 5; interval++) {
             new GroupScripts(solution, interval).readsAndWrites();

@@ -1,5 +1,6 @@
 package dev.assay.labs.shards.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
@@ -54,6 +55,7 @@ final class PlanChecks {
     @Check(id = "A2", title = "A plan moves as few shards as possible", points = 4, schedules = 10,
             hint = "If the shards do not divide evenly, which groups should end with one more? Compare Integers with "
                     + "equals.")
+    @AlsoRuns(stress = "ShardsStress#plans", schedules = 30)
     void plansMoveLittle(ShardsSolution solution, Schedules schedules) {
         forEachCase(schedules, (now, groups) -> PlanRules.requireFewestMoves(solution, now, groups));
     }

@@ -1,5 +1,6 @@
 package dev.assay.labs.transactions.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
@@ -16,8 +17,11 @@ final class EverythingChecks {
             title = "Clients compete under random faults, crashes, moves and duplicates",
             points = 8,
             schedules = 25,
-            hint = "Fix the other failures first. Then run assay stress, which includes runs of this kind.",
+            hint = "Run assay stress, which includes runs of this kind.",
             keeps = "It is the only test with several kinds of fault at once, and with random programs under faults.")
+    @AlsoRuns(stress = "TransactionsStress#stalls", schedules = 50)
+    @AlsoRuns(stress = "TransactionsStress#moveDuringRecovery", schedules = 60)
+    @AlsoRuns(stress = "TransactionsStress#overtakenTwice", schedules = 80)
     void randomFaults(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> ConcurrentWorkload.run(schedule, solution, 6));
     }

@@ -73,11 +73,7 @@ final class TransactionsStress {
     }
 
     @Test
-    @Check(
-            id = "X3",
-            title = "Clients run at the same time under random faults, moves and duplicates",
-            schedules = 15,
-            hint = "If another stress test fails too, start there: its failure is easier to read.")
+    @Check(id = "X3", title = "Clients run at the same time under random faults, moves and duplicates", schedules = 15)
     void concurrent(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> ConcurrentWorkload.run(schedule, solution, 4));
     }
@@ -122,5 +118,57 @@ final class TransactionsStress {
             TransactionSystem.run(schedule, deployment, MemoryLimits::requireBoundedWithCrashes);
             TransactionSystem.run(schedule, deployment, system -> MemoryLimits.requireFreedByRelease(system, shard));
         });
+    }
+
+    @Test
+    @Check(
+            id = "X6",
+            title = "A shard moves while a rival waits for the locks of a crashed coordinator",
+            schedules = 40,
+            hint = "A group that no longer owns a shard knows nothing about its decisions. Ask the new owner.")
+    void moveDuringRecovery(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> TransactionSystem.run(schedule, Deployment.of(solution), system -> {
+            RandomStream random = schedule.stream("steps");
+            List<String> keys = keysOfTwoShards(random);
+            system.client("victim")
+                    .begin(update("red", keys.getFirst(), keys.getLast()))
+                    .failAt(2 + random.nextInt(6), new Fault.CrashAfter())
+                    .awaitFault();
+            // The rival needs only one shard, so it learns of the other's move only when it asks for the decision.
+            int wanted = random.nextInt(2);
+            Execution rival = system.client("rival").begin(update("blue", keys.get(wanted)));
+            system.world().runFor(Draw.oneOf(random, 30, 60, 300));
+            int moved = Shards.of(keys.get(1 - wanted));
+            system.groups().move(moved, 1 + system.groups().owners().get(moved) % 3);
+            rival.await();
+        }));
+    }
+
+    @Test
+    @Check(
+            id = "X7",
+            title = "A slow coordinator is overtaken twice, and then old requests arrive again",
+            schedules = 60,
+            hint = "A request of an earlier attempt must not change what was decided about a later one.")
+    void overtakenTwice(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> TransactionSystem.run(schedule, Deployment.of(solution), system -> {
+            RandomStream random = schedule.stream("steps");
+            String[] keys = keysOfTwoShards(random).toArray(String[]::new);
+            Execution victim = system.client("victim").begin(update("red", keys));
+            victim.failAt(2 + random.nextInt(4), TransactionSystem.LONG_PAUSE).awaitFault();
+            int before = system.groups().requestCount();
+            system.client("rival").run(update("blue", keys));
+            int after = system.groups().requestCount();
+            victim.failAt(victim.calls() + 2 + random.nextInt(6), TransactionSystem.LONG_PAUSE)
+                    .awaitFault();
+            system.client("rival").run(update("green", keys));
+            system.groups().repeat(random.chance(500) ? 0 : before, after);
+            victim.await();
+        }));
+    }
+
+    private static List<String> keysOfTwoShards(RandomStream random) {
+        int shard = random.nextInt(Shards.COUNT - 1);
+        return List.of(Programs.keyIn(shard, 0), Programs.keyIn(shard + 1, 0));
     }
 }
