@@ -78,6 +78,7 @@ final class HostileNetwork {
             keeps = "catches the most of all tests: crashes inside handlers of a whole cluster")
     @AlsoRuns(stress = "ElectionStress#faults", schedules = 6)
     @AlsoRuns(stress = "ElectionStress#anyOrder", schedules = 4)
+    @AlsoRuns(stress = "ElectionStress#oneServer", schedules = 30)
     void storm(RaftSolution solution, Schedules schedules) {
         int[] sizes = {3, 4, 5, 7};
         schedules.forEach(schedule -> {

@@ -1,6 +1,5 @@
 package dev.assay.labs.raft.hidden;
 
-import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
@@ -316,7 +315,6 @@ final class OneServer {
             schedules = 6,
             hint = "Three events re-arm the election timer: granting a vote, receiving a heartbeat of the current"
                     + " term, and starting a campaign. No other message may delay a campaign.")
-    @AlsoRuns(stress = "ElectionStress#oneServer", schedules = 30)
     void electionTimer(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream gaps = schedule.stream("gaps");
