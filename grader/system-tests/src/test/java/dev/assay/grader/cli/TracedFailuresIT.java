@@ -136,8 +136,8 @@ class TracedFailuresIT {
         String score = Files.readString(folder.resolve("out/score.json"));
         assertTrue(score.contains("in the workload of stress test X5"), score);
         String replay = assay.run("replay", "out/traces/E4.json", "project").out();
-        assertTrue(
-                replay.contains("REPRODUCED: it fails in the same way") && replay.contains("[paxos/PaxosServer.java:"),
-                replay);
+        assertTrue(replay.contains("REPRODUCED: it fails in the same way"), replay);
+        String steps = assay.run("replay", "out/traces/E4.json", "--steps").out();
+        assertTrue(steps.contains("[paxos/PaxosServer.java:"), steps);
     }
 }
