@@ -4,11 +4,16 @@ import dev.assay.grader.UserFacingException;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.publish.Bundle;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
 
 /**
  * An assignment's autograder for Classroom 50. Everybody can read it and it runs in the student's own repository, so it
@@ -37,8 +42,9 @@ public final class Classroom50Bundle {
     }
 
     private Bundle of(Lab lab) throws IOException {
-        Bundle bundle = new Bundle();
-        new BuiltProgram(installation).addForFoldersTo(bundle, BuiltProgram.FOLDER, lab).addPublic(lab);
+        Bundle program = new Bundle();
+        new BuiltProgram(installation).addForFoldersTo(program, BuiltProgram.FOLDER, lab).addPublic(lab);
+        Bundle bundle = withOwnJarsUncompressed(program);
         bundle.add("autograder.py", PackageTemplate.text("classroom50-autograder.py", lab.manifest()));
         long bytes = packedBytes(bundle);
         if (bytes > MOST_BYTES) {
@@ -46,6 +52,36 @@ public final class Classroom50Bundle {
                     .formatted(lab.manifest().id(), bytes, MOST_BYTES), null);
         }
         return bundle;
+    }
+
+    /** A jar compresses each class separately. The platform's .tar.gz is smaller if it can compress them together. */
+    private static Bundle withOwnJarsUncompressed(Bundle program) throws IOException {
+        Bundle bundle = new Bundle();
+        for (var item : program.items().entrySet()) {
+            String path = item.getKey();
+            byte[] bytes = item.getValue().bytes();
+            if (item.getValue().isExecutable()) {
+                bundle.addProgram(path, bytes);
+            } else {
+                bundle.add(path, path.matches(BuiltProgram.FOLDER + "(lib|box)/assay-[^/]*\\.jar") ? uncompressed(bytes) : bytes);
+            }
+        }
+        return bundle;
+    }
+
+    private static byte[] uncompressed(byte[] jar) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipInputStream in = new ZipInputStream(new ByteArrayInputStream(jar));
+                ZipOutputStream out = new ZipOutputStream(bytes)) {
+            out.setLevel(Deflater.NO_COMPRESSION);
+            for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+                ZipEntry copy = new ZipEntry(entry.getName());
+                copy.setTimeLocal(entry.getTimeLocal());
+                out.putNextEntry(copy);
+                in.transferTo(out);
+            }
+        }
+        return bytes.toByteArray();
     }
 
     /** The platform packs the folder into a .tar.gz, whose size this comes close to. */
