@@ -34,6 +34,8 @@ final class Secrets {
             Pattern.compile("(?s)(Violation\\.of|FixedText\\.of|Require\\.that|\\b(await|require|vote)\\w*)\\(.*?\\);");
     private static final Pattern PUBLIC_WORDS =
             Pattern.compile("(?s)\\b(title|hint) = (\"(?:[^\"\\\\]|\\\\.)*\"[\\s+]*)+");
+    /** Quotes only public names: a stress test, and methods of the contract. */
+    private static final Pattern WORKLOAD = Pattern.compile("@AlsoRuns\\([^)]*\\)");
     private static final Pattern TEXT = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"");
     private static final Pattern TYPE = Pattern.compile("\\b(?:class|record|interface|enum) ([A-Z]\\w*)");
     private static final int SHORTEST_LINE = 25;
@@ -251,7 +253,7 @@ final class Secrets {
                 .filter(line -> !line.startsWith("\""))
                 .forEach(words::add);
         String secret = PUBLIC_WORDS.matcher(SENTENCE.matcher(text).replaceAll("")).replaceAll("");
-        Matcher literals = TEXT.matcher(secret);
+        Matcher literals = TEXT.matcher(WORKLOAD.matcher(secret).replaceAll(""));
         while (literals.find()) {
             if (literals.group(1).length() >= SHORTEST_TEXT) {
                 words.add(literals.group(1));
