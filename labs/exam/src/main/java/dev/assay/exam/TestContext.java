@@ -273,7 +273,7 @@ public final class TestContext {
         return progress.begun();
     }
 
-    /** Whether this is a student's copy of the tests, in which their own classes stand in for the reference. */
+    /** Whether this is a student's copy of the tests, in which their own classes replace the reference. */
     boolean isStudentsCopy() {
         return reference.equals(Optional.of(solution));
     }

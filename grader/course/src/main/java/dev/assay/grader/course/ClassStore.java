@@ -176,7 +176,7 @@ public final class ClassStore implements AutoCloseable {
                 labId, studentId, key.submission(), Sha256.hex(scoreJson));
     }
 
-    /** Ids of the students who have handed in something for a lab that has no grade yet. */
+    /** Ids of the students who have an ungraded submission for a lab. */
     public Set<String> waiting(String labId) {
         return reload().waiting(labId);
     }
