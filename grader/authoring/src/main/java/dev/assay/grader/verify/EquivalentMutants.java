@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,12 +20,14 @@ import java.util.Set;
  * @param place the path of the file from the checkout, for messages
  * @param lines what is changed, without numbers of lines, in the order of the file
  * @param problems what is wrong with the file, a sentence each
+ * @param numbered the entries as they are written, with their line numbers
  */
-record EquivalentMutants(String place, Set<String> lines, List<String> problems) {
+record EquivalentMutants(String place, Set<String> lines, List<String> problems, List<String> numbered) {
     static EquivalentMutants read(Path checkout, String labId) throws IOException {
         String place = "solutions/%s/mutants.txt".formatted(labId);
         Path file = checkout.resolve(place);
         Set<String> all = new LinkedHashSet<>();
+        List<String> numbered = new ArrayList<>();
         List<String> problems = new ArrayList<>();
         List<String> withoutReason = new ArrayList<>();
         String text = Files.exists(file) ? Files.readString(file).replaceFirst("^\uFEFF", "") : "";
@@ -36,6 +39,7 @@ record EquivalentMutants(String place, Set<String> lines, List<String> problems)
                 withoutReason.clear();
             } else {
                 withoutReason.add(line);
+                numbered.add(inOneLine(line));
                 all.add(withoutNumber(line));
             }
         }
@@ -44,11 +48,19 @@ record EquivalentMutants(String place, Set<String> lines, List<String> problems)
                     + " equivalent to the reference solution\n%s")
                     .formatted(place, String.join("\n", withoutReason)));
         }
-        return new EquivalentMutants(place, all, problems);
+        return new EquivalentMutants(place, all, problems, numbered);
     }
 
     boolean has(Mutant mutant, SubmittedSources reference) {
         return lines.contains(withoutNumber(line(mutant, reference)));
+    }
+
+    /** Whether an entry means exactly this one of all mutants, and not another one with the same text. */
+    boolean identifies(String line, List<String> all) {
+        String text = withoutNumber(line);
+        return Collections.frequency(numbered, line) >= Collections.frequency(all, line)
+                || numbered.stream().filter(one -> withoutNumber(one).equals(text)).count()
+                        >= all.stream().filter(one -> withoutNumber(one).equals(text)).count();
     }
 
     /** A mutant in a line, without comments: {@code raft/RaftServer.java:57: votes.clear(); | left out}. */

@@ -85,6 +85,22 @@ final class MutantCheck {
                 results.size() - unnoticed.size() - unfit - unknown, unnoticed.size() - news.size(), news.size());
     }
 
+    /** The mutants that the author calls equivalent, as solutions that must pass every test. */
+    List<KnownSolution> listedAsEquivalent(SubmittedSources sources) {
+        EquivalentMutants equivalent = read();
+        List<String> all = Mutants.of(sources).stream().filter(mutant -> equivalent.has(mutant, sources))
+                .map(mutant -> EquivalentMutants.line(mutant, sources)).toList();
+        return chosen(sources).stream()
+                .filter(mutant -> equivalent.has(mutant, sources)
+                        && equivalent.identifies(EquivalentMutants.line(mutant, sources), all))
+                .map(mutant -> {
+                    String line = EquivalentMutants.line(mutant, sources);
+                    return new KnownSolution(VerifyReport.Role.UNUSUAL, line, equivalent.place() + ": " + line,
+                            mutant.in(sources), lab.manifest().tests(), List.of());
+                })
+                .toList();
+    }
+
     private EquivalentMutants read() {
         try {
             return EquivalentMutants.read(checkout, lab.manifest().id());

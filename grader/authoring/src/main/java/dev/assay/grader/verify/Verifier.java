@@ -18,6 +18,7 @@ import dev.assay.grader.verify.VerifyReport.Role;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -115,8 +116,11 @@ public final class Verifier {
                 request -> exam.examine(options.hasOpenTests() && !manifest.isJUnit() ? opened(request) : request));
         SolutionExaminer examiner = manifest.isJUnit() ? lenient : lenient.refusingTraps();
         if (options.stressRuns() > 0) {
-            Optional<String> line =
-                    new StressCheck(lab, examiner, exam, options).check(solutions, findings, progress);
+            List<KnownSolution> chosen = new ArrayList<>(solutions.chosen());
+            solutions.reference().filter(_ -> options.isMutants()).ifPresent(sources -> chosen.addAll(
+                    new MutantCheck(lab, checkout, options.onlyMutants(), findings).listedAsEquivalent(sources)));
+            Optional<String> line = new StressCheck(lab, examiner, exam, options)
+                    .check(new Solutions(solutions.reference(), solutions.all(), chosen), findings, progress);
             return new VerifyReport(
                     manifest.id(), manifest.title(), List.of(), Optional.empty(), Optional.empty(), findings.uncaught,
                     findings.problems, findings.troubles, (System.nanoTime() - begin) / 1_000_000, line,

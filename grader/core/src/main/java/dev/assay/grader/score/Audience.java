@@ -80,7 +80,8 @@ public enum Audience {
                 run.messages(),
                 run.events(),
                 run.omitted(),
-                Optional.empty()));
+                Optional.empty(),
+                run.folded()));
     }
 
     private TestScore forStudent(TestScore test, LabManifest lab) {

@@ -58,7 +58,14 @@ public record Scorecard(
      * @param digest see {@link GradeInputs#labDigest}
      * @param overrides what the instructor wants otherwise than the lab states it; empty if nothing
      */
-    public record LabName(String id, String title, String version, String digest, Optional<String> overrides) {
+    public record LabName(String id, String title, String version, String digest, Optional<String> overrides,
+            Optional<String> runtime) {
+
+        /** A lab that is not a JUnit lab, and therefore names no runtime. */
+        public LabName(String id, String title, String version, String digest, Optional<String> overrides) {
+            this(id, title, version, digest, overrides, Optional.empty());
+        }
+
         /** A lab as it states itself. */
         public LabName(String id, String title, String version, String digest) {
             this(id, title, version, digest, Optional.empty());

@@ -109,7 +109,8 @@ public final class Scorer {
                 .toList();
         return new Scorecard(
                 new Scorecard.LabName(
-                        lab.id(), lab.title(), lab.version(), identity.labDigest(), identity.overrides()),
+                        lab.id(), lab.title(), lab.version(), identity.labDigest(), identity.overrides(),
+                        lab.junit().map(_ -> "deterministic")),
                 new Scorecard.Grader(identity.graderVersion(), identity.jdk()),
                 nameOf(submission),
                 status,

@@ -4,7 +4,7 @@ import {badges, formerValues, labelOf, pill, valuesOf} from './parties.js';
 import {brief, briefChange, salience} from './values.js';
 
 const NAME_CHARS = 36;
-const VALUE_CHARS = 44;
+const VALUE_CHARS = 64;
 const REQUEST_CHARS = 28;
 
 function processChip(state, party) {

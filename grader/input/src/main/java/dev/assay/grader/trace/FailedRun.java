@@ -16,6 +16,7 @@ import java.util.OptionalInt;
  * @param events the events that explain the failure
  * @param omitted how many events of the run are left out
  * @param replay how to let it happen again; empty where that is nobody's business
+ * @param folded the omitted events that those shown depend on, in order. Trace files do not store them
  */
 public record FailedRun(
         Verdict verdict,
@@ -23,18 +24,36 @@ public record FailedRun(
         List<Message> messages,
         List<Event> events,
         int omitted,
-        Optional<Replay> replay) {
+        Optional<Replay> replay,
+        List<Folded> folded) {
 
     /** Copies the lists. */
     public FailedRun {
         lanes = List.copyOf(lanes);
         messages = List.copyOf(messages);
         events = List.copyOf(events);
+        folded = List.copyOf(folded);
+    }
+
+    /** A run without folded events. */
+    public FailedRun(
+            Verdict verdict, List<Lane> lanes, List<Message> messages, List<Event> events, int omitted,
+            Optional<Replay> replay) {
+        this(verdict, lanes, messages, events, omitted, replay, List.of());
+    }
+
+    /** An event in one line. */
+    public record Folded(int id, String text) {}
+
+    /** The folded events between one of {@link #events} and the one before it. */
+    public List<Folded> foldedBefore(Event event) {
+        int previous = events.stream().mapToInt(Event::id).filter(id -> id < event.id()).max().orElse(-1);
+        return folded.stream().filter(one -> one.id() > previous && one.id() < event.id()).toList();
     }
 
     /** The same run with another way, or none, to let it happen again. */
     public FailedRun withReplay(Optional<Replay> other) {
-        return new FailedRun(verdict, lanes, messages, events, omitted, other);
+        return new FailedRun(verdict, lanes, messages, events, omitted, other, folded);
     }
 
     /**

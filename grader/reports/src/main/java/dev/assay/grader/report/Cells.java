@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Text on a grid of character cells: how many cells it fills, and how it is broken into lines. */
-final class Cells {
+public final class Cells {
     private Cells() {}
 
     /** How many cells a text fills. Combining marks fill none, characters of East Asian scripts and pictures two. */
@@ -63,7 +63,7 @@ final class Cells {
      * The lines of a text, broken at spaces so that none is wider than so many cells; a longer word is broken anywhere.
      * What is indented stays so.
      */
-    static List<String> wrap(String text, int width) {
+    public static List<String> wrap(String text, int width) {
         List<String> lines = new ArrayList<>();
         for (String paragraph : text.replace('\t', ' ').split("\n", -1)) {
             String words = paragraph.stripLeading();

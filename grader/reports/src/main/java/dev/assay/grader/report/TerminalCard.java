@@ -8,8 +8,10 @@ import dev.assay.grader.score.Scorecard.PartScore;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -65,9 +67,19 @@ public final class TerminalCard {
         }
 
         /** The command that runs a recorded failure again. */
-        private String replayOf(String trace) {
-            return "%s replay %s%s%s".formatted(
+        public String replayOf(String trace) {
+            return commandOn("replay", trace);
+        }
+
+        /** The command that opens a recorded failure in the browser, which always uses the supplied earlier lab. */
+        public String exploreOf(String trace) {
+            return runOn("").commandOn("explore", trace);
+        }
+
+        private String commandOn(String command, String trace) {
+            return "%s %s %s%s%s".formatted(
                     word(program),
+                    command,
                     word(results + "/" + trace),
                     subject.equals(HERE) ? "" : " " + word(subject),
                     on.isEmpty() ? "" : " --on " + word(on));
@@ -107,6 +119,7 @@ public final class TerminalCard {
         }
     }
 
+    private final Set<String> shownHints = new HashSet<>();
     private final Scorecard card;
     private final Style style;
     private final int width;
@@ -231,12 +244,18 @@ public final class TerminalCard {
             int number = test.schedule().getAsInt() + 1;
             indented("when", "schedule %d of %d was the first to fail".formatted(number, test.schedules()), Colour.DIM);
         }
-        test.hint().ifPresent(hint -> indented("hint", hint, Colour.YELLOW));
+        test.hint().filter(hint -> shownHints.add(test.rule() + "\n" + test.message() + "\n" + hint))
+                .ifPresent(hint -> indented("hint", hint, Colour.YELLOW));
         // Students cannot run a hidden test again, and instructors know how to. Not broken into lines: it is there to
         // be copied.
         test.trace().ifPresent(trace -> line(" ".repeat(INDENT)
                 + paint(Colour.CYAN, Cells.padEnd(test.isHidden() ? "steps" : "rerun", LABEL))
                 + safe(test.isHidden() ? style.stepsOf(trace) : style.replayOf(trace))));
+        if (test.trace().isEmpty() && !test.isHidden() && card.lab().runtime().isEmpty()) {
+            indented("trace", test.status() == TestStatus.SPENT
+                    ? "none, because a run that exceeds a budget is not recorded"
+                    : "none, because this run simulates no processes or is too long to record", Colour.DIM);
+        }
         // A test that simulates nothing has no recording. A stress run is repeated by its search.
         if (test.trace().isEmpty() && !test.isHidden() && !test.part().equals(Guidance.STRESS.id())) {
             line(" ".repeat(INDENT) + paint(Colour.CYAN, Cells.padEnd("rerun", LABEL)) + safe(style.checkOf(test.id())));

@@ -74,10 +74,17 @@ public final class TraceText {
 
     /** The steps of a run; ends with a line end. */
     public static String render(FailedRun run, Style style) {
+        return render(run, style, false);
+    }
+
+    /** @param unfolds whether the folded events are printed too, one line each */
+    public static String render(FailedRun run, Style style, boolean unfolds) {
         TraceText steps = new TraceText(run, style);
         int next = 0;
         for (Event event : run.events()) {
-            steps.gap(event.id() - next);
+            List<FailedRun.Folded> folded = unfolds ? run.foldedBefore(event) : List.of();
+            steps.gap(event.id() - next - folded.size());
+            folded.forEach(one -> steps.text.append(" ".repeat(TIME_WIDTH + 2)).append(safe(one.text())).append('\n'));
             steps.event(event);
             next = event.id() + 1;
         }

@@ -40,7 +40,8 @@ final class FailedRunReader {
                 traced.events().stream().map(FailedRunReader::event).toList(),
                 traced.omitted(),
                 Optional.of(new FailedRun.Replay(
-                        traced.replay().seed(), traced.replay().acts(), traced.steps(), traced.course())));
+                        traced.replay().seed(), traced.replay().acts(), traced.steps(), traced.course())),
+                traced.folded().stream().map(one -> new FailedRun.Folded(one.id(), line(one.text()))).toList());
         if (hasPassed) {
             TraceRules.checkRepeated(run);
         } else {

@@ -47,6 +47,7 @@ class ScenariosIT {
             "two-votes 7", List.of("granted=false"),
             "old-leader 5", List.of("cut off", "term 1", "term 2"),
             "overwritten 10", List.of("was c1 (term 1)", "Truncate", "without a visible change"),
+            "figure-8 20", List.of("was c1 (term 1)"),
             "snapshot 12", List.of("InstallSnapshot", "snapshot to 5"),
             "last-room 7", List.of("SoldOut"),
             "dies-paying 5", List.of("psp/ann PspPayment(", "AUTHORIZED", "crashed"),

@@ -2,6 +2,7 @@ package dev.assay.exam.child;
 
 import dev.assay.exam.protocol.ReplayOrder;
 import dev.assay.exam.protocol.Traced;
+import dev.assay.simulator.CausalHistory;
 import dev.assay.simulator.ClientOperation;
 import dev.assay.simulator.Recording;
 import dev.assay.simulator.Trace;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -45,6 +47,42 @@ record TraceExcerpt(Recording recording, Trace trace) {
                 recording.events().size(),
                 RunFingerprints.of(recording),
                 violation.history().stream().limit(Traced.MOST_OPERATIONS).map(TraceExcerpt::operation).toList());
+    }
+
+    /** The rest of the causal history, one line for each event. */
+    List<Traced.Folded> folded() {
+        List<Recording.Event> causes = CausalHistory.behind(trace, recording);
+        List<Recording.Message> messages = recording.messages();
+        return causes.stream()
+                .skip(Math.max(0, causes.size() - Traced.MAX_FOLDED))
+                .map(event -> new Traced.Folded(event.id(), cut(line(event, messages), Traced.MAX_FOLDED_CHARS - 3)))
+                .toList();
+    }
+
+    private String line(Recording.Event event, List<Recording.Message> messages) {
+        List<String> parts = new ArrayList<>();
+        parts.add(switch (event.kind()) {
+            case BOOT -> "starts";
+            case CRASH -> "crashes";
+            case TIMER -> event.what().equals("has slept") ? "wakes up from sleep" : "timer " + event.what();
+            case FAULT, REQUEST -> event.what();
+            case RECEIVE -> {
+                Recording.Message message = messages.get(event.message());
+                yield "%s from %s %s".formatted(message.type(), recording.name(message.from()), text(message.shown()));
+            }
+        });
+        event.actions().stream().filter(one -> !one.text().equals("asked by the tests"))
+                .forEach(one -> parts.add(one.locate(cut(one.text(), Traced.MAX_FOLDED_CHARS / 3))));
+        if (!event.shownChanges().isEmpty()) {
+            parts.add("now " + text(event.shownChanges()));
+        }
+        return "%d ms %s: %s".formatted(event.timeNanos() / 1_000_000,
+                event.node() < 0 ? "fault" : recording.name(event.node()), String.join("; ", parts));
+    }
+
+    private static String text(List<Recording.Field> fields) {
+        return fields.stream().map(field -> (field.name().equals("of") ? "" : field.name() + "=") + field.value())
+                .collect(Collectors.joining(" "));
     }
 
     private static Traced.Operation operation(ClientOperation one) {

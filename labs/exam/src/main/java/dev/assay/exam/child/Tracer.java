@@ -69,10 +69,10 @@ final class Tracer {
         }
         Violation broken = violation.orElseGet(() -> new Violation("", ""));
         for (int most = MOST_EVENTS; most > 0; most /= 2) {
-            Traced traced =
-                    new TraceExcerpt(recording, Trace.of(recording, broken, most)).frame(testId, broken, schedule, replay);
+            TraceExcerpt excerpt = new TraceExcerpt(recording, Trace.of(recording, broken, most));
+            Traced traced = excerpt.frame(testId, broken, schedule, replay);
             if (FrameCodec.size(traced) <= Traced.MOST_BYTES) {
-                return Optional.of(traced);
+                return Optional.of(traced.folding(excerpt.folded()));
             }
         }
         return Optional.empty();

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
  * The codec: frames to bytes and back. A frame is a length (4 bytes, big-endian), a type (1 byte) and that many bytes
@@ -50,7 +51,7 @@ public final class FrameCodec {
     public static void write(OutputStream out, Frame frame) throws IOException {
         ByteArrayOutputStream bytes = encoded(frame);
         int most = frame instanceof Traced ? Traced.MOST_BYTES : MOST_BYTES;
-        if (bytes.size() > most) {
+        if ((frame instanceof Traced traced ? size(traced.folding(List.of())) : bytes.size()) > most) {
             throw new IllegalArgumentException(
                     "a frame of %d bytes is too long; at most %d".formatted(bytes.size(), most));
         }
@@ -269,9 +270,11 @@ public final class FrameCodec {
     }
 
     private static Traced traced(FrameReader source) throws MalformedFrame {
-        if (source.remaining() >= Traced.MOST_BYTES) {
-            throw new MalformedFrame("a trace of %d bytes is too long".formatted(source.remaining()));
+        Traced traced = TracedCodec.read(source);
+        int bytes = size(traced.folding(List.of()));
+        if (bytes > Traced.MOST_BYTES) {
+            throw new MalformedFrame("a trace of %d bytes is too long".formatted(bytes));
         }
-        return TracedCodec.read(source);
+        return traced;
     }
 }

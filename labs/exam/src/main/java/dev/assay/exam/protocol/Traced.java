@@ -20,6 +20,7 @@ import java.util.List;
  * @param steps how many events the run has
  * @param course which way it took, to compare it with another run
  * @param history operations of clients that show the broken rule; empty for most rules
+ * @param folded the omitted events that those shown depend on, in order
  */
 public record Traced(
         String testId,
@@ -34,11 +35,18 @@ public record Traced(
         ReplayOrder replay,
         int steps,
         String course,
-        List<Operation> history)
+        List<Operation> history,
+        List<Folded> folded)
         implements Frame {
 
     /** The longest frame of this kind, in bytes. */
     public static final int MOST_BYTES = 64 << 10;
+
+    /** A run keeps this many of its latest folded events. They do not count toward {@link #MOST_BYTES}. */
+    public static final int MAX_FOLDED = 2_000;
+
+    /** The longest text of a folded event, in characters. */
+    public static final int MAX_FOLDED_CHARS = 300;
 
     /** So many take part at most. */
     public static final int MOST_LANES = 64;
@@ -55,7 +63,26 @@ public record Traced(
         messages = List.copyOf(messages);
         events = List.copyOf(events);
         history = List.copyOf(history);
+        folded = List.copyOf(folded);
     }
+
+    /** A run without folded events. */
+    public Traced(
+            String testId, String rule, String message, int schedule, int failedAt, List<Lane> lanes,
+            List<Message> messages, List<Event> events, int omitted, ReplayOrder replay, int steps, String course,
+            List<Operation> history) {
+        this(testId, rule, message, schedule, failedAt, lanes, messages, events, omitted, replay, steps, course,
+                history, List.of());
+    }
+
+    /** The same run with these folded events. */
+    public Traced folding(List<Folded> causes) {
+        return new Traced(testId, rule, message, schedule, failedAt, lanes, messages, events, omitted, replay, steps,
+                course, history, causes);
+    }
+
+    /** An event in one line. */
+    public record Folded(int id, String text) {}
 
     /** A run without a history. */
     public Traced(

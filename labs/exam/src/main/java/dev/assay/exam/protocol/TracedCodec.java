@@ -30,7 +30,9 @@ final class TracedCodec {
         write(sink, traced.replay());
         sink.count(traced.steps())
                 .text(traced.course(), MOST_COURSE_CHARS)
-                .list(traced.history(), Traced.MOST_OPERATIONS, "operations", TracedCodec::operation);
+                .list(traced.history(), Traced.MOST_OPERATIONS, "operations", TracedCodec::operation)
+                .list(traced.folded(), Traced.MAX_FOLDED, "folded events",
+                        (out, one) -> out.count(one.id()).text(one.text(), Traced.MAX_FOLDED_CHARS));
     }
 
     static void write(FrameWriter sink, ReplayOrder replay) {
@@ -95,7 +97,9 @@ final class TracedCodec {
                 replay(source),
                 source.count(),
                 source.text(MOST_COURSE_CHARS),
-                source.list(Traced.MOST_OPERATIONS, () -> operation(source)));
+                source.list(Traced.MOST_OPERATIONS, () -> operation(source)),
+                source.list(Traced.MAX_FOLDED,
+                        () -> new Traced.Folded(source.count(), source.text(Traced.MAX_FOLDED_CHARS))));
     }
 
     static ReplayOrder replay(FrameReader source) throws MalformedFrame {

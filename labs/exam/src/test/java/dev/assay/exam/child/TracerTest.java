@@ -1,6 +1,7 @@
 package dev.assay.exam.child;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,13 +20,18 @@ import dev.assay.simulator.Monitor;
 import dev.assay.simulator.NodeContext;
 import dev.assay.simulator.Plan;
 import dev.assay.simulator.Portfolio;
+import dev.assay.simulator.Recording;
 import dev.assay.simulator.Schedule;
+import dev.assay.simulator.Shrinker;
+import dev.assay.simulator.Trace;
 import dev.assay.simulator.Trial;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.fuel.Fuel;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -194,7 +200,27 @@ class TracerTest {
     @DisplayName("of which student code says endlessly much has a trace that fits its frame")
     void chatter() {
         Traced traced = trace(schedule -> storm(schedule, 1, "💥\u202E".repeat(100_000)), FUEL).orElseThrow();
-        assertTrue(FrameCodec.size(traced) <= Traced.MOST_BYTES);
+        assertTrue(FrameCodec.size(traced.folding(List.of())) <= Traced.MOST_BYTES);
         assertTrue(traced.events().stream().allMatch(event -> event.remarks().size() <= 11));
+    }
+
+    @Test
+    @DisplayName("keeps every earlier event of the nodes that it shows, folded if it is not drawn")
+    void causalHistory() {
+        var failure = failed(schedule -> storm(schedule, 1, "")).smallest(new Shrinker.Limits(300, 120_000, 1, FUEL)).orElseThrow();
+        Violation violation = failure.violation();
+        Recording recording = failure.recording();
+        TraceExcerpt excerpt = new TraceExcerpt(recording, Trace.of(recording, violation, 1));
+        Set<Integer> kept = new TreeSet<>();
+        excerpt.trace().events().forEach(event -> kept.add(event.id()));
+        excerpt.folded().forEach(event -> assertTrue(kept.add(event.id())));
+
+        assertFalse(excerpt.folded().isEmpty());
+        for (int id : kept) {
+            Recording.Event event = recording.events().get(id);
+            recording.events().subList(0, id).stream().filter(earlier -> earlier.node() == event.node())
+                    .forEach(earlier -> assertTrue(kept.contains(earlier.id())));
+            assertTrue(event.message() < 0 || kept.contains(recording.messages().get(event.message()).sentBy()));
+        }
     }
 }

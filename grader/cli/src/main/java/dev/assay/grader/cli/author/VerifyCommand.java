@@ -100,7 +100,8 @@ public final class VerifyCommand extends LabCommand {
     @Option(
             names = "--stress",
             description = "Instead of the graded tests, run the public tests and the stress tests, which students have."
-                    + " Report which buggy solutions they catch. Every correct solution must pass.")
+                    + " Report which buggy solutions they catch. Every correct solution must pass. With --mutants, so"
+                    + " must every mutant that mutants.txt calls equivalent.")
     private boolean stress;
 
     @Option(
@@ -161,8 +162,8 @@ public final class VerifyCommand extends LabCommand {
             throw usage("--seed-factor is %d; it must be from 1 to %d".formatted(seedFactor, MOST_SEEDS));
         }
         level.validate(spec);
-        if (runs < 1 || stress && (matrix || mutants || !onlyMutants.isEmpty())) {
-            throw usage("--runs must be at least 1, and --stress cannot be combined with --matrix or --mutants");
+        if (runs < 1 || stress && matrix) {
+            throw usage("--runs must be at least 1, and --stress cannot be combined with --matrix");
         }
         if (openTests && (stress || matrix || mutants || !onlyMutants.isEmpty())) {
             throw usage("--open-tests cannot be combined with --stress, --matrix or --mutants");

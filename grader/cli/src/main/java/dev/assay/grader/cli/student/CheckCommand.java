@@ -166,7 +166,7 @@ public final class CheckCommand extends LabCommand {
             case Graded.Verdict verdict -> {
                 requireNamedTests(verdict.card(), subject.lab());
                 tell(verdict.card(), subject);
-                new FailurePage(terminal, folder, out, PAGE).write(verdict.card(), verdict.sources(), verdict.traces());
+                new FailurePage(terminal, folder, out, PAGE).write(verdict.card(), verdict.sources(), verdict.traces(), style(subject));
                 yield exitCode(verdict.card());
             }
         };
@@ -178,11 +178,14 @@ public final class CheckCommand extends LabCommand {
                 program, subject.lab(), grader.lacksFastStarts(), subject.path(), line::announce);
     }
 
-    private void tell(Scorecard card, Subject subject) {
-        TerminalCard.Style style = terminal.style()
+    private TerminalCard.Style style(Subject subject) {
+        return terminal.style()
                 .of(subject.path(), out.toString())
                 .runOn(subject.earlier().map(EarlierSolution::path).orElse(""));
-        terminal.out().print(TerminalCard.render(card, style));
+    }
+
+    private void tell(Scorecard card, Subject subject) {
+        terminal.out().print(TerminalCard.render(card, style(subject)));
         if (card.max() > 0 && card.status() == Scorecard.Status.GRADED) {
             terminal.out().println(subject.lab().manifest().isJUnit()
                     ? "These are the points of the tests that you have. Your course may grade with more tests."

@@ -4,6 +4,7 @@ import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.cli.support.TraceFiles;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.report.html.HtmlReport;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.trace.TraceFile;
@@ -22,7 +23,8 @@ import java.util.TreeMap;
  */
 record FailurePage(Terminal terminal, OutputFolder folder, Path shown, String name) {
     /** Replaces what an earlier run of the same tests has left. */
-    void write(Scorecard card, List<SourceFile> sources, SortedMap<String, TraceFile> traces) {
+    void write(
+            Scorecard card, List<SourceFile> sources, SortedMap<String, TraceFile> traces, TerminalCard.Style origin) {
         List<String> ids = card.tests().stream().map(Scorecard.TestScore::id).toList();
         if (traces.isEmpty()) {
             clear(ids);
@@ -30,7 +32,7 @@ record FailurePage(Terminal terminal, OutputFolder folder, Path shown, String na
         }
         SortedMap<String, IOException> stuck = TraceFiles.renew(folder, ids, traces);
         try {
-            folder.write(name, HtmlReport.ofCheck(card, sources, traces, shown + "/"));
+            folder.write(name, HtmlReport.ofCheck(card, sources, traces, origin));
             terminal.say("open %s to see a diagram of each failure".formatted(shown.resolve(name)));
         } catch (IOException e) {
             stuck.put(name, e);

@@ -82,6 +82,12 @@ public final class ReplayCommand extends LabCommand {
     private boolean steps;
 
     @Option(
+            names = "--all-steps",
+            description = "Run the code, and print every step that the failure depends on, including those that"
+                    + " --steps omits.")
+    private boolean allSteps;
+
+    @Option(
             names = "--debug",
             description = "Run in a plain JVM that waits for a debugger. There is no sandbox and no instruction"
                     + " budget, so use this only for code that you trust.")
@@ -89,6 +95,10 @@ public final class ReplayCommand extends LabCommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (allSteps) {
+            steps = true;
+            path = path == null ? "." : path;
+        }
         byte[] bytes = bytes();
         if (PlayFile.isOne(bytes)) {
             return replayPlay();
@@ -226,7 +236,7 @@ public final class ReplayCommand extends LabCommand {
     }
 
     private void print(FailedRun run) {
-        terminal.out().print(TraceText.render(run, terminal.style()));
+        terminal.out().print(TraceText.render(run, terminal.style(), allSteps));
     }
 
     private static String inWords(ReplayAnswer answer) {

@@ -186,15 +186,9 @@ public final class StressCommand extends LabCommand {
                 .println(("Run %d found this failure. `%s stress%s --seed %d --runs %d` repeats the search up to that"
                                 + " run.")
                         .formatted(stop.run(), Terminal.program(), projectArguments(), seed, stop.run()));
-        card.tests().stream()
-                .filter(test -> test.hasFailed() && test.trace().isEmpty())
-                .forEach(
-                        test -> terminal.out()
-                                .println(
-                                        test.id()
-                                                + " has no trace: it simulates no processes, exceeded a budget, or ran too long to record."));
         terminal.out().flush();
-        page.write(card, sources.files(), scorer.traces(outcomes));
+        page.write(
+                card, sources.files(), scorer.traces(outcomes), terminal.style().of(path, out.toString()));
         return ExitCode.DOES_NOT_HOLD;
     }
 

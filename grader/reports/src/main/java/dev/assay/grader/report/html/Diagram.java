@@ -22,9 +22,21 @@ final class Diagram {
     private final DiagramLayout layout;
 
     Diagram(FailedRun run, EventWords words) {
+        this(run, words, new DiagramLayout(run, words));
+    }
+
+    Diagram(FailedRun run, EventWords words, DiagramLayout layout) {
         this.run = run;
         this.words = words;
-        this.layout = new DiagramLayout(run, words);
+        this.layout = layout;
+    }
+
+    /** A copy of the lanes' names that stays in view while the diagram scrolls. */
+    Element names() {
+        Element svg = Element.of("svg", "diagram names")
+                .with("aria-hidden", "true").with("width", layout.width()).with("height", NAMES + 8);
+        words.lanesInUse().forEach(lane -> svg.add(text("lane", layout.x(lane), NAMES, "middle", words.heading(lane))));
+        return svg;
     }
 
     int width() {

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 
 /**
  * Where everything in a space-time diagram stands, in pixels. Time runs downwards, a row an event, so that a long wait
@@ -69,6 +70,11 @@ final class DiagramLayout {
     record Life(int x, int from, int to) {}
 
     DiagramLayout(FailedRun run, EventWords words) {
+        this(run, words, _ -> 0);
+    }
+
+    /** @param minHeight the pixels that the text beside an event needs */
+    DiagramLayout(FailedRun run, EventWords words, ToIntFunction<Event> minHeight) {
         this.run = run;
         this.words = words;
         this.labels = new DiagramLabels(run, words);
@@ -80,7 +86,7 @@ final class DiagramLayout {
         int name = used.isEmpty() ? 0 : halfOfName(used.getFirst());
         this.firstLane = times + Math.max((hasFaults ? 5 : 2) * MARK, name + MARK / 2);
         this.width = columns();
-        this.height = rows();
+        this.height = rows(minHeight);
         arrows();
     }
 
@@ -139,13 +145,14 @@ final class DiagramLayout {
         return DiagramLabels.widthOf(words.heading(lane)) * 6 / 10;
     }
 
-    private int rows() {
+    private int rows(ToIntFunction<Event> minHeight) {
         int y = HEAD;
         int number = 1;
         for (Event event : run.events()) {
             // So that a label has room above its event, where no message leaves from.
             int half = Math.max(LEAST_ROW / 2, labels.at(event).size() * DiagramLabels.TEXT + 6);
             int below = Math.max(LEAST_ROW / 2, MARK + (looseOf(event) + 1) * LOOSE_STEP);
+            below = Math.max(below, minHeight.applyAsInt(event) - half);
             boolean isKnown = event.lane().isPresent() && lanes.containsKey(event.lane().getAsInt());
             int x = isKnown ? lanes.get(event.lane().getAsInt()) : times + 2 * MARK;
             Row row = new Row(number++, event, x, y + half, y, y + half + below);

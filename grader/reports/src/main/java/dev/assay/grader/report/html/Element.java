@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * An element of a page, HTML or SVG. Text and attributes are made legible and escaped on their way in, and only
@@ -100,6 +102,19 @@ public final class Element {
     public Element add(Collection<Element> elements) {
         children.addAll(elements);
         return this;
+    }
+
+    /** The text of each innermost paragraph or list item. */
+    List<String> paragraphs() {
+        List<String> inner = children.stream()
+                .flatMap(child -> child instanceof Element element ? element.paragraphs().stream() : Stream.empty())
+                .toList();
+        return inner.isEmpty() && BLOCKS.contains(name) ? List.of(plainText()) : inner;
+    }
+
+    private String plainText() {
+        return children.stream().map(child -> child instanceof Element element ? element.plainText() : child.toString())
+                .collect(Collectors.joining());
     }
 
     /** Writes it. */

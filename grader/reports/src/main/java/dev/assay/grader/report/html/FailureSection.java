@@ -1,8 +1,10 @@
 package dev.assay.grader.report.html;
 
+import dev.assay.grader.report.Cells;
 import dev.assay.grader.trace.FailedRun;
 import dev.assay.grader.trace.FailedRun.Event;
 import dev.assay.grader.trace.FailedRun.Message;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -11,8 +13,13 @@ import java.util.regex.Pattern;
 /** How a failure came about: a diagram, the same steps in words, and how to let it happen again. */
 final class FailureSection {
     private static final int MOST_DEEDS = 12;
-    private static final int MOST_WIDTH_BESIDE = 740;
-    private static final int MOST_HEIGHT_KEPT = 620;
+    private static final int MAX_FOLDED_CHARS = 30_000;
+
+    /** The measures of a step's text in report.css. A line has room for more characters, so the text always fits. */
+    private static final int LINE_CHARS = 44;
+
+    private static final int LINE_PIXELS = 16;
+    private static final int PADDING_PIXELS = 14;
 
     /** How a line of the journal ends if student code caused it. */
     private static final Pattern PLACE = Pattern.compile(" \\[([^\\s\\[]+\\.java):(\\d{1,9})]$");
@@ -37,24 +44,24 @@ final class FailureSection {
      * A part of the page that can be opened.
      *
      * @param isOpen whether it is open from the beginning
-     * @param file where the trace lies, for the command that replays it; empty if nobody can
      */
-    Element told(boolean isOpen, String file) {
+    Element told(boolean isOpen) {
         String id = Anchor.ofSteps(testId);
-        Diagram diagram = new Diagram(run, words);
-        Element box = Element.of("div", "drawing")
-                .with("tabindex", "0").with("role", "region").with("aria-label", "Diagram of " + testId)
-                .add(diagram.drawn(id, "What happened in " + testId));
+        DiagramLayout layout = new DiagramLayout(run, words, event -> heightOf(step(event)));
+        Diagram diagram = new Diagram(run, words, layout);
+        Element box = Element.of("div", "drawing").add(diagram.names(), diagram.drawn(id, "What happened in " + testId));
         Element steps = Element.of("ol", "steps");
-        run.events().forEach(event -> steps.add(step(event)));
+        // The page allows no style attribute, so an empty image gives each step the height of its row.
+        layout.events().forEach(row -> steps.add(step(row.event()).add(Element.of("svg", "strut")
+                .with("aria-hidden", "true").with("width", 0).with("height", row.bottom() - row.top()))));
         Element told = Element.of("div", "words").add(steps);
         if (run.verdict().event().isEmpty()) {
             told.add(verdict("fails after the last step"));
         }
         if (run.omitted() > 0) {
             told.text("p", "quiet", run.omitted() == 1
-                    ? "One other event of the run is not shown."
-                    : "%d other events of the run are not shown.".formatted(run.omitted()));
+                    ? "One other event of the run is not drawn."
+                    : "%d other events of the run are not drawn.".formatted(run.omitted()));
         }
         Element details = Element.of("details", "story");
         if (isOpen) {
@@ -65,11 +72,13 @@ final class FailureSection {
             details.add(history(id + "_history"));
         }
         // A link to what is inside of a closed part opens it.
-        details.add(Element.of("div", arrangement(diagram)).with("id", id).add(box, told));
+        details.add(Element.of("div", "both timeline").with("id", id)
+                .with("tabindex", "0").with("role", "region").with("aria-label", "Diagram of " + testId).add(box, told));
+        if (!run.folded().isEmpty()) {
+            details.add(folded());
+        }
         lastLine().ifPresent(details::add);
-        return file.isEmpty()
-                ? details
-                : details.add(again(file));
+        return details;
     }
 
     private Element history(String id) {
@@ -83,26 +92,51 @@ final class FailureSection {
                                 .drawn(id, "Client history of " + testId)));
     }
 
-    /** How to see it elsewhere. Who must not run it again can have its steps printed. */
-    private Element again(String file) {
-        return run.replay().isPresent()
-                ? Element.of("p", "again").text("Replay it: ").text("code", "", "./assay replay " + file)
-                : Element.of("p", "again")
-                        .text("Print the steps in a terminal: ")
-                        .text("code", "", "./assay replay " + file + " --steps");
+    /** In pixels. */
+    private static int heightOf(Element step) {
+        return PADDING_PIXELS
+                + LINE_PIXELS * step.paragraphs().stream().mapToInt(text -> Cells.wrap(text, LINE_CHARS).size()).sum();
     }
 
-    /** A wide diagram has the words below it; a low one stays in sight while the words beside it are read. */
-    private static String arrangement(Diagram diagram) {
-        return "both"
-                + (diagram.width() > MOST_WIDTH_BESIDE ? " wide" : "")
-                + (diagram.height() < MOST_HEIGHT_KEPT ? " low" : "");
+    /** The rest of the causal history. The latest events get the room that the page has. */
+    private Element folded() {
+        List<Element> stretches = new ArrayList<>();
+        int room = MAX_FOLDED_CHARS;
+        for (int i = run.events().size() - 1; i >= 0; i--) {
+            Event event = run.events().get(i);
+            List<FailedRun.Folded> causes = run.foldedBefore(event);
+            List<Element> lines = new ArrayList<>();
+            for (FailedRun.Folded cause : causes.reversed()) {
+                room -= cause.text().length();
+                if (room < 0) {
+                    lines.add(Element.of("li").text("%d more, which replay --all-steps prints".formatted(causes.size() - lines.size())));
+                    break;
+                }
+                lines.add(Element.of("li").text(cause.text()));
+            }
+            if (!lines.isEmpty()) {
+                stretches.add(Element.of("div").with("id", foldId(event)).text("p", "", "Before step " + (i + 1))
+                        .add(Element.of("ul", "journal").add(lines.reversed())));
+            }
+        }
+        return Element.of("details", "again")
+                .text("summary", "", "Folded events that the failure depends on (%d)".formatted(run.folded().size()))
+                .add(stretches.reversed());
+    }
+
+    private String foldId(Event event) {
+        return Anchor.ofSteps(testId) + "_before_" + event.id();
     }
 
     // ---------------------------------------------------------------------------------------------------------- steps
 
     private Element step(Event event) {
-        Element step = words.isFailing(event) ? Element.of("li", "failing") : Element.of("li");
+        Element step = Element.of("div");
+        int folded = run.foldedBefore(event).size();
+        if (folded > 0) {
+            step.add(Element.of("p").add(Element.of("a").with("href", "#" + foldId(event))
+                    .text(folded == 1 ? "after 1 folded event" : "after %d folded events".formatted(folded))));
+        }
         Element sentence = Element.of("p", "what")
                 .text("span", "when", EventWords.millis(event.timeNanos()) + " ms").text(" ");
         event.lane().ifPresent(lane -> sentence.text("strong", "who", words.lane(lane)).text(" "));
@@ -129,7 +163,7 @@ final class FailureSection {
         if (words.isFailing(event)) {
             step.add(verdict("fails here")).text("p", "body", run.verdict().message());
         }
-        return step;
+        return Element.of("li", words.isFailing(event) ? "failing" : "").add(step);
     }
 
     private Element verdict(String where) {

@@ -1,6 +1,7 @@
 package dev.assay.grader.report.html;
 
 import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.trace.TraceFile;
 import java.util.Map;
@@ -15,37 +16,34 @@ final class FailureSections {
     private static final int MOST_CHARS = 200_000;
 
     private final Map<String, TraceFile> traces;
-    private final String folder;
+    private final Optional<TerminalCard.Style> origin;
     private final Excerpt excerpt;
     private int chars;
 
-    /** @param folder precedes a trace's path in commands: empty, or ending with a slash */
-    FailureSections(Map<String, TraceFile> traces, String folder, Excerpt excerpt) {
+    /** @param origin how the command that writes the page was run; empty for a report that is read elsewhere */
+    FailureSections(Map<String, TraceFile> traces, Optional<TerminalCard.Style> origin, Excerpt excerpt) {
         this.excerpt = excerpt;
         this.traces = traces;
-        this.folder = folder;
+        this.origin = origin;
     }
 
     /** The story of a test's failure, if there is one and its score names it. To be asked in the order of the page. */
     Optional<Element> of(TestScore test) {
         return test.trace().flatMap(
-                file -> Optional.ofNullable(traces.get(test.id())).map(trace -> told(test, folder + file, trace)));
+                file -> Optional.ofNullable(traces.get(test.id())).map(trace -> told(test, file, trace)));
     }
 
     private Element told(TestScore test, String file, TraceFile trace) {
-        String command = trace.run().replay().isPresent() ? file : "";
         Element story;
         try {
-            story = new FailureSection(test.id(), trace.run(), excerpt).told(chars == 0, command);
+            story = new FailureSection(test.id(), trace.run(), excerpt).told(chars == 0);
         } catch (RuntimeException e) {
             return Element.of("p", "quiet")
                     .text("The diagram is missing because of an error in Assay (%s). The trace is in ".formatted(e))
                     .text("code", "", file).text(".");
         }
-        if (!command.isEmpty() && !trace.test().isHidden() && !test.id().startsWith(ExaminationOrder.OWN_PREFIX)) {
-            story.add(Element.of("p", "again")
-                    .text("Step through it in the browser and try other schedules: ")
-                    .text("code", "", "./assay explore " + file));
+        if (trace.run().replay().isPresent()) {
+            addCommands(story, test, trace.test().isHidden(), file);
         }
         int length = story.toString().length();
         if (chars + length > MOST_CHARS) {
@@ -54,5 +52,24 @@ final class FailureSections {
         }
         chars += length;
         return story;
+    }
+
+    private void addCommands(Element story, TestScore test, boolean isHidden, String file) {
+        if (origin.isEmpty() && isHidden) {
+            story.add(command("Print the steps, from the folder of this page: ", "assay replay " + file + " --steps"));
+            return;
+        }
+        if (origin.isEmpty()) {
+            story.add(command("Record it in your project: ", "./assay check --test " + test.id()));
+        }
+        TerminalCard.Style style = origin.orElse(TerminalCard.Style.DEFAULT.startedAs("./assay"));
+        story.add(command("Replay it: ", style.replayOf(file)));
+        if (!isHidden && !test.id().startsWith(ExaminationOrder.OWN_PREFIX)) {
+            story.add(command("Step through it in the browser and try other schedules: ", style.exploreOf(file)));
+        }
+    }
+
+    private static Element command(String purpose, String command) {
+        return Element.of("p", "again").text(purpose).text("code", "", command);
     }
 }

@@ -1,10 +1,12 @@
 package dev.assay.grader.report.html;
 
 import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.trace.TraceFile;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A scorecard as a page for people, in one file: light and dark, for a phone, a laptop and paper. The same scorecard
@@ -45,17 +47,17 @@ public final class HtmlReport {
      * @param card of a submission whose tests have run
      */
     public static byte[] ofCheck(Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces) {
-        return ofCheck(card, sources, traces, "");
+        return ofCheck(card, sources, traces, TerminalCard.Style.DEFAULT.startedAs("./assay"));
     }
 
     /**
      * The same, with commands that work in the student's project.
      *
-     * @param folder the page's folder as seen from the project: empty, or ending with a slash
+     * @param origin how the command that writes the page was run
      */
     public static byte[] ofCheck(
-            Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces, String folder) {
-        Tests tests = new Tests(card, new Excerpt(sources), new FailureSections(traces, folder, new Excerpt(sources))::of);
+            Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces, TerminalCard.Style origin) {
+        Tests tests = new Tests(card, new Excerpt(sources), new FailureSections(traces, Optional.of(origin), new Excerpt(sources))::of);
         Element main = Element.of("main");
         tests.toMend().ifPresent(main::add);
         tests.notRun().ifPresent(main::add);
@@ -74,7 +76,7 @@ public final class HtmlReport {
             findings.diagnostics().ifPresent(main::add);
             findings.refusals().ifPresent(main::add);
         } else {
-            Tests tests = new Tests(card, excerpt, new FailureSections(traces, "", excerpt)::of);
+            Tests tests = new Tests(card, excerpt, new FailureSections(traces, Optional.empty(), excerpt)::of);
             main.add(masthead.parts());
             tests.toMend().ifPresent(main::add);
             tests.notRun().ifPresent(main::add);

@@ -44,7 +44,7 @@ class HtmlReportTest {
         TraceFile hidden = SamplePages.traces(runs).get("T1");
         TraceFile open = new TraceFile(hidden.lab(), new TraceFile.TestName("T1", "A title", false), hidden.run());
         byte[] page = HtmlReport.bytes(SamplePages.card(MESSAGE, runs), SamplePages.SOURCES, Map.of("T1", open));
-        assertTrue(new String(page, StandardCharsets.UTF_8).contains("assay explore traces/T1.json"));
+        assertTrue(new String(page, StandardCharsets.UTF_8).contains("assay explore assay-out/traces/T1.json"));
         assertFalse(SamplePages.page(MESSAGE, runs).contains("assay explore"));
     }
 

@@ -29,7 +29,7 @@ final class Rollups {
             title = "Counts and top lists stay correct after corrections",
             points = 5,
             schedules = 12,
-            hint = "When a minute's count is corrected, change its hour and its day by the difference, which may be"
+            hint = "Rank ads by their totals over the whole range. When a minute's count is corrected, change its hour and its day by the difference, which may be"
                     + " negative.")
     @AlsoRuns(stress = "Rankings#cube", schedules = 2)
     void corrections(AdClickSolution solution, Schedules schedules) {

@@ -445,7 +445,7 @@ final class Devices {
             title = "Catching up while 40 % of all requests and replies are lost",
             points = 4,
             schedules = 24,
-            hint = "onFailed means that no reply arrived. Retry the request, whatever its type.")
+            hint = "onFailed means that no reply arrived. Retry the request, whatever its type, and do not let later failures postpone that retry.")
     void lossyCatchUp(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("talk");

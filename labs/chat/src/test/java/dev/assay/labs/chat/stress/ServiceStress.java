@@ -18,7 +18,8 @@ final class ServiceStress {
             id = "X1",
             title = "Random requests, valid and invalid, one at a time, racing, and with faults",
             schedules = 8,
-            hint = "Compare the request in the message with its method in ChatService, sentence by sentence.")
+            hint =
+                    "ChatService specifies the reply to each request. The cause may also be an earlier request, or the fan-out before it.")
     void requests(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream swarm = schedule.stream("swarm");

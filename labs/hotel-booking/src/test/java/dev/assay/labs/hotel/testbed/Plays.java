@@ -58,7 +58,7 @@ public final class Plays implements Playground<HotelSolution> {
                 new PreparedPlay("last-room", "Two guests want the last room", """
                         # One room is left. Ann sends her request to instance a.
                         ask ann holds
-                        # a has found the room free, and is about to commit.
+                        # Instance a has found the room free, and is about to commit.
                         until a store tx commit
                         # It pauses there, as in a long garbage collection.
                         hold a
@@ -66,9 +66,9 @@ public final class Plays implements Playground<HotelSolution> {
                         ask bob holds
                         # Nothing is committed yet. What does b read, and what does it wait for?
                         run 100
-                        # a commits: the room is Ann's.
+                        # Instance a commits: the room is Ann's.
                         pass a
-                        # b continues. It must notice that the night has changed.
+                        # Instance b continues. It must notice that the night has changed.
                         run 500
                         """),
                 new PreparedPlay("dies-paying", "The process crashes after the card is authorized", """
@@ -78,9 +78,9 @@ public final class Plays implements Playground<HotelSolution> {
                         run 200
                         # She pays.
                         ask ann pays
-                        # a is about to call the provider. What has it recorded?
+                        # Instance a is about to call the provider. What has it recorded?
                         until a psp
-                        # The provider authorizes the card, and a crashes before it gets the response.
+                        # The provider authorizes the card, and instance a crashes before it gets the response.
                         die-after a psp
                         # An instance must finish the payment, without a second authorization.
                         check rooms and money are right
@@ -88,9 +88,9 @@ public final class Plays implements Playground<HotelSolution> {
                 new PreparedPlay("unknown-commit", "The reply to a commit is lost", """
                         # Ann asks for the room.
                         ask ann holds
-                        # a is about to commit.
+                        # Instance a is about to commit.
                         until a store tx commit
-                        # The store has committed, and a does not know.
+                        # The store has committed, and instance a does not know.
                         lose-answer a store tx commit
                         # Ann retries with the same id.
                         ask ann holds

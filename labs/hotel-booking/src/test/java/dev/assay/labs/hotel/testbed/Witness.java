@@ -169,7 +169,8 @@ public final class Witness {
             throw Violation.of(
                     "I7",
                     "The request or the price of a reservation was changed after the hold.",
-                    "What reservation " + id + " asked for, or its price, was changed after it had been held.");
+                    "What reservation " + id + " asked for, or its price, was changed after it had been held.")
+                    .withHint("Two requests with the same id can run at once. Only one of them may create the reservation.");
         }
         if (!isLegal(before.status(), after.status())) {
             throw Violation.of(

@@ -54,7 +54,7 @@ final class ObservedStore implements KeyValues {
     }
 
     private void requireTrue(String key, long version, StoreCalls.Operation operation, PutResult result) {
-        String what = client.name() + " wants to replace version " + version + " of " + key;
+        String what = "Client " + client.name() + " wants to replace version " + version + " of " + key;
         if (operation.writes() > 1) {
             throw Violation.of("one write", "A single put of a clerk made the server write more than one version.",
                     what + ", and the server has written " + operation.writes() + " versions for it.");

@@ -114,7 +114,7 @@ public final class Plays implements Playground<KeyValueSolution> {
     public List<PreparedPlay> scenarios() {
         return List.of(
                 new PreparedPlay("maybe", "The answer to a write is lost", """
-                        # a reads a key, to write its next version.
+                        # Client a reads a key, to write its next version.
                         ask a writes
                         # It knows the version.
                         until a server put
@@ -126,12 +126,12 @@ public final class Plays implements Playground<KeyValueSolution> {
                         check all answers are linearizable
                         """),
                 new PreparedPlay("late-write", "A write arrives after its sender has given up on it", """
-                        # a reads a key, to write its next version.
+                        # Client a reads a key, to write its next version.
                         ask a writes
                         until a server put
-                        # The write is held up in the network, and a tries again.
+                        # The write is held up in the network, and client a tries again.
                         late a
-                        # b writes too.
+                        # Client b writes too.
                         ask b writes
                         # At last the first try arrives. Its old version keeps it from undoing anything.
                         run 1000
@@ -139,15 +139,15 @@ public final class Plays implements Playground<KeyValueSolution> {
                         check all answers are linearizable
                         """),
                 new PreparedPlay("lock", "Who has the lock, if the answer is lost?", """
-                        # a wants the lock.
+                        # Client a wants the lock.
                         ask a uses the lock
                         # It is free.
                         until a server put
-                        # a has it, and does not know.
+                        # Client a has it, and does not know.
                         lose-answer a
-                        # b wants it too.
+                        # Client b wants it too.
                         ask b uses the lock
-                        # a has to find out that the lock is its own, or both wait for ever.
+                        # Client a has to find out that the lock is its own, or both wait for ever.
                         check all answers are linearizable
                         """));
     }

@@ -29,17 +29,17 @@ public final class Plays implements Playground<MapReduceSolution> {
     public List<PreparedPlay> scenarios() {
         return List.of(
                 new PreparedPlay("dead-worker", "A worker dies before it reports", """
-                        # Each worker has been given a map, and a has written its files.
+                        # Each worker has been given a map, and worker a has written its files.
                         until a coordinator finished
-                        # a dies. The coordinator cannot tell that from a worker that is slow.
+                        # Worker a dies. The coordinator cannot tell that from a worker that is slow.
                         die-before a
-                        # b has to wait: no reduce can begin while a map is missing.
+                        # Worker b has to wait: no reduce can begin while a map is missing.
                         run 1000
                         # After a while the map is handed out again.
                         check the job ends with the right result
                         """),
                 new PreparedPlay("straggler", "A worker that was given up comes back", """
-                        # a has done its map, and is about to report it.
+                        # Worker a has done its map, and is about to report it.
                         until a coordinator finished
                         # It stands still.
                         hold a

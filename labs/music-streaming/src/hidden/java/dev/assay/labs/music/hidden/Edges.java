@@ -206,7 +206,7 @@ final class Edges {
             id = "C7",
             title = "Fresh, expired, stale and missing entries, to the millisecond",
             points = 4,
-            hint = "Revalidate an expired entry with its etag. Never cache an error.")
+            hint = "Revalidate an expired entry with its etag. If the origin fails, check whether the old entry may still be served. Never cache an error.")
     @AlsoRuns(stress = "ServiceStress#edge", schedules = 4, submitted = "edge")
     void times(MusicSolution solution) {
         fresh(solution);

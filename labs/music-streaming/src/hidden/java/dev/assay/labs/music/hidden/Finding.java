@@ -41,7 +41,7 @@ final class Finding {
             title = "Search finds the right songs in the right order",
             points = 4,
             schedules = 12,
-            hint = "All words but the last must match completely. When a song is updated, remove its old words from"
+            hint = "Split texts into words by code points. All words but the last must match completely. When a song is updated, remove its old words from"
                     + " the index.")
     @AlsoRuns(stress = "LibraryStress#search", schedules = 3)
     void finds(MusicSolution solution, Schedules schedules) {

@@ -28,7 +28,6 @@ final class RandomFaultChecks {
             hint = "Primary and backup must execute in the same order. Every message must say which view and which"
                     + " operation it belongs to. ./assay stress finds failures of this kind.")
     @AlsoRuns(stress = "PrimaryBackupStress#servers", schedules = 30)
-    @AlsoRuns(stress = "PrimaryBackupStress#serversInLongRuns", schedules = 4)
     void churnOfThreeServers(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> Churn.runLong(solution, schedule));
     }

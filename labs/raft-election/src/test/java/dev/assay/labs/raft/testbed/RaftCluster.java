@@ -331,8 +331,8 @@ public final class RaftCluster {
             long term = Math.max(term(id), heartbeat.term());
             return answer -> answer.equals(new AppendEntriesReply(term, heartbeat.term() == term))
                     ? Optional.empty()
-                    : Optional.of("The answer to a heartbeat has the server's term after it has handled the"
-                            + " heartbeat, and is a success unless the heartbeat is of an older term.");
+                    : Optional.of("A heartbeat got a wrong answer. The answer must have the server's term after the"
+                            + " heartbeat, and must be a success unless the heartbeat is of an older term.");
         }
 
         @Override

@@ -133,7 +133,8 @@ final class CommittedLog implements Monitor<RaftMessage> {
             throw Violation.of(
                     "M14",
                     "A server saved or restored a snapshot of an entry that is not committed.",
-                    "S" + id + " has a snapshot of entry " + index + "; " + size() + " entries are committed.");
+                    "S" + id + " has a snapshot of entry " + index + "; " + size() + " entries are committed.")
+                    .withHint("A snapshot's index is that of the last entry that was applied to its state.");
         }
         if (snapshot.term() != entry(index).term()) {
             throw Violation.of(
@@ -185,11 +186,10 @@ final class CommittedLog implements Monitor<RaftMessage> {
             throw Violation.of(
                             "M14",
                             "A server considered an entry of an older term committed because a majority has it. No"
-                                    + " later entry of the current term was on a majority, so another leader could"
-                                    + " still replace it.",
+                                    + " later entry of the current term was on a majority, which Raft requires.",
                             "S" + id + " takes entry " + index + " of term " + disk.termAt(index)
                                     + " for committed in term " + term + ". A majority has it, but no entry of term "
-                                    + term + " after it: another leader could still replace it.")
+                                    + term + " after it. Raft commits an older entry only through a newer one.")
                     .withHint("Count copies only for entries of the leader's own term (figure 8 of the Raft paper),"
                             + " even if you append an empty entry after each election.");
         } else {

@@ -33,7 +33,7 @@ public final class Plays implements Playground<RaftSolution> {
                         run 50
                         # S2 is cut off.
                         isolate S2
-                        # A client brings a command. It is in one log, behind the bar: not committed.
+                        # A client brings a command. It is in only one log, so it is not committed.
                         ask submit to S0
                         # S1 writes it to its disk, and answers.
                         until S1 S0 AppendEntriesReply
@@ -66,6 +66,48 @@ public final class Plays implements Playground<RaftSolution> {
                         # S0 steps down, and its entry is overwritten. No client was told that it was committed.
                         run 300
                         """),
+                new PreparedPlay("figure-8", "An entry on a majority is overwritten (figure 8 of the paper)", """
+                        # S0 campaigns.
+                        timer S0
+                        # S0 leads term 1.
+                        run 50
+                        # S0 is cut off.
+                        isolate S0
+                        # It appends c1, which no other server gets.
+                        ask submit to S0
+                        # S1 campaigns.
+                        timer S1
+                        # S1 leads term 2.
+                        run 50
+                        # S1 is cut off too.
+                        isolate S1
+                        # It appends c2 at the same index.
+                        ask submit to S1
+                        # The messages with c2 are lost.
+                        run 50
+                        # S1 crashes.
+                        crash S1
+                        # S0 can reach S2 again.
+                        heal
+                        # S0 learns of term 2 and steps down.
+                        run 120
+                        # S0 campaigns again.
+                        timer S0
+                        # S0 leads term 3 and copies c1 to S2. A majority has c1, but it is of term 1 and is not committed.
+                        run 150
+                        # S0 crashes.
+                        crash S0
+                        # S1 restarts, with c2 on its disk.
+                        boot S1
+                        # S1 campaigns in term 3.
+                        timer S1
+                        # S2 has already voted in that term.
+                        run 30
+                        # S1 campaigns in term 4.
+                        timer S1
+                        # Its last entry has the higher term, so it wins, and c2 replaces c1 on S2.
+                        run 150
+                        """),
                 new PreparedPlay("snapshot", "A follower has missed what the leader has discarded", """
                         # S0 has heard of no leader, and campaigns.
                         timer S0
@@ -73,11 +115,15 @@ public final class Plays implements Playground<RaftSolution> {
                         run 50
                         # S2 is cut off.
                         isolate S2
-                        # Clients bring five commands.
+                        # A client brings the first of five commands.
                         ask submit to S0
+                        # The second command goes into the log of S0.
                         ask submit to S0
+                        # So does the third, which S2 also misses.
                         ask submit to S0
+                        # The fourth follows.
                         ask submit to S0
+                        # With the fifth, the log is long enough for a snapshot.
                         ask submit to S0
                         # S0 and S1 commit them, and replace the entries by a snapshot.
                         run 120

@@ -85,7 +85,7 @@ public final class Plays implements Playground<TransactionsSolution> {
                         until teller-1 group2
                         # It pauses. To everyone else, this looks like a crash.
                         hold teller-1
-                        # The shard of a moves to group 2, with any locks that it has.
+                        # The shard of key a moves to group 2, with any locks that it has.
                         ask move the shard of a
                         # Another client transfers 1 in the opposite direction.
                         ask rival transfers

@@ -79,14 +79,15 @@ final class TransactionHistory {
                         !Collections.disjoint(one.input().keys(), wrong.input().keys()))
                 .toList();
         var shown = related.subList(Math.max(0, related.size() - MAX_TRANSACTIONS_SHOWN), related.size());
-        String others = shown.stream().map(TransactionHistory::summary).collect(Collectors.joining("; "));
+        String others = shown.stream().map(TransactionHistory::summary).collect(Collectors.joining("\n  "));
         return Violation.of(
                         "serializable",
                         "The transactions are not strictly serializable: no serial order explains what they read. A"
                                 + " transaction read stale or uncommitted values, or one was lost, applied in part or"
                                 + " applied twice.",
-                        "No serial order explains this result: [" + summary(wrong)
-                                + "]. The latest other transactions on its keys: [" + others + "].")
+                        "Each transaction must read what some serial order leaves, but no order explains this one:\n  "
+                                + summary(wrong) + "\n" + expected(wrong)
+                                + "The latest other transactions on its keys:\n  " + others)
                 .withHistory(Stream.concat(shown.stream(), Stream.of(wrong))
                         .filter(one -> one.output().isPresent())
                         .sorted(Comparator.comparingLong(Operation::calledAt))
@@ -100,8 +101,24 @@ final class TransactionHistory {
                         .toList());
     }
 
+    /** What the transaction reads in one valid order of those that were answered before it, if that order is obvious. */
+    private String expected(Operation<Transaction, Map<String, String>> wrong) {
+        Optional<Map<String, String>> state = Optional.of(Map.of());
+        for (var earlier : operations.stream()
+                .filter(one -> one.output().isPresent() && one.answeredAt() < wrong.answeredAt())
+                .sorted(Comparator.comparingLong(Operation::answeredAt))
+                .toList()) {
+            state = state.flatMap(before -> new Database().after(before, earlier.input(), earlier.output()));
+        }
+        return state.map(values -> wrong.input().program().reads().stream()
+                        .map(key -> key + "=\"" + values.getOrDefault(key, "").replace("\n", "\\n") + "\"")
+                        .collect(Collectors.joining(" ", "In the order of the answers, it would read ", ".\n")))
+                .orElse("");
+    }
+
     private static String summary(Operation<Transaction, Map<String, String>> operation) {
-        return operation.client() + ": " + Programs.describe(operation.input().program()) + " -> " + result(operation);
+        return (operation.client() + ": " + Programs.describe(operation.input().program()) + " -> " + result(operation))
+                .replace("\n", "\\n");
     }
 
     private static String result(Operation<Transaction, Map<String, String>> operation) {
