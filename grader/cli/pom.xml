@@ -111,6 +111,30 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <groupId>net.bytebuddy</groupId>
+      <artifactId>byte-buddy-agent</artifactId>
+      <version>1.18.3</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.mockito</groupId>
+      <artifactId>mockito-core</artifactId>
+      <version>${mockito.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.mockito</groupId>
+      <artifactId>mockito-junit-jupiter</artifactId>
+      <version>${mockito.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.objenesis</groupId>
+      <artifactId>objenesis</artifactId>
+      <version>3.3</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>com.google.truth</groupId>
       <artifactId>truth</artifactId>
       <version>1.4.5</version>
@@ -184,6 +208,10 @@
                   <file file="${org.hamcrest:hamcrest:jar}"/>
                   <file file="${org.assertj:assertj-core:jar}"/>
                   <file file="${net.bytebuddy:byte-buddy:jar}"/>
+                  <file file="${net.bytebuddy:byte-buddy-agent:jar}"/>
+                  <file file="${org.mockito:mockito-core:jar}"/>
+                  <file file="${org.mockito:mockito-junit-jupiter:jar}"/>
+                  <file file="${org.objenesis:objenesis:jar}"/>
                   <file file="${com.google.truth:truth:jar}"/>
                   <file file="${com.google.guava:guava:jar}"/>
                   <file file="${com.google.guava:failureaccess:jar}"/>

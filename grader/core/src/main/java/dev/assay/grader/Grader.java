@@ -22,6 +22,7 @@ import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.junit.TestMethod;
 import dev.assay.grader.junit.TestMethods;
 import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.report.RunReport;
@@ -179,6 +180,7 @@ public final class Grader implements AutoCloseable {
             throws Rejected {
         Walk walk = new Walk(lab.withPublicTests(), watcher);
         walk.choice = choice;
+        walk.isOwnCode = true;
         walk.keptProcess = repeatedChecks;
         return grade(walk, path, earlier);
     }
@@ -272,6 +274,7 @@ public final class Grader implements AutoCloseable {
         private final Watcher watcher;
         private final List<RunReport.Step> steps = new ArrayList<>();
         private EarlierSolution.Built earlier = EarlierSolution.Built.NOTHING;
+        private boolean isOwnCode;
         private TestChoice choice = TestChoice.ALL;
         private Optional<RepeatedChecks> keptProcess = Optional.empty();
 
@@ -306,6 +309,11 @@ public final class Grader implements AutoCloseable {
             if (!earlier.canRun()) {
                 return ungradable(Optional.of(submission), earlier.errors(), earlier.refusals());
             }
+            if (!isOwnCode && isUnconfined()) {
+                return new Graded.Trouble("%s was not graded. %s This machine has %s."
+                        .formatted(manifest.id(), JUnitRuntime.NEEDS_SANDBOX, examiner.sandboxStatus().summary()),
+                        run(Optional.of(submission), Optional.empty()));
+            }
             Optional<String> missing = manifest.isJUnit() ? missingTest() : Optional.empty();
             if (missing.isPresent()) {
                 return new Graded.Trouble(
@@ -319,6 +327,10 @@ public final class Grader implements AutoCloseable {
                     ungradable(Optional.of(submission), errors, List.of());
                 case Compiled.Classes classes -> admit(submission, classes);
             };
+        }
+
+        private boolean isUnconfined() {
+            return manifest.setup().isStandard() && !examiner.confinesStandardRuntime();
         }
 
         /** The test process could not tell such a test from one that the submission breaks. */
@@ -376,6 +388,10 @@ public final class Grader implements AutoCloseable {
                     List<Diagnostic> warnings = new ArrayList<>(classes.warnings());
                     design.ifPresent(found -> warnings.addAll(found.advice()));
                     warnings.addAll(chosen.warnings());
+                    if (isUnconfined()) {
+                        warnings.add(new Diagnostic("", 0, 0, Diagnostic.Severity.WARNING,
+                                "This machine has no sandbox, so the code could use any of your files. Check only your own code here."));
+                    }
                     yield new Graded.Verdict(
                             scorer.graded(
                                     submission, warnings, trapped, design.map(found -> found.judged(outcomes)).orElse(outcomes)),

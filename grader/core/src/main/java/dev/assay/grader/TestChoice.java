@@ -56,13 +56,15 @@ public record TestChoice(OwnTests own, List<String> only) {
         if (!own.sources().isEmpty()) {
             Optional<JUnitLinker> junit = lab.manifest()
                     .junit()
-                    .map(_ -> new JUnitLinker(TestJar.read(lab.publicJar()), installation, compiler));
+                    .map(_ ->
+                            new JUnitLinker(lab, TestJar.read(lab.publicJar()), TestJar.EMPTY, installation, compiler));
             switch (junit.map(linker -> linker.compileOwnTests(own.sources(), program))
                     .orElseGet(() -> own.compile(compiler, installation, lab, program))) {
                 case Compiled.Classes compiled
                 when junit.isPresent() -> {
                     if (tests.stream().noneMatch(test -> test.isHidden() || test.isOpen())) {
-                        removeHiddenTests(classes, TestJar.read(lab.publicJar()));
+                        removeHiddenTests(
+                                classes, TestJar.read(lab.publicJar()).with(TestJar.read(lab.librariesJar())));
                     }
                     tests.addAll(OwnTests.discoverJUnit(compiled));
                     classes.putAll(junit.get().linkOwnTests(compiled, program));
@@ -96,6 +98,7 @@ public record TestChoice(OwnTests own, List<String> only) {
     private static void removeHiddenTests(SortedMap<String, byte[]> entries, TestJar published) {
         entries.keySet()
                 .removeIf(key -> key.startsWith(ExaminationOrder.RESOURCE)
+                        || key.startsWith(ExaminationOrder.HIDDEN_RESOURCE)
                         || (key.startsWith(ExaminationOrder.TEST_CLASS)
                                 && !published
                                         .classes()

@@ -35,14 +35,18 @@ record Globs(String option, List<String> globs) {
         for (String glob : globs) {
             Globs one = new Globs(option, List.of(glob));
             if (tests.stream().noneMatch(one::select) && otherPaths.stream().noneMatch(one::select)) {
-                throw new InvalidLab(List.of("%s %s matches no test file. The test files are: %s"
-                        .formatted(option, glob, Notes.places(tests))));
+                throw new InvalidLab(List.of("%s %s matches no %3$s. The %3$ss are: %4$s"
+                        .formatted(
+                                option,
+                                glob,
+                                option.equals("--supplied") ? "source" : "test file",
+                                Notes.places(tests))));
             }
         }
     }
 
     private boolean matches(String glob, String path) {
-        Path whole = Path.of("project", path);
+        Path whole = Path.of("project", path.replaceFirst("^\\w:", ""));
         try {
             PathMatcher matcher = FileSystems.getDefault()
                     .getPathMatcher("glob:" + glob.replaceFirst("^\\./", "").replaceFirst("/$", "/**"));

@@ -1,5 +1,6 @@
 package dev.assay.grader.importer;
 
+import dev.assay.grader.lab.JUnitRuntime;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,11 @@ import java.util.Optional;
  * @param tests globs for the only test files to import; empty for all
  * @param libraries jars that the tests use, or folders of such jars
  * @param skipsFailing whether tests that the solution does not pass are left out, instead of stopping the import
+ * @param dependencies Maven coordinates of further libraries
+ * @param shared folders with the sources of other modules
+ * @param supplied globs for the sources that belong to the course
+ * @param published globs for test files that students get although they would be hidden by default
+ * @param runtime empty to let the import choose
  */
 public record ImportOptions(
         Path project,
@@ -21,4 +27,9 @@ public record ImportOptions(
         List<String> hidden,
         List<String> tests,
         List<Path> libraries,
-        boolean skipsFailing) {}
+        boolean skipsFailing,
+        List<String> dependencies,
+        List<Path> shared,
+        List<String> supplied,
+        List<String> published,
+        Optional<JUnitRuntime> runtime) {}

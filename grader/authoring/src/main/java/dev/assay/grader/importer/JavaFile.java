@@ -12,12 +12,10 @@ import java.util.regex.Pattern;
 /** A source of a project, and what its words say about it before anything is compiled. */
 final class JavaFile {
     private static final Pattern TEST_IMPORT = Pattern.compile(
-            " import (static )?(org \\. (junit|assertj|hamcrest)|junit \\. framework|com \\. google \\. common \\. truth) ");
-    private static final Pattern TEST =
-            Pattern.compile(" (@ (\\w+ \\. )*(Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate|Theory)"
+            " import (static )?(org \\. (junit|assertj|hamcrest|mockito)|net \\. jqwik|junit \\. framework|com \\. google \\. common \\. truth) ");
+    private static final Pattern TEST = Pattern.compile(
+            " (@ (\\w+ \\. )*(Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate|Theory|Property|Example)"
                     + "|extends (junit \\. framework \\. )?TestCase) ");
-    private static final Pattern INVISIBLE_RESULT = Pattern.compile(
-            "(?s)@GradedTest\\s*\\((?:[^()\"]|\"[^\"]*+\")*?visibility\\s*=\\s*+(?!\"visible\"|[\\w.]*\\bVISIBLE)");
 
     private final Source source;
     private final SourceOutline outline;
@@ -56,10 +54,9 @@ final class JavaFile {
         return TEST.matcher(code).find();
     }
 
-    /** Whether a {@code @GradedTest} in it is not to be shown to students at once. */
-    boolean hasInvisibleResult() {
-        return words.contains("GradedTest")
-                && INVISIBLE_RESULT.matcher(source.text()).find();
+    /** Whether it is written for Gradescope, which shows students results but never a test's source. */
+    boolean hasGradedTests() {
+        return words.contains("GradedTest");
     }
 
     /** Whether it extends or implements a type of another file, or is annotated with one. */

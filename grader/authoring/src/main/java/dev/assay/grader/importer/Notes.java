@@ -22,4 +22,10 @@ final class Notes {
     static String count(long number, String noun) {
         return number + " " + noun + (number == 1 ? "" : "s");
     }
+
+    /** One line each; of many, only the first ones. */
+    static String lines(List<String> lines) {
+        String first = String.join("\n", lines.subList(0, Math.min(lines.size(), MAX_LISTED)));
+        return lines.size() <= MAX_LISTED ? first : "%s\nand %d more".formatted(first, lines.size() - MAX_LISTED);
+    }
 }

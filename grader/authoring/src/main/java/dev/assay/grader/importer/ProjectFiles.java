@@ -23,7 +23,7 @@ final class ProjectFiles {
     private static final String MAIN = "src/main/java";
     private static final String TEST = "src/test/java";
     private static final Set<String> BUILD_OUTPUT = Set.of("target", "build", "out", "bin", "node_modules");
-    private static final Pattern TEST_FOLDER = Pattern.compile("(?i)(src/)?tests?/.*");
+    private static final Pattern TEST_FOLDER = Pattern.compile("(?i)((src/)?tests?|src/[^/]*test[^/]*/java)/.*");
 
     /** Includes editors' backups of sources, which could be those of hidden tests. */
     private static final Pattern NO_RESOURCE = Pattern.compile("resources/.*|.*\\.(java(\\W.*)?|class|jar|iml|ctxt)");
@@ -85,6 +85,16 @@ final class ProjectFiles {
         return read(files);
     }
 
+    /** The sources in further source sets, such as {@code src/integration-test/java}. */
+    List<JavaFile> otherSourceSets() throws IOException {
+        return read(files(root.resolve("src")).stream()
+                .filter(file -> Files.isDirectory(root.resolve(MAIN))
+                        && !file.startsWith(root.resolve(MAIN))
+                        && !file.startsWith(root.resolve(TEST)))
+                .filter(file -> relative(root, file).matches("(?i)src/[^/]*test[^/]*/(?!resources/).*"))
+                .toList());
+    }
+
     /** The sources of a solution or of starter code, which may be a whole project. Its tests are left out. */
     List<JavaFile> programIn(Path folder) throws IOException {
         Path sources = Files.isDirectory(folder.resolve(MAIN)) ? folder.resolve(MAIN) : folder;
@@ -123,6 +133,31 @@ final class ProjectFiles {
             }
         }
         return resources;
+    }
+
+    /** The sources of the named modules, and those of the root module if the project is part of a Gradle build. */
+    List<JavaFile> shared(List<Path> modules) throws IOException {
+        List<Path> folders = new ArrayList<>(modules);
+        if (Stream.of("settings.gradle", "settings.gradle.kts")
+                .map(root::resolveSibling)
+                .anyMatch(Files::exists)) {
+            folders.add(root.resolveSibling("src"));
+        }
+        List<Path> files = new ArrayList<>();
+        for (Path folder : folders) {
+            files.addAll(files(folder));
+        }
+        return read(
+                files.stream().filter(file -> !file.startsWith(root)).distinct().toList());
+    }
+
+    /** The paths, from the project's root, of the files that are neither code nor in one of these folders. */
+    List<String> dataFiles(List<Path> excluded) throws IOException {
+        return files(root).stream()
+                .filter(file -> excluded.stream().noneMatch(file::startsWith))
+                .map(file -> relative(root, file))
+                .filter(path -> !NO_RESOURCE.matcher("./" + path).matches())
+                .toList();
     }
 
     /** The jars that the instructor has named, those in folders that the instructor has named, and the project's own. */
@@ -168,7 +203,9 @@ final class ProjectFiles {
         for (Path file : files) {
             String name = file.getFileName().toString();
             if (name.endsWith(".java") && !name.endsWith("-info.java")) {
-                String place = file.startsWith(named) ? relative(named, file) : relative(file.getRoot(), file);
+                String place = file.startsWith(named)
+                        ? relative(named, file)
+                        : file.toString().replace('\\', '/');
                 sources.add(new JavaFile(place, JUnitSources.text(file, place)));
             }
         }

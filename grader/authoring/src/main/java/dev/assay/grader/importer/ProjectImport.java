@@ -1,26 +1,18 @@
 package dev.assay.grader.importer;
 
-import dev.assay.grader.admit.Admission;
-import dev.assay.grader.admit.AdmissionCheck;
-import dev.assay.grader.admit.JUnitLinker;
-import dev.assay.grader.admit.Refusal;
-import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
-import dev.assay.grader.examine.ExaminationProgress;
 import dev.assay.grader.examine.Examiner;
-import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.IntakeLimits;
-import dev.assay.grader.intake.SubmittedSources;
-import dev.assay.grader.junit.TestMethod;
+import dev.assay.grader.io.Folders;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.JUnitSettings;
-import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.LabManifest.Test;
-import dev.assay.grader.pack.JUnitBuild;
 import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.pack.JUnitSources.Source;
+import dev.assay.grader.pack.LabReplacement;
 import dev.assay.grader.scaffold.NewPack;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -33,21 +25,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Makes a lab of a project with a solution and JUnit tests. Nothing is written unless the lab works. */
 public final class ProjectImport {
-    /** What the test process accepts, less some room for a submission that is larger than the solution. */
-    private static final int MAX_CLASSES_AND_TESTS = 4_000;
-
     private final Installation program;
     private final Compiler compiler;
     private final Examiner examiner;
     private final ImportOptions options;
     private final List<String> notes = new ArrayList<>();
 
-    /** The places, with file and line, that a test cannot get past. */
-    private final List<String> obstacles = new ArrayList<>();
+    /** Notes that may also explain why an import fails. */
+    private final List<String> causes = new ArrayList<>();
 
     /**
      * What has been imported.
@@ -85,53 +75,92 @@ public final class ProjectImport {
      * @throws InvalidLab with everything that cannot work, each with file and line where there is one
      */
     public Result into(Path pack, LabManifest start) throws IOException {
-        ProjectFiles project = new ProjectFiles(options.project());
-        JUnitSources sources = new SourceRoles(options, project, notes).sources();
-        requireSubmittable(sources.reference());
-        JUnitBuild build = JUnitBuild.of(sources, program, compiler);
-        SortedMap<String, byte[]> reference = admit(sources, build);
-        TestList tests = new TestList(build.publicTests(), build.hiddenTests());
-        if (tests.methods().isEmpty()) {
+        Path scratch = Files.createTempDirectory("assay-import-");
+        try {
+            return into(pack, start, scratch);
+        } catch (InvalidLab e) {
             throw new InvalidLab(
-                    List.of(options.project() + ": JUnit would run none of its test methods; they must not be"
-                            + " private or static, and their class must not be abstract"));
+                    Stream.concat(e.problems().stream(), causes.stream().map("\n"::concat))
+                            .toList());
+        } finally {
+            Folders.delete(scratch);
         }
-        if (Math.max(reference.size(), tests.methods().size()) > MAX_CLASSES_AND_TESTS) {
-            throw tooLarge("more than %d tests, or classes and lambdas".formatted(MAX_CLASSES_AND_TESTS));
-        }
-        LabManifest listed = tests.updated(start, sources.testedClasses());
-        requireHiddenTestsKept(start, listed);
-        TestList.requireClosedTestsKept(start, listed);
-        LabManifest manifest = measure(tests, listed, reference);
-        if (!obstacles.isEmpty()) {
-            notes.add("These places cannot run in Assay. No test of the lab reaches them with your solution:\n"
-                    + String.join("\n", obstacles));
-        }
-        long disabled = tests.methods().stream().filter(TestMethod::isDisabled).count();
-        if (disabled > 0) {
-            notes.add("@Disabled and @Ignore have no effect in a lab, so %s with them now count%s."
-                    .formatted(Notes.count(disabled, "test"), disabled == 1 ? "s" : ""));
-        }
-        JUnitSources used = new JUnitSources(
-                sources.reference(),
-                sources.starter(),
-                sources.publicTests(),
-                sources.hiddenTests(),
-                build.usedLibraries());
-        return new Result(write(pack, manifest, used, tests, project), notes);
     }
 
-    private static void requireHiddenTestsKept(LabManifest old, LabManifest updated) {
+    private Result into(Path pack, LabManifest start, Path scratch) throws IOException {
+        ProjectFiles project = new ProjectFiles(options.project());
+        JUnitSources sources = withBuild(
+                new SourceRoles(options, project, EarlierImport.in(pack, start), notes).sources(), project, scratch);
+        requireSubmittable(sources.reference());
+        // Neither option may take a lab's guarantees away unless the instructor asks for it.
+        boolean keepsRuntime = options.skipsFailing() || !start.tests().isEmpty();
+        List<JUnitRuntime> runtimes = options.runtime()
+                .map(List::of)
+                .orElse(keepsRuntime ? List.of(start.setup().runtime()) : List.of(JUnitRuntime.values()));
+        RuntimeChoice.Tried tried =
+                new RuntimeChoice(program, compiler, examiner, causes).choose(runtimes, sources, start, scratch);
+        Candidate lab = tried.candidate();
+        TestList.requireClosedTestsKept(start, lab.lab.manifest());
+        ReferenceRun run = tried.run().orElseThrow(() -> new InvalidLab(lab.obstacles));
+        JUnitSettings measured = run.manifest().junit().orElseThrow();
+        LabManifest weighted = lab.tests.updated(start.with(measured), measured.classes(), run.cases());
+        List<String> skipped = Stream.concat(measured.skipped().stream(), skipped(tried, run).stream())
+                .toList();
+        LabManifest manifest = lab.tests.updated(
+                weighted.with(new JUnitSettings(
+                        measured.classes(), measured.fuel(), measured.runWithClass(), skipped, measured.setup())),
+                measured.classes());
+        requireHiddenTestsKept(start, manifest);
+        notes.addAll(causes);
+        List<String> written = write(pack, manifest, lab.sources, lab.tests, project);
+        String handout = "handouts/%s.md".formatted(manifest.id());
+        new ImportReview(tried, notes).write(Map.of(handout, JUnitSources.text(pack.resolve(handout), handout)));
+        return new Result(written, notes);
+    }
+
+    /** Adds the libraries and the Java release that the project's build states. */
+    private JUnitSources withBuild(JUnitSources sources, ProjectFiles project, Path scratch) throws IOException {
+        BuildFiles build = new BuildFiles(project.root());
+        if (build.usesJUnit6()) {
+            causes.add(
+                    "The project uses JUnit 6, but Assay runs JUnit 5. Nested classes do not inherit @TestMethodOrder, CSV is parsed differently, and newer annotations are missing.");
+        }
+        options.dependencies().stream()
+                .map(text -> text.split(":", 3))
+                .forEach(parts -> build.dependencies.add(new BuildFiles.Coordinates(parts[0], parts[1], parts[2])));
+        List<Path> jars = Stream.of(
+                        sources.libraries(),
+                        build.jars,
+                        new MavenDependencies(program, scratch, causes).resolve(build.dependencies, build.platforms))
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
+        return new CompilableSources(program, compiler, causes)
+                .of(
+                        sources.with(jars, sources.setup().in(JUnitRuntime.STANDARD)),
+                        build.release(),
+                        options.skipsFailing());
+    }
+
+    /** A renamed hidden test class would return as a new, public one. */
+    private void requireHiddenTestsKept(LabManifest old, LabManifest updated) {
+
         List<String> exposed = updated.tests().stream()
                 .filter(test -> !test.isHidden()
-                        && old.test(test.id()).filter(Test::isHidden).isPresent())
-                .map(Test::method)
+                        && old.tests().stream()
+                                .noneMatch(earlier -> earlier.type().equals(test.type())))
+                .map(Test::type)
+                .distinct()
                 .toList();
-        if (!exposed.isEmpty()) {
-            throw new InvalidLab(List.of(("These hidden tests would become public: %s. Repeat the --hidden option, or"
-                            + " change their `visibility` in lab.json first.")
-                    .formatted(Notes.list(exposed))));
+        if (exposed.isEmpty()
+                || old.tests().stream().noneMatch(Test::isHidden)
+                || !options.hidden().isEmpty()
+                || !options.published().isEmpty()) {
+            return;
         }
+        throw new InvalidLab(List.of(
+                "The lab has hidden tests, and these new ones would become public: %s. Repeat the --hidden option, or add --public."
+                        .formatted(Notes.list(exposed))));
     }
 
     private void requireSubmittable(List<Source> solution) {
@@ -150,101 +179,64 @@ public final class ProjectImport {
                 .formatted(options.project(), what)));
     }
 
-    /** Treats the solution as a submission, and collects what cannot run in it and in the tests. */
-    private SortedMap<String, byte[]> admit(JUnitSources sources, JUnitBuild build) {
-        Compiled compiled = compiler.compile(
-                SubmittedSources.of(
-                        sources.reference().stream().map(Source::file).toList(), List.of()),
-                Compiler.Contract.ofJUnit(sources.testedClasses(), List.of()));
-        if (compiled instanceof Compiled.Diagnostics errors) {
-            throw new InvalidLab(errors.diagnostics().stream()
-                    .map(error -> place(sources, error.file(), error.line()) + error.message())
-                    .toList());
-        }
-        Compiled.Classes classes = (Compiled.Classes) compiled;
-        JUnitLinker linker = new JUnitLinker(build.publicTests().with(build.hiddenTests()), program, compiler);
-        Admission admission = AdmissionCheck.of(linker).admit(classes);
-        List<Refusal> refusals = admission instanceof Admission.Admitted admitted
-                ? admitted.trapped()
-                : ((Admission.Refused) admission).refusals();
-        refusals.forEach(refusal -> obstacles.add("%s%s. Use instead: %s."
-                .formatted(place(sources, refusal.file(), refusal.line()), refusal.message(), refusal.instead())));
-        linker.unsupportedPlaces(classes)
-                .forEach(found -> obstacles.add(place(sources, found.file(), found.line()) + found.message()));
-        if (admission instanceof Admission.Admitted admitted) {
-            return admitted.classes();
-        }
-        throw new InvalidLab(obstacles);
-    }
-
-    private static String place(JUnitSources sources, String path, int line) {
-        return Stream.of(
-                        sources.reference(),
-                        sources.publicTests().sources(),
-                        sources.hiddenTests().sources())
-                .flatMap(List::stream)
-                .filter(source -> source.path().equals(path))
-                .findFirst()
-                .map(source -> source.place() + (line > 0 ? ":" + line : "") + ": ")
-                .orElse("");
-    }
-
-    /** The manifest with budgets, and without the tests that the solution fails if these may be skipped. */
-    private LabManifest measure(TestList tests, LabManifest listed, SortedMap<String, byte[]> reference) {
-        ReferenceRun run = ReferenceRun.of(
-                listed, listed.tests(), reference, request -> examiner.examine(request, ExaminationProgress.NONE));
-        JUnitSettings settings = run.manifest().junit().orElseThrow();
-        if (!run.expensive().isEmpty()) {
-            notes.add(("These tests are expensive even for your solution. They make grading slow, and a slower solution"
-                            + " may exceed their `fuel` in lab.json: %s")
-                    .formatted(Notes.list(run.expensive())));
-        }
-        if (!settings.runWithClass().isEmpty()) {
-            notes.add("These tests fail on their own, so each runs after the earlier tests of its class: "
-                    + Notes.list(settings.runWithClass().stream().sorted().toList()));
-        }
+    /** The methods that the solution fails. Throws {@link InvalidLab} unless they may be skipped. */
+    private List<String> skipped(RuntimeChoice.Tried tried, ReferenceRun run) {
         if (run.failures().isEmpty()) {
-            return run.manifest();
+            return List.of();
         }
         Map<String, List<String>> byMessage = new LinkedHashMap<>();
         run.failures()
                 .forEach((test, outcome) -> byMessage
-                        .computeIfAbsent(explanation(outcome), _ -> new ArrayList<>())
+                        .computeIfAbsent(
+                                tried.explanation(outcome)
+                                        + (tried.failsPlainly(test) ? "\n    This fails in plain JUnit too." : ""),
+                                _ -> new ArrayList<>())
                         .add(test.method()));
         List<String> failures = new ArrayList<>();
         byMessage.forEach((message, methods) -> failures.add(Notes.list(methods) + "\n    " + message));
         int failed = run.failures().size();
-        int passed = listed.tests().size() - failed;
-        boolean hasPointsLeft = listed.tests().stream()
+        int all = run.manifest().tests().size();
+        boolean hasPointsLeft = run.manifest().tests().stream()
                 .anyMatch(test -> test.points() > 0 && !run.failures().containsKey(test));
-        if (!options.skipsFailing() || !hasPointsLeft) {
-            List<String> problems = new ArrayList<>(obstacles);
-            problems.add("%sThe solution fails %d of %s:"
-                    .formatted(obstacles.isEmpty() ? "" : "\n", failed, Notes.count(failed + passed, "test")));
-            problems.addAll(failures);
-            if (hasPointsLeft) {
-                problems.add("\nFix this, or add --skip-failing to import the other %s."
-                        .formatted(Notes.count(passed, "test")));
-            }
-            throw new InvalidLab(problems);
+        if (options.skipsFailing() && hasPointsLeft) {
+            notes.add("Skipped %s that the solution fails. See `skipped` in lab.json:\n%s"
+                    .formatted(Notes.count(failed, "test"), String.join("\n", failures)));
+            return run.failures().keySet().stream().map(Test::method).toList();
         }
-        notes.add("Skipped %s that the solution fails. See `skipped` in lab.json:\n%s"
-                .formatted(Notes.count(failed, "test"), String.join("\n", failures)));
-        List<String> skipped = Stream.concat(
-                        settings.skipped().stream(),
-                        run.failures().keySet().stream().map(Test::method))
-                .toList();
-        return tests.updated(
-                run.manifest()
-                        .with(new JUnitSettings(settings.classes(), settings.fuel(), settings.runWithClass(), skipped)),
-                settings.classes());
+        failures.addFirst("The solution fails %d of %s:".formatted(failed, Notes.count(all, "test")));
+        if (tried.mismatches() > 0 && !tried.candidate().obstacles.isEmpty()) {
+            failures.addFirst(Notes.lines(tried.candidate().obstacles) + "\n");
+        }
+        if (run.failures().values().stream().anyMatch(outcome -> outcome.rule().equals("FORBIDDEN"))) {
+            failures.add(
+                    "\nIf the course wrote the forbidden code, mark its file with --supplied. The standard runtime then allows it.");
+        }
+        JUnitRuntime runtime = tried.candidate().runtime();
+        if (hasPointsLeft) {
+            failures.add("\nFix this, or add %s--skip-failing to import the other %s."
+                    .formatted(
+                            runtime == JUnitRuntime.DETERMINISTIC ? "" : "--runtime " + runtime.word() + " ",
+                            Notes.count(all - failed, "test")));
+        }
+        throw new InvalidLab(failures);
     }
 
-    private static String explanation(Outcome failure) {
-        return failure.rule().equals("FUEL")
-                ? "The solution needs more than %d billion instructions for it, which is too slow to grade."
-                        .formatted(ReferenceRun.MAX_FUEL / 1_000_000_000)
-                : failure.message().replace("Your code", "The solution").replace("\n", "\n    ");
+    /** Copies the files that were edited in the pack to a place where the import does not overwrite them. */
+    private void saveEdits(Path pack, String id, List<Path> edits) throws IOException {
+        if (edits.isEmpty()) {
+            return;
+        }
+        Path saved = Stream.iterate(1, number -> number + 1)
+                .map(number -> pack.resolve("replaced").resolve(id + "-" + number))
+                .filter(Files::notExists)
+                .findFirst()
+                .orElseThrow();
+        for (Path edit : edits) {
+            Files.createDirectories(saved.resolve(edit).getParent());
+            Files.copy(pack.resolve(edit), saved.resolve(edit));
+        }
+        notes.add("Warning: the update overwrote these edits in the pack. Their copies are in %s:\n%s"
+                .formatted(saved, edits.stream().map(Path::toString).collect(Collectors.joining("\n"))));
     }
 
     private List<String> write(
@@ -253,8 +245,9 @@ public final class ProjectImport {
         String id = manifest.id();
         List<String> written = new ArrayList<>();
         NewPack.create(pack);
-        sources.write(pack, id);
-        Files.writeString(pack.resolve("labs").resolve(id).resolve(Lab.MANIFEST), manifest.json());
+        SortedMap<Path, byte[]> files = sources.files(id);
+        saveEdits(pack, id, LabReplacement.edits(pack, id, files));
+        LabReplacement.write(pack, manifest, files);
         long hidden = manifest.tests().stream().filter(Test::isHidden).count();
         written.add("labs/%s: %s and %s in %s; edit their points in lab.json"
                 .formatted(
@@ -296,10 +289,11 @@ public final class ProjectImport {
             notes.add("Points follow @GradedTest, so these tests have none: " + Notes.list(pointless));
         }
         if (!sources.libraries().isEmpty()) {
-            notes.add("The tests use these libraries. Students get those that public tests use: "
-                    + Notes.list(sources.libraries().stream()
-                            .map(jar -> jar.getFileName().toString())
-                            .toList()));
+            notes.add(
+                    "The lab stores these libraries. Students get all but the course jars that only hidden tests use: "
+                            + Notes.list(sources.libraries().stream()
+                                    .map(jar -> jar.getFileName().toString())
+                                    .toList()));
         }
         return written;
     }

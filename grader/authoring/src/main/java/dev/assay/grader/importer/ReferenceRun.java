@@ -11,7 +11,6 @@ import dev.assay.grader.lab.LabManifest.Test;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * What running the reference solution says about the tests of a JUnit lab.
@@ -27,10 +27,15 @@ import java.util.function.Function;
  * @param manifest the manifest with the budgets that the tests need
  * @param failures the tests that the reference solution does not pass, and how they ended
  * @param expensive ids of the tests that make grading slow
+ * @param cases by method, how many cases each passing test has
  */
-record ReferenceRun(LabManifest manifest, Map<Test, Outcome> failures, List<String> expensive) {
+record ReferenceRun(
+        LabManifest manifest, Map<Test, Outcome> failures, List<String> expensive, Map<String, Integer> cases) {
     /** The budget of a test for which the reference solution needs little. It lasts about a second. */
     static final long DEFAULT_FUEL = 1_000_000_000;
+
+    /** In the standard runtime, a test must pass this many times. */
+    private static final int STANDARD_RUNS = 5;
 
     /** A correct but naive solution may need this many times the reference's instructions. */
     private static final int SLACK = 50;
@@ -51,16 +56,18 @@ record ReferenceRun(LabManifest manifest, Map<Test, Outcome> failures, List<Stri
      * @throws UserFacingException if the test process fails
      */
     static ReferenceRun of(
-            LabManifest lab,
+            Lab built,
             List<Test> tests,
             SortedMap<String, byte[]> reference,
             Function<ExaminationRequest, ExaminationResult> examine) {
+        LabManifest lab = built.manifest();
         JUnitSettings settings = lab.junit().orElseThrow();
         Map<String, Long> fuel = new HashMap<>(settings.fuel());
         tests.forEach(test -> fuel.put(test.id(), MAX_FUEL));
         Set<String> withClass = new HashSet<>(settings.runWithClass());
         tests.forEach(test -> withClass.remove(test.id()));
-        Map<Test, Outcome> outcomes = run(lab.with(settings.with(fuel, withClass)), tests, reference, examine);
+        Map<Test, Outcome> outcomes =
+                run(new Lab(lab.with(settings.with(fuel, withClass)), built.folder()), tests, reference, examine);
 
         // A test that fails on its own may rely on the tests before it.
         List<Test> dependent = tests.stream()
@@ -69,7 +76,7 @@ record ReferenceRun(LabManifest manifest, Map<Test, Outcome> failures, List<Stri
                         !outcomes.get(test).message().equals(outcomes.get(test).statement()))
                 .toList();
         Set<String> retried = Set.copyOf(dependent.stream().map(Test::id).toList());
-        run(lab.with(settings.with(fuel, retried)), dependent, reference, examine)
+        run(new Lab(lab.with(settings.with(fuel, retried)), built.folder()), dependent, reference, examine)
                 .forEach((test, outcome) -> {
                     if (outcome.hasPassed()) {
                         outcomes.put(test, outcome);
@@ -77,17 +84,38 @@ record ReferenceRun(LabManifest manifest, Map<Test, Outcome> failures, List<Stri
                     }
                 });
 
+        for (int run = 1; lab.setup().isStandard() && run < STANDARD_RUNS; run++) {
+            List<Test> passing = tests.stream()
+                    .filter(test -> outcomes.get(test).hasPassed())
+                    .toList();
+            run(new Lab(lab.with(settings.with(fuel, withClass)), built.folder()), passing, reference, examine)
+                    .forEach((test, again) -> outcomes.merge(
+                            test,
+                            again,
+                            (first, _) -> again.hasPassed()
+                                    ? first.fuelSpent() < again.fuelSpent() ? first : again
+                                    : again.saying("The result varies between runs. " + again.message())));
+        }
         Map<Test, Outcome> failures = new LinkedHashMap<>(outcomes);
         failures.values().removeIf(Outcome::hasPassed);
         outcomes.forEach((test, outcome) -> {
-            long budget = outcome.hasPassed() ? budget(outcome.fuelSpent()) : 0;
+            // The standard runtime counts nanoseconds, and its default limit is ample for a test of up to two seconds.
+            boolean isCheap = lab.setup().isStandard() && outcome.fuelSpent() < 2 * DEFAULT_FUEL;
+            long budget = outcome.hasPassed() && !isCheap ? budget(outcome.fuelSpent()) : 0;
             fuel.compute(test.id(), (_, _) -> budget > NEGLIGIBLE_FUEL ? budget : null);
         });
         List<String> expensive = tests.stream()
                 .map(Test::id)
-                .filter(id -> fuel.getOrDefault(id, 0L) >= MAX_FUEL)
+                .filter(id -> fuel.getOrDefault(id, 0L) >= (lab.setup().isStandard() ? 2 : 1) * MAX_FUEL)
                 .toList();
-        return new ReferenceRun(lab.with(settings.with(fuel, withClass)), failures, expensive);
+        return new ReferenceRun(
+                lab.with(settings.with(fuel, withClass)),
+                failures,
+                expensive,
+                tests.stream()
+                        .filter(test -> !failures.containsKey(test))
+                        .collect(Collectors.toMap(
+                                Test::method, test -> outcomes.get(test).schedulesRun())));
     }
 
     private static long budget(long spent) {
@@ -97,8 +125,8 @@ record ReferenceRun(LabManifest manifest, Map<Test, Outcome> failures, List<Stri
                 .longValue();
     }
 
-    private static Map<Test, Outcome> run(
-            LabManifest lab,
+    static Map<Test, Outcome> run(
+            Lab lab,
             List<Test> tests,
             SortedMap<String, byte[]> reference,
             Function<ExaminationRequest, ExaminationResult> examine) {
@@ -106,8 +134,7 @@ record ReferenceRun(LabManifest manifest, Map<Test, Outcome> failures, List<Stri
         if (tests.isEmpty()) {
             return outcomes;
         }
-        // The test process of a JUnit lab reads no files of the lab, so the lab needs no folder.
-        ExaminationRequest request = ExaminationRequest.of(new Lab(lab, Path.of(lab.id())), reference)
+        ExaminationRequest request = ExaminationRequest.of(lab, reference)
                 .withTests(tests.stream().map(Test::withoutNeeds).toList());
         switch (examine.apply(request)) {
             case ExaminationResult.Trouble trouble -> throw new UserFacingException(trouble.message(), null);

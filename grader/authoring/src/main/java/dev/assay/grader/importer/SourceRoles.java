@@ -1,6 +1,10 @@
 package dev.assay.grader.importer;
 
+import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.JUnitRuntime;
+import dev.assay.grader.lab.JUnitSetup;
+import dev.assay.grader.pack.JUnitBuild;
 import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.pack.JUnitSources.Source;
 import java.io.IOException;
@@ -25,10 +29,12 @@ final class SourceRoles {
 
     private final ImportOptions options;
     private final ProjectFiles project;
+    private final EarlierImport earlier;
     private final List<String> notes;
 
     /** What an instructor should know about the decisions is added to {@code notes}. */
-    SourceRoles(ImportOptions options, ProjectFiles project, List<String> notes) {
+    SourceRoles(ImportOptions options, ProjectFiles project, EarlierImport earlier, List<String> notes) {
+        this.earlier = earlier;
         this.options = options;
         this.project = project;
         this.notes = notes;
@@ -46,11 +52,21 @@ final class SourceRoles {
                 .filter(folder -> !project.root().startsWith(folder))
                 .toList();
         List<JavaFile> all = project.sources(apart);
-        List<JavaFile> forTesting = all.stream()
-                .filter(file -> project.isInTestFolder(file) || file.importsTestLibrary())
-                .toList();
+        List<JavaFile> further = notDeclaredIn(all, project.otherSourceSets());
+        if (!options.tests().isEmpty() || all.stream().noneMatch(JavaFile::declaresTests)) {
+            all = concat(all, further);
+        } else if (!further.isEmpty()) {
+            notes.add("Warning: these tests are outside src/test/java. They are imported only if --tests selects them: "
+                    + Notes.places(further));
+        }
+        List<JavaFile> shared = JavaFile.usedBy(all, notDeclaredIn(all, project.shared(options.shared())));
+        List<JavaFile> forTesting = withSubclasses(
+                concat(all, shared).stream()
+                        .filter(file -> project.isInTestFolder(file) || file.importsTestLibrary())
+                        .toList(),
+                all);
         List<JavaFile> main = JavaFile.without(all, forTesting);
-        List<JavaFile> tests = selectedTests(forTesting);
+        List<JavaFile> tests = JavaFile.without(selectedTests(forTesting), shared);
         List<JavaFile> solution = main;
         List<JavaFile> starter = List.of();
         if (solutionFolder.isPresent()) {
@@ -70,6 +86,16 @@ final class SourceRoles {
         if (options.starter().isPresent()) {
             starter = project.programIn(options.starter().get());
         }
+        List<JavaFile> sharedCode = JavaFile.usedBy(solution, shared);
+        solution = concat(solution, sharedCode);
+        forTesting = concat(JavaFile.without(forTesting, shared), JavaFile.without(shared, sharedCode));
+        Globs suppliedGlobs = new Globs("--supplied", options.supplied());
+        suppliedGlobs.requireEachToSelect(concat(solution, starter), List.of());
+        solution = concat(
+                solution,
+                notDeclaredIn(solution, starter).stream()
+                        .filter(suppliedGlobs::select)
+                        .toList());
         List<JavaFile> helpers = JavaFile.usedBy(tests, JavaFile.without(forTesting, tests));
         if (options.tests().isEmpty()) {
             List<JavaFile> unused = JavaFile.without(forTesting, concat(tests, helpers));
@@ -86,7 +112,49 @@ final class SourceRoles {
                     "%s has tests, but no solution; name its folder with --solution".formatted(options.project())));
         }
         requireDistinct(concat(solution, concat(tests, helpers)));
-        return split(JavaFile.sources(solution), starter(solution, starter), tests, helpers);
+        List<JavaFile> supplied = solution.stream()
+                .filter(file -> sharedCode.contains(file)
+                        || suppliedGlobs.select(file)
+                        || earlier.supplied().contains(file.source().path()))
+                .toList();
+        for (JavaFile file : supplied) {
+            if (file.source().text().contains(JUnitSources.SOLUTION_MARK)) {
+                throw new InvalidLab(List.of("%s has a part for students to write, so it cannot be --supplied"
+                        .formatted(file.source().place())));
+            }
+        }
+        List<Source> skeleton =
+                new ArrayList<>(starter(JavaFile.without(solution, supplied), notDeclaredIn(supplied, starter)));
+        if (!supplied.isEmpty()) {
+            notes.add("Students get these files whole, and grading uses the course's copy: " + Notes.places(supplied));
+            skeleton.addAll(skeleton.isEmpty() ? List.of() : JavaFile.sources(supplied));
+        }
+        Split split = split(tests, helpers, solution, apart);
+        return new JUnitSources(
+                JavaFile.sources(solution),
+                skeleton,
+                split.open(),
+                split.hidden(),
+                project.libraries(options.libraries()),
+                new JUnitSetup(
+                        JUnitRuntime.DETERMINISTIC,
+                        0,
+                        supplied.stream().map(file -> file.source().path()).toList(),
+                        List.of()));
+    }
+
+    private record Split(JUnitSources.Tests open, JUnitSources.Tests hidden) {}
+
+    /** Some files, and the candidates that inherit from them. */
+    private static List<JavaFile> withSubclasses(List<JavaFile> parents, List<JavaFile> candidates) {
+        List<JavaFile> found = new ArrayList<>(parents);
+        for (int i = 0; i < found.size(); i++) {
+            JavaFile parent = found.get(i);
+            found.addAll(JavaFile.without(candidates, found).stream()
+                    .filter(file -> file.inheritsFrom(parent))
+                    .toList());
+        }
+        return found;
     }
 
     private Optional<Path> findSolution() throws IOException {
@@ -108,14 +176,13 @@ final class SourceRoles {
 
     /** The files that declare or inherit tests, as far as {@code --tests} selects them. */
     private List<JavaFile> selectedTests(List<JavaFile> candidates) {
-        List<JavaFile> found = new ArrayList<>(
-                candidates.stream().filter(JavaFile::declaresTests).toList());
-        for (int i = 0; i < found.size(); i++) {
-            JavaFile parent = found.get(i);
-            found.addAll(JavaFile.without(candidates, found).stream()
-                    .filter(file -> file.inheritsFrom(parent))
-                    .toList());
-        }
+        // A class may also inherit its tests from a library, or mark them with a library's annotation.
+        List<JavaFile> found = withSubclasses(
+                candidates.stream()
+                        .filter(file ->
+                                file.declaresTests() || file.source().path().matches(".*Tests?\\.java"))
+                        .toList(),
+                candidates);
         if (found.isEmpty()) {
             throw new InvalidLab(
                     List.of(("%s has no JUnit tests. Assay looks for methods with @Test in src/test/java, or"
@@ -130,6 +197,9 @@ final class SourceRoles {
     }
 
     private List<Source> starter(List<JavaFile> solution, List<JavaFile> found) {
+        if (solution.isEmpty()) {
+            return List.of();
+        }
         List<Source> reference = JavaFile.sources(solution);
         List<Source> starter = JavaFile.sources(found);
         boolean isSolution = reference.stream()
@@ -154,22 +224,35 @@ final class SourceRoles {
         return Stubs.of(reference);
     }
 
-    private JUnitSources split(
-            List<Source> reference, List<Source> starter, List<JavaFile> tests, List<JavaFile> helpers)
+    private Split split(List<JavaFile> tests, List<JavaFile> helpers, List<JavaFile> solution, List<Path> apart)
             throws IOException {
         Globs globs = new Globs("--hidden", options.hidden());
         List<JavaFile> all = concat(tests, helpers);
-        ResourceNames inAll = new ResourceNames(all);
+        List<JavaFile> tested = JavaFile.usedBy(all, solution);
+        ResourceNames inAll = new ResourceNames(concat(all, tested));
         SortedMap<String, byte[]> resources = project.resources(path -> inAll.match(path) > 0);
+        long room = JUnitBuild.MAX_RESOURCE_BYTES
+                - resources.values().stream().mapToLong(bytes -> bytes.length).sum();
+        resources.putAll(
+                WorkingFiles.namedBy(concat(all, tested), project.root(), project.dataFiles(apart), room, notes));
         globs.requireEachToSelect(all, List.copyOf(resources.keySet()));
+        Globs published = new Globs("--public", options.published());
+        published.requireEachToSelect(all, List.copyOf(resources.keySet()));
         List<JavaFile> invisible = tests.stream()
-                .filter(file -> file.hasInvisibleResult() && !globs.select(file))
+                .filter(file -> earlier.hid(file).orElse(file.hasGradedTests())
+                        && !globs.select(file)
+                        && !published.select(file))
                 .toList();
         if (!invisible.isEmpty()) {
-            notes.add("Hidden as a whole, because a @GradedTest in them is not visible: " + Notes.places(invisible));
+            notes.add("Hidden, because they have @GradedTest or were hidden before; --public GLOB publishes them: "
+                    + Notes.places(invisible));
         }
-        List<JavaFile> secret =
-                concat(invisible, all.stream().filter(globs::select).toList());
+        // A suite that lists such classes is hidden with them.
+        List<JavaFile> dependent = tests.stream()
+                .filter(file -> !published.select(file) && earlier.hid(file).isEmpty())
+                .filter(file -> !JavaFile.usedBy(List.of(file), invisible).isEmpty())
+                .toList();
+        List<JavaFile> secret = concat(concat(invisible, dependent), all.stream().filter(globs::select).toList());
         List<JavaFile> openTests = JavaFile.without(tests, secret);
         List<JavaFile> openHelpers = JavaFile.usedBy(openTests, JavaFile.without(all, openTests));
         List<JavaFile> leaked = openHelpers.stream().filter(secret::contains).toList();
@@ -183,24 +266,25 @@ final class SourceRoles {
         List<JavaFile> hidden = JavaFile.without(all, open);
         SortedMap<String, byte[]> openResources = new TreeMap<>();
         SortedMap<String, byte[]> hiddenResources = new TreeMap<>();
-        ResourceNames inOpen = new ResourceNames(open);
+        ResourceNames inOpen = new ResourceNames(concat(open, tested));
         ResourceNames inHidden = new ResourceNames(hidden);
         resources.forEach((path, bytes) -> {
-            boolean isHidden = open.isEmpty() || globs.select(path) || inHidden.match(path) > inOpen.match(path);
+            boolean isHidden = globs.select(path)
+                    || (!published.select(path)
+                            && earlier.isHidden()
+                                    .getOrDefault(path, open.isEmpty() || inHidden.match(path) > inOpen.match(path)));
             (isHidden ? hiddenResources : openResources).put(path, bytes);
         });
         List<String> extras = Stream.concat(
-                        openHelpers.stream().map(file -> file.source().place()), openResources.keySet().stream())
+                        openHelpers.stream().map(file -> file.source().place()),
+                        openResources.keySet().stream().filter(path -> !path.startsWith(ExaminationOrder.WORKING_FILE)))
                 .toList();
         if (!extras.isEmpty()) {
             notes.add("Students get these files with the public tests: " + Notes.list(extras));
         }
-        return new JUnitSources(
-                reference,
-                starter,
+        return new Split(
                 new JUnitSources.Tests(JavaFile.sources(open), openResources),
-                new JUnitSources.Tests(JavaFile.sources(hidden), hiddenResources),
-                project.libraries(options.libraries()));
+                new JUnitSources.Tests(JavaFile.sources(hidden), hiddenResources));
     }
 
     private static void requireDistinct(List<JavaFile> files) {

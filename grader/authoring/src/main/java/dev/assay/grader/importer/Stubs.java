@@ -4,7 +4,9 @@ import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.ExpressionStatementTree;
+import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.LiteralTree;
+import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.NewClassTree;
@@ -39,7 +41,7 @@ import javax.tools.ToolProvider;
 /**
  * Makes starter code of a solution. Methods and constructors throw, private members are removed, and fields keep their
  * values only if these are literals. Exception classes stay as they are, and so do the constants of enums and
- * what constructs them. A private class stays, as a stub, if a remaining declaration names it.
+ * what constructs them, except for code in their arguments. A private class stays, as a stub, if a remaining declaration names it.
  */
 final class Stubs {
     private static final Pattern EXCEPTION = Pattern.compile(".*(Exception|Error|Throwable)");
@@ -201,6 +203,13 @@ final class Stubs {
         if (isOfEnum
                 && field.getInitializer() instanceof NewClassTree constant
                 && constant.getIdentifier().toString().equals(typeName)) {
+            for (Tree argument : constant.getArguments()) {
+                if (argument instanceof LambdaExpressionTree
+                        || argument instanceof MemberReferenceTree
+                        || argument.toString().matches("(?s)[^\"']*(->|::|\\) ?\\{).*")) {
+                    replace(start(argument), end(argument), "null /* TODO */");
+                }
+            }
             if (constant.getClassBody() != null) {
                 type(constant.getClassBody(), typeName);
             }

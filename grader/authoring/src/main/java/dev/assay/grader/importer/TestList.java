@@ -41,7 +41,7 @@ public final class TestList {
     }
 
     /** Tests in a course's library are not tests of the lab. */
-    private static Set<String> ownClasses(TestJar jar) {
+    static Set<String> ownClasses(TestJar jar) {
         return jar.classes().keySet().stream()
                 .filter(name -> jar.sources().containsKey(jar.sourceOf(name)))
                 .collect(Collectors.toSet());
@@ -68,6 +68,11 @@ public final class TestList {
      * get the average of those points; if there are none, they follow {@code @GradedTest} or else get equal shares.
      */
     LabManifest updated(LabManifest old, List<String> testedClasses) {
+        return updated(old, testedClasses, Map.of());
+    }
+
+    /** The same, where Gradescope's points count once for each of a method's cases. */
+    LabManifest updated(LabManifest old, List<String> testedClasses, Map<String, Integer> cases) {
         JUnitSettings settings = old.junit().orElseThrow();
         Map<String, TestMethod> byMethod = new LinkedHashMap<>();
         tests.keySet().forEach(test -> byMethod.put(test.method(), test));
@@ -102,7 +107,7 @@ public final class TestList {
                             part,
                             method.title(),
                             tests.get(method),
-                            average.orElseGet(() -> weight(method)),
+                            average.orElseGet(() -> weight(method, cases.getOrDefault(method.method(), 1))),
                             1,
                             "",
                             LabManifest.Feedback.HINT,
@@ -123,7 +128,7 @@ public final class TestList {
                 old.guidance().closed().stream()
                         .filter(id -> parts.stream().anyMatch(part -> part.id().equals(id)))
                         .toList(),
-                new JUnitSettings(testedClasses, settings.fuel(), settings.runWithClass(), skipped));
+                new JUnitSettings(testedClasses, settings.fuel(), settings.runWithClass(), skipped, settings.setup()));
     }
 
     /**
@@ -152,9 +157,12 @@ public final class TestList {
         return tests.keySet().stream().anyMatch(test -> test.points().orElse(0) > 0);
     }
 
-    private int weight(TestMethod method) {
+    private int weight(TestMethod method, int cases) {
         return hasGradedTests()
-                ? Math.clamp(Math.round(ONE_POINT * method.points().orElse(0)), 0, LabManifest.MAX_POINTS * ONE_POINT)
+                ? Math.clamp(
+                        Math.round(ONE_POINT * method.points().orElse(0) * cases),
+                        0,
+                        LabManifest.MAX_POINTS * ONE_POINT)
                 : ONE_POINT;
     }
 

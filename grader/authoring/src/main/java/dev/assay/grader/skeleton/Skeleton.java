@@ -4,6 +4,7 @@ import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.junit.TestLibraries;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.pack.JUnitSources;
@@ -118,7 +119,7 @@ public final class Skeleton {
         if (manifest.isJUnit()) {
             TestJar compiled = TestJar.read(installation.labFolders().lab(labId).publicJar());
             files.put("pom.xml", junitPom(
-                    JUnitSources.librariesOf(compiled, labFolder()),
+                    JUnitSources.librariesOf(compiled, installation.labFolders().lab(labId), labFolder()),
                     "../../labs/%s/%s".formatted(labId, JUnitSources.LIBRARIES)));
             files.put("README.md", filled("junit-README.md.template", manifest, layout));
         }
@@ -168,9 +169,15 @@ public final class Skeleton {
     public String junitPom(List<Path> courseLibraries, String folder) throws IOException {
         Lab lab = installation.labFolders().lab(labId);
         String end = "  </dependencies>\n\n  <build>";
-        String dependencies = TestDependencies.xml(TestLibraries.neededBy(lab, installation), courseLibraries, folder);
+        List<Path> bundled = new ArrayList<>(TestLibraries.neededBy(lab, installation));
+        if (TestLibraries.needsJqwik(lab)) {
+            bundled.addAll(installation.childJars());
+        }
+        int release = lab.manifest().setup().release();
+        String dependencies = TestDependencies.xml(bundled, courseLibraries, folder);
         return filled("junit-pom.xml.template", lab.manifest(), Layout.below("", labId, "", TESTS))
-                .replace(end, dependencies + end);
+                .replace(end, dependencies + end)
+                .replace("release>25<", "release>%d<".formatted(release == 0 ? JUnitSetup.MAX_RELEASE : release));
     }
 
     private boolean isInAssaysCheckout() {

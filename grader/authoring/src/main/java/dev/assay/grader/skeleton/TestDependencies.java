@@ -1,5 +1,6 @@
 package dev.assay.grader.skeleton;
 
+import dev.assay.grader.pack.JUnitSources;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -8,11 +9,22 @@ import java.util.Map;
 final class TestDependencies {
     /** The groups of the libraries that tests use directly, by artifact. Maven adds what these depend on. */
     private static final Map<String, String> GROUPS = Map.of(
-            "assertj-core", "org.assertj",
-            "hamcrest", "org.hamcrest",
-            "junit", "junit",
-            "junit-vintage-engine", "org.junit.vintage",
-            "truth", "com.google.truth");
+            "assertj-core",
+            "org.assertj",
+            "hamcrest",
+            "org.hamcrest",
+            "junit",
+            "junit",
+            "junit-vintage-engine",
+            "org.junit.vintage",
+            "jqwik-engine",
+            "net.jqwik",
+            "mockito-core",
+            "org.mockito",
+            "mockito-junit-jupiter",
+            "org.mockito",
+            "truth",
+            "com.google.truth");
 
     private static final String DEPENDENCY = """
                 <dependency>
@@ -43,7 +55,7 @@ final class TestDependencies {
             }
         }
         for (Path jar : course) {
-            String file = jar.getFileName().toString().replace("&", "&amp;").replace("<", "&lt;");
+            String file = JUnitSources.libraryPath(jar).replace("&", "&amp;").replace("<", "&lt;");
             String scope = "<scope>system</scope>\n      <systemPath>${project.basedir}/%s/%s</systemPath>"
                     .formatted(courseFolder, file);
             xml.append(DEPENDENCY.formatted("course", stem(jar).replaceAll("[^\\w.-]", "-"), "1", scope));

@@ -65,8 +65,19 @@ class SourceRolesTest {
 
     private JUnitSources sources() throws IOException {
         ImportOptions options = new ImportOptions(
-                project, Optional.empty(), Optional.empty(), List.of("Grading*"), List.of(), List.of(), false);
-        return new SourceRoles(options, new ProjectFiles(project), new ArrayList<>()).sources();
+                project,
+                Optional.empty(),
+                Optional.empty(),
+                List.of("Grading*"),
+                List.of(),
+                List.of(),
+                false,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.empty());
+        return new SourceRoles(options, new ProjectFiles(project), EarlierImport.NONE, new ArrayList<>()).sources();
     }
 
     private static String test(String name, String resources) {

@@ -1,6 +1,7 @@
 package dev.assay.grader.importer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.pack.JUnitSources.Source;
 import java.util.List;
@@ -34,5 +35,15 @@ class StubsTest {
                 Stubs.of(List.of(new Source("Coin.java", "Coin.java", solution)))
                         .getFirst()
                         .text());
+    }
+
+    @Test
+    void codeInTheArgumentsOfEnumConstantsIsRemoved() {
+        String solution =
+                "enum Op { PLUS(\"+\", (a, b) -> a + b); Op(String sign, java.util.function.IntBinaryOperator f) {} }";
+        String stub = Stubs.of(List.of(new Source("Op.java", "Op.java", solution)))
+                .getFirst()
+                .text();
+        assertTrue(stub.contains("PLUS(\"+\", null /* TODO */)"), stub);
     }
 }

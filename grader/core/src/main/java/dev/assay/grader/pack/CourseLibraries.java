@@ -7,7 +7,10 @@ import dev.assay.grader.lab.InvalidLab;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -26,6 +30,10 @@ import java.util.zip.ZipFile;
 final class CourseLibraries implements AutoCloseable {
     private static final String CLASS = ".class";
     private static final int MAX_RESOURCE_BYTES = 256 << 10;
+
+    /** Sources, Javadoc, signatures and module descriptors. */
+    private static final Pattern UNUSED = Pattern.compile(
+            ".*\\.(java|html)|(.*/)?module-info\\.class|META-INF/([^/]*\\.(MF|SF|RSA|DSA|EC|LIST)|maven/.*)");
 
     private final Map<Path, ZipFile> jars = new LinkedHashMap<>();
 
@@ -52,7 +60,9 @@ final class CourseLibraries implements AutoCloseable {
         for (Path used : providing(classes.keySet())) {
             for (ZipEntry entry : Collections.list(jars.get(used).entries())) {
                 String name = entry.getName();
-                boolean isResource = !entry.isDirectory() && !name.endsWith(CLASS) && !name.endsWith(".java");
+                boolean isResource = !entry.isDirectory()
+                        && !name.endsWith(CLASS)
+                        && !UNUSED.matcher(name).matches();
                 if (isResource && folders.contains(folder(name)) && entry.getSize() <= MAX_RESOURCE_BYTES) {
                     resources.putIfAbsent(name, read(jars.get(used), entry));
                 }
@@ -68,15 +78,54 @@ final class CourseLibraries implements AutoCloseable {
                 .toList();
     }
 
-    private byte[] classFile(String name, TestLibraries bundled) {
-        if (jars.isEmpty() || bundled.classFile(name) != null) {
-            return null;
-        }
+    /** The class file with this internal name in the first jar that has one, or null. */
+    byte[] classFile(String name) {
         return jars.values().stream()
                 .filter(jar -> jar.getEntry(name + CLASS) != null)
                 .findFirst()
                 .map(jar -> read(jar, jar.getEntry(name + CLASS)))
                 .orElse(null);
+    }
+
+    /** Whether a jar looks like a published library, which may load its own classes by name. */
+    boolean isPublished(Path file) {
+        return jars.get(file).stream().anyMatch(entry -> entry.getName().matches("META-INF/(maven|services)/.+"));
+    }
+
+    /** The entries of one jar that takes the place of these. It has no class of the test frameworks that come with Assay. */
+    SortedMap<String, byte[]> merged(Collection<Path> files, TestLibraries bundled) {
+        SortedMap<String, byte[]> entries = new TreeMap<>();
+        for (Path file : files) {
+            for (ZipEntry entry : Collections.list(jars.get(file).entries())) {
+                String name = entry.getName();
+                boolean isBundled = TestLibraries.FRAMEWORK_CLASS.matcher(name).matches()
+                        && bundled.classFile(name.replace(CLASS, "")) != null;
+                if (!entry.isDirectory() && !isBundled && !UNUSED.matcher(name).matches()) {
+                    entries.merge(
+                            name,
+                            read(jars.get(file), entry),
+                            (first, second) -> name.startsWith("META-INF/services/") ? lines(first, second) : first);
+                }
+            }
+        }
+        if (!entries.isEmpty()) {
+            entries.put(
+                    "META-INF/MANIFEST.MF",
+                    "Manifest-Version: 1.0\nMulti-Release: true\n".getBytes(StandardCharsets.UTF_8));
+        }
+        return entries;
+    }
+
+    private static byte[] lines(byte[] first, byte[] second) {
+        return ByteBuffer.allocate(first.length + 1 + second.length)
+                .put(first)
+                .put((byte) '\n')
+                .put(second)
+                .array();
+    }
+
+    private byte[] classFile(String name, TestLibraries bundled) {
+        return jars.isEmpty() || bundled.classFile(name) != null ? null : classFile(name);
     }
 
     private static byte[] read(ZipFile jar, ZipEntry entry) {
@@ -87,7 +136,7 @@ final class CourseLibraries implements AutoCloseable {
         }
     }
 
-    private static String folder(String path) {
+    static String folder(String path) {
         return path.substring(0, path.lastIndexOf('/') + 1);
     }
 

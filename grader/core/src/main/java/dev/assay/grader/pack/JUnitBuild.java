@@ -4,10 +4,13 @@ import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.intake.Diagnostic;
 import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.intake.SourceOutline;
+import dev.assay.grader.junit.ClassReferences;
 import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.junit.TestLibraries;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.Lab;
 import dev.assay.grader.pack.JUnitSources.Source;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
@@ -17,22 +20,38 @@ import java.lang.classfile.attribute.ConstantValueAttribute;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The jars of a JUnit lab. Its tests are compiled once, against the reference solution.
  *
- * @param usedLibraries those of the course's libraries that the tests use
+ * @param usedLibraries those of the course's libraries that the lab needs
+ * @param libraries the entries of the jar of libraries that everyone gets whole; empty if there are none
+ * @param reference the classes of the reference solution, by binary name
  */
-public record JUnitBuild(TestJar contract, TestJar publicTests, TestJar hiddenTests, List<Path> usedLibraries) {
+public record JUnitBuild(
+        TestJar contract,
+        TestJar publicTests,
+        TestJar hiddenTests,
+        List<Path> usedLibraries,
+        SortedMap<String, byte[]> libraries,
+        Map<String, byte[]> reference) {
+    private static final Pattern IMPORT = Pattern.compile("(?m)^\\s*import\\s+([\\w.]+);");
+
     /** Resources are sent to the test process with each submission. */
-    private static final int MAX_RESOURCE_BYTES = 8 << 20;
+    public static final int MAX_RESOURCE_BYTES = 8 << 20;
 
     /**
      * Compiles a lab.
@@ -40,9 +59,10 @@ public record JUnitBuild(TestJar contract, TestJar publicTests, TestJar hiddenTe
      * @throws InvalidLab if the reference solution or the tests do not compile, or students have nothing to write
      */
     public static JUnitBuild of(JUnitSources sources, Installation installation, Compiler compiler) throws IOException {
+        int release = sources.setup().release();
         Map<String, byte[]> reference = classes(
-                compiler.compileLab(files(sources.reference()), List.of()),
-                "The solution does not compile. It can use the JDK, but no other library.");
+                compiler.compileLab(files(sources.reference()), sources.libraries(), Map.of(), release),
+                "The solution does not compile.");
         if (sources.testedClasses().isEmpty()) {
             throw new InvalidLab(List.of("the skeleton would contain the whole reference solution; write starter code"
                     + " that lacks the students' part, or enclose that part in // BEGIN SOLUTION and // END SOLUTION"));
@@ -51,34 +71,144 @@ public record JUnitBuild(TestJar contract, TestJar publicTests, TestJar hiddenTe
         List<Path> classPath = Stream.concat(bundled.classPath().stream(), sources.libraries().stream())
                 .toList();
         try (CourseLibraries libraries = new CourseLibraries(sources.libraries())) {
-            Compilation compilation = new Compilation(compiler, classPath, reference);
+            Compilation compilation = new Compilation(compiler, classPath, reference, release);
             TestJar open = compilation.jar(sources.publicTests(), Map.of());
             TestJar hidden = compilation.jar(sources.hiddenTests(), open.classes());
             TestJar forOpen = libraries.neededBy(open.classes(), bundled);
             TestJar forAll = libraries.neededBy(open.with(hidden).classes(), bundled);
+            Set<Path> whole = wholeLibraries(sources, reference, forOpen, libraries);
+            SortedMap<String, byte[]> merged = libraries.merged(whole, bundled);
+            whole.addAll(libraries.providing(forAll.classes().keySet()));
+            String list =
+                    bundled.listFor(open.with(hidden).with(forAll).classes().values());
+            String needed = neededClasses(open.with(hidden), reference);
+            if (sources.setup().isStandard()) {
+                TestJar linked = linkedTo(reference, merged, libraries, bundled);
+                forOpen = without(forOpen, merged.keySet()).with(linked);
+                forAll = without(forAll, merged.keySet()).with(linked);
+            }
             SortedMap<String, byte[]> forHiddenOnly = new TreeMap<>(forAll.classes());
             forHiddenOnly.keySet().removeAll(forOpen.classes().keySet());
             open = open.with(forOpen);
             hidden = hidden.with(new TestJar(forHiddenOnly, forAll.sources(), forAll.resources()));
             TestJar all = open.with(hidden);
             requireSmall(all.resources());
-            byte[] list = bundled.listFor(all.classes().values()).getBytes(StandardCharsets.UTF_8);
             TestJar contract = new TestJar(
-                    new TreeMap<>(), byPath(sources.given()), new TreeMap<>(Map.of(TestLibraries.LIST, list)));
-            return new JUnitBuild(
-                    contract, open, hidden, libraries.providing(forAll.classes().keySet()));
+                    new TreeMap<>(),
+                    byPath(sources.given()),
+                    new TreeMap<>(Map.of(
+                            TestLibraries.LIST,
+                            list.getBytes(StandardCharsets.UTF_8),
+                            TestJar.NEEDED,
+                            needed.getBytes(StandardCharsets.UTF_8))));
+            return new JUnitBuild(contract, open, hidden, List.copyOf(whole), merged, reference);
         }
     }
 
+    /** Writes the jars into the folder of a built lab, and returns their names. */
+    public Set<String> write(Path folder) throws IOException {
+        Map<String, SortedMap<String, byte[]>> jars = new TreeMap<>(Map.of(
+                "contract.jar",
+                contract.entries(),
+                "public.jar",
+                publicTests.entries(),
+                "hidden.jar",
+                hiddenTests.entries()));
+        if (!libraries.isEmpty()) {
+            jars.put(Lab.LIBRARIES, libraries);
+        }
+        for (var jar : jars.entrySet()) {
+            PackFiles.write(folder.resolve(jar.getKey()), PackFiles.jar(jar.getValue()));
+        }
+        return jars.keySet();
+    }
+
+    /** The jars that the solution uses. The standard runtime adds published libraries, but none that only hidden tests use. */
+    private static Set<Path> wholeLibraries(
+            JUnitSources sources, Map<String, byte[]> reference, TestJar forPublicTests, CourseLibraries libraries) {
+        List<String> named = reference.values().stream()
+                .flatMap(bytes -> ClassReferences.of(bytes).stream())
+                .toList();
+        Set<Path> whole = new LinkedHashSet<>(libraries.providing(ClassReferences.closure(
+                        named, name -> reference.containsKey(name.replace('/', '.')) ? null : libraries.classFile(name))
+                .keySet()));
+        // Annotations that the compiler discards leave no trace in class files.
+        whole.addAll(libraries.providing(sources.reference().stream()
+                .flatMap(source -> IMPORT.matcher(source.text()).results())
+                .map(found -> found.group(1))
+                .filter(name -> !reference.containsKey(name))
+                .map(name -> name.replace('.', '/'))
+                .collect(Collectors.toSet())));
+        if (sources.setup().isStandard()) {
+            sources.libraries().stream().filter(JUnitSources::isDependency).forEach(whole::add);
+            libraries.providing(forPublicTests.classes().keySet()).stream()
+                    .filter(libraries::isPublished)
+                    .forEach(whole::add);
+        }
+        List<Path> leaking = new ArrayList<>(libraries.providing(sources.testedClasses().stream()
+                .map(name -> name.replace('.', '/'))
+                .collect(Collectors.toSet())));
+        leaking.retainAll(whole);
+        if (!leaking.isEmpty()) {
+            throw new InvalidLab(List.of(
+                    "%s has a class that students must write, and they would get this jar. Remove the class from it, or mark its source with --supplied."
+                            .formatted(leaking.getFirst())));
+        }
+        return whole;
+    }
+
+    /** The classes of the jars that name a class of the solution or share its package. They need the submission's loader. */
+    private static TestJar linkedTo(
+            Map<String, byte[]> reference,
+            Map<String, byte[]> merged,
+            CourseLibraries libraries,
+            TestLibraries bundled) {
+        Set<String> packages = reference.keySet().stream()
+                .map(name -> CourseLibraries.folder(name.replace('.', '/')))
+                .collect(Collectors.toSet());
+        Set<String> linking = merged.keySet().stream()
+                .filter(path -> path.endsWith(".class") && !path.startsWith("META-INF/"))
+                .filter(path -> packages.contains(CourseLibraries.folder(path))
+                        || ClassReferences.of(merged.get(path)).stream()
+                                .anyMatch(name -> reference.containsKey(name.replace('/', '.'))))
+                .map(path -> path.replace(".class", ""))
+                .collect(Collectors.toSet());
+        SortedMap<String, byte[]> classes = new TreeMap<>();
+        libraries.merged(libraries.providing(linking), bundled).keySet().stream()
+                .filter(path -> path.endsWith(".class") && merged.containsKey(path))
+                .forEach(path -> classes.put(path.replace(".class", ""), merged.get(path)));
+        return new TestJar(classes, new TreeMap<>(), new TreeMap<>());
+    }
+
+    private static TestJar without(TestJar jar, Set<String> entries) {
+        SortedMap<String, byte[]> classes = new TreeMap<>(jar.classes());
+        classes.keySet().removeIf(name -> entries.contains(name + ".class"));
+        SortedMap<String, byte[]> resources = new TreeMap<>(jar.resources());
+        resources.keySet().removeAll(entries);
+        return new TestJar(classes, jar.sources(), resources);
+    }
+
+    /** The solution's top-level classes whose names are in the tests, in code or in strings, one per line. */
+    private static String neededClasses(TestJar tests, Map<String, byte[]> reference) {
+        Set<String> words = new HashSet<>();
+        for (String text : tests.sources().values()) {
+            SourceOutline.tokens(text, words::add);
+            reference.keySet().stream()
+                    .filter(name -> text.contains('"' + name + '"'))
+                    .forEach(name -> words.add(name.replaceFirst(".*\\.", "")));
+        }
+        return reference.keySet().stream()
+                .filter(name -> words.contains(name.replaceFirst(".*\\.", "")))
+                .map(name -> name + "\n")
+                .collect(Collectors.joining());
+    }
+
     /** Compiles tests against the classes of the reference solution, given by binary name. */
-    private record Compilation(Compiler compiler, List<Path> classPath, Map<String, byte[]> reference) {
+    private record Compilation(Compiler compiler, List<Path> classPath, Map<String, byte[]> reference, int release) {
         TestJar jar(JUnitSources.Tests tests, Map<String, byte[]> otherTests) {
             SortedMap<String, byte[]> classes = new TreeMap<>();
             if (!tests.sources().isEmpty()) {
-                classes(
-                                compile(tests.sources(), otherTests),
-                                "The tests do not compile. They can use JUnit 4 and 5, AssertJ, Hamcrest, Truth, and"
-                                        + " the jars of your course that you add with --lib.")
+                classes(compile(tests.sources(), otherTests), "The tests do not compile.")
                         .forEach((name, bytes) -> classes.put(name.replace('.', '/'), bytes));
             }
             return new TestJar(classes, byPath(tests.sources()), tests.resources());
@@ -109,7 +239,7 @@ public record JUnitBuild(TestJar contract, TestJar publicTests, TestJar hiddenTe
             Map<String, byte[]> visible = new TreeMap<>();
             otherTests.forEach((name, bytes) -> visible.put(name.replace('/', '.'), bytes));
             reference.forEach((name, bytes) -> visible.put(name, withoutConstants(bytes, staysConstant)));
-            return compiler.compileLab(files(sources), classPath, visible);
+            return compiler.compileLab(files(sources), classPath, visible, release);
         }
     }
 
@@ -130,7 +260,12 @@ public record JUnitBuild(TestJar contract, TestJar publicTests, TestJar hiddenTe
             case Compiled.Diagnostics(List<Diagnostic> errors) -> {
                 List<String> problems =
                         new ArrayList<>(errors.stream().map(LabBuild::text).toList());
-                problems.add(advice);
+                boolean lacksCode =
+                        errors.stream().anyMatch(error -> error.message().matches("package .* does not exist"));
+                problems.add(advice
+                        + (lacksCode
+                                ? " Add what is missing with --lib JAR, --dependency GROUP:ARTIFACT:VERSION or --shared DIR, or choose other tests with --tests."
+                                : ""));
                 throw new InvalidLab(problems);
             }
         };
@@ -139,9 +274,14 @@ public record JUnitBuild(TestJar contract, TestJar publicTests, TestJar hiddenTe
     private static void requireSmall(Map<String, byte[]> resources) {
         long bytes = resources.values().stream().mapToLong(one -> one.length).sum();
         if (bytes > MAX_RESOURCE_BYTES) {
-            throw new InvalidLab(
-                    List.of("the resources of the tests take %d KB, but the limit is %d KB; remove large files"
-                            .formatted(bytes >> 10, MAX_RESOURCE_BYTES >> 10)));
+            throw new InvalidLab(List.of(
+                    "the resources of the tests take %d KB, but the limit is %d KB; remove large files, such as %s"
+                            .formatted(
+                                    bytes >> 10,
+                                    MAX_RESOURCE_BYTES >> 10,
+                                    Collections.max(
+                                            resources.keySet(),
+                                            Comparator.comparingInt(path -> resources.get(path).length)))));
         }
     }
 

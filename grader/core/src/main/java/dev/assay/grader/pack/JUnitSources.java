@@ -1,10 +1,13 @@
 package dev.assay.grader.pack;
 
+import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SourceOutline;
-import dev.assay.grader.io.Folders;
 import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.JUnitSetup;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.TextFile;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -16,21 +19,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * Everything that a JUnit lab is built from, and where it is in a pack.
  *
  * @param reference the reference solution
  * @param starter what students start from; empty if that is made from the marks in the reference solution
- * @param libraries jars of the course that the tests use
+ * @param libraries jars that the solution or the tests use
  */
 public record JUnitSources(
-        List<Source> reference, List<Source> starter, Tests publicTests, Tests hiddenTests, List<Path> libraries) {
+        List<Source> reference,
+        List<Source> starter,
+        Tests publicTests,
+        Tests hiddenTests,
+        List<Path> libraries,
+        JUnitSetup setup) {
     /** The line that begins a part of the reference solution which students do not get. */
     public static final String SOLUTION_MARK = "// BEGIN SOLUTION";
 
     /** The folder of the libraries in a lab's folder. */
     public static final String LIBRARIES = "lib";
+
+    /** The folder, within {@link #LIBRARIES}, of the jars that Maven has resolved. */
+    public static final String DEPENDENCIES = "dependencies";
 
     private static final String STARTER = "src/starter";
     private static final String PUBLIC = "src/test";
@@ -64,7 +76,29 @@ public record JUnitSources(
                 sources(pack, lab.resolve(STARTER).resolve("java")),
                 tests(pack, lab.resolve(PUBLIC)),
                 tests(pack, lab.resolve(HIDDEN)),
-                jars(lab));
+                jars(lab),
+                LabManifest.readHead(lab.resolve(Lab.MANIFEST)).setup());
+    }
+
+    /** The same sources with other libraries and another setup. Only the standard runtime keeps the working folder's files. */
+    public JUnitSources with(List<Path> otherLibraries, JUnitSetup other) {
+        UnaryOperator<Tests> fitted = tests -> {
+            SortedMap<String, byte[]> resources = new TreeMap<>(tests.resources());
+            resources.keySet().removeIf(path -> !other.isStandard() && path.startsWith(ExaminationOrder.WORKING_FILE));
+            return new Tests(tests.sources(), resources);
+        };
+        return new JUnitSources(
+                reference, starter, fitted.apply(publicTests), fitted.apply(hiddenTests), otherLibraries, other);
+    }
+
+    /** Whether Maven has resolved this jar. */
+    public static boolean isDependency(Path jar) {
+        return jar.toAbsolutePath().getParent().endsWith(DEPENDENCIES);
+    }
+
+    /** A jar's path within {@link #LIBRARIES}. */
+    public static String libraryPath(Path jar) {
+        return (isDependency(jar) ? DEPENDENCIES + "/" : "") + jar.getFileName();
     }
 
     /**
@@ -92,7 +126,10 @@ public record JUnitSources(
     }
 
     private static Tests tests(Path pack, Path folder) throws IOException {
-        return new Tests(sources(pack, folder.resolve("java")), resources(folder.resolve("resources")));
+        SortedMap<String, byte[]> resources = resources(folder.resolve("resources"));
+        resources(folder.resolve("files"))
+                .forEach((path, bytes) -> resources.put(ExaminationOrder.WORKING_FILE + path, bytes));
+        return new Tests(sources(pack, folder.resolve("java")), resources);
     }
 
     /** The files below a folder, by path; none if it does not exist. */
@@ -104,27 +141,26 @@ public record JUnitSources(
         return resources;
     }
 
-    /** Writes the sources into a pack, in place of those that the lab has there. */
-    public void write(Path pack, String id) throws IOException {
+    /** The lab's files by their paths in a pack. */
+    public SortedMap<Path, byte[]> files(String id) throws IOException {
+        Path pack = Path.of("");
         Path lab = labFolder(pack, id);
         SortedMap<Path, byte[]> files = new TreeMap<>();
         add(files, referenceFolder(pack, id), reference);
         add(files, lab.resolve(STARTER).resolve("java"), starter);
         Map.of(PUBLIC, publicTests, HIDDEN, hiddenTests).forEach((folder, tests) -> {
             add(files, lab.resolve(folder).resolve("java"), tests.sources());
-            tests.resources().forEach((path, bytes) -> files.put(lab.resolve(folder + "/resources/" + path), bytes));
+            tests.resources()
+                    .forEach((path, bytes) -> files.put(
+                            lab.resolve(folder
+                                    + ("/resources/" + path)
+                                            .replace("/resources/" + ExaminationOrder.WORKING_FILE, "/files/")),
+                            bytes));
         });
         for (Path jar : libraries) {
-            files.put(lab.resolve(LIBRARIES).resolve(jar.getFileName()), Files.readAllBytes(jar));
+            files.put(lab.resolve(LIBRARIES).resolve(libraryPath(jar)), Files.readAllBytes(jar));
         }
-        for (Path folder : List.of(referenceFolder(pack, id), lab.resolve("src"), lab.resolve(LIBRARIES))) {
-            if (Files.exists(folder)) {
-                Folders.delete(folder);
-            }
-        }
-        for (Map.Entry<Path, byte[]> file : files.entrySet()) {
-            PackFiles.write(file.getKey(), file.getValue());
-        }
+        return files;
     }
 
     private static void add(Map<Path, byte[]> files, Path root, List<Source> sources) {
@@ -132,10 +168,11 @@ public record JUnitSources(
                 source -> files.put(root.resolve(source.path()), source.text().getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** Those libraries in a lab's folder from which classes have become part of a jar of tests. */
-    public static List<Path> librariesOf(TestJar tests, Path labFolder) throws IOException {
+    /** Those libraries in a lab's folder from which classes have become part of a jar of tests, or that everyone gets. */
+    public static List<Path> librariesOf(TestJar tests, Lab lab, Path labFolder) throws IOException {
         try (CourseLibraries all = new CourseLibraries(jars(labFolder))) {
-            return all.providing(tests.classes().keySet());
+            return all.providing(
+                    tests.with(TestJar.read(lab.librariesJar())).classes().keySet());
         }
     }
 
@@ -148,9 +185,11 @@ public record JUnitSources(
     /** The sources of the reference solution that students get complete, and therefore need not submit. */
     public List<Source> given() {
         return reference.stream()
-                .filter(source -> starter.isEmpty()
-                        ? !source.text().contains(SOLUTION_MARK)
-                        : starter.stream().anyMatch(start -> start.text().equals(source.text())))
+                .filter(source -> setup.supplied().contains(source.path())
+                        || (starter.isEmpty()
+                                ? !source.text().contains(SOLUTION_MARK)
+                                : starter.stream()
+                                        .anyMatch(start -> start.text().equals(source.text()))))
                 .toList();
     }
 
@@ -164,11 +203,11 @@ public record JUnitSources(
                 .toList();
     }
 
-    private static Path labFolder(Path pack, String id) {
+    static Path labFolder(Path pack, String id) {
         return pack.resolve("labs").resolve(id);
     }
 
-    private static Path referenceFolder(Path pack, String id) {
+    static Path referenceFolder(Path pack, String id) {
         return pack.resolve("solutions").resolve(id).resolve("reference/src/main/java");
     }
 }

@@ -4,7 +4,6 @@ import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.intake.Diagnostic;
 import dev.assay.grader.intake.SourceFile;
-import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitSettings;
@@ -103,14 +102,9 @@ final class LabBuild {
     }
 
     private void compileJUnit(Compiler compiler) throws IOException {
-        JUnitBuild build = JUnitBuild.of(JUnitSources.read(project, id), program, compiler);
-        Map<String, TestJar> jars = Map.of(
-                "contract.jar", build.contract(), "public.jar", build.publicTests(), "hidden.jar", build.hiddenTests());
-        for (Map.Entry<String, TestJar> jar : jars.entrySet()) {
-            PackFiles.write(
-                    output.resolve(jar.getKey()), PackFiles.jar(jar.getValue().entries()));
-            completed.put(jar.getKey(), JUnitSettings.KIND);
-        }
+        JUnitBuild.of(JUnitSources.read(project, id), program, compiler)
+                .write(output)
+                .forEach(jar -> completed.put(jar, JUnitSettings.KIND));
     }
 
     /** Looks at the text, because a lab with mistakes in its manifest is built too. */

@@ -10,10 +10,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Runs Maven for a lab whose poms are customized. The pack's pom puts the jars into {@code target/labs}. */
-final class MavenBuild {
+public final class MavenBuild {
     private static final boolean WINDOWS = File.separatorChar == '\\';
 
     private MavenBuild() {}
@@ -51,7 +52,8 @@ final class MavenBuild {
         }
     }
 
-    private static int exitCode(Process process) throws InterruptedIOException {
+    /** Waits for Maven to end. */
+    public static int exitCode(Process process) throws InterruptedIOException {
         try {
             return process.waitFor();
         } catch (InterruptedException e) {
@@ -62,12 +64,16 @@ final class MavenBuild {
     }
 
     /** Maven from the search path, or else the wrapper in Assay's checkout. */
-    private static String executable(Installation program, String id) {
+    public static Optional<String> find(Installation program) {
         return SearchPath.find(WINDOWS ? "mvn.cmd" : "mvn")
                 .or(() -> program.root()
                         .map(root -> root.resolve(WINDOWS ? "mvnw.cmd" : "mvnw"))
                         .filter(Files::exists))
-                .map(Path::toString)
+                .map(Path::toString);
+    }
+
+    private static String executable(Installation program, String id) {
+        return find(program)
                 .orElseThrow(() -> new InvalidLab(List.of(("labs/%s: needs Maven, because its pom.xml or the pack's is"
                                 + " customized. Install Maven, or delete the lab's pom.xml so that Assay compiles it")
                         .formatted(id))));

@@ -56,6 +56,7 @@ public final class PackBuild {
     }
 
     private void update(Path project, Path built) throws IOException {
+        LabReplacement.complete(project);
         PackPoms poms = PackPoms.read(project);
         Checksums checksums = new Checksums();
         List<String> ids = new ArrayList<>();

@@ -1,6 +1,7 @@
 package dev.assay.grader.score;
 
 import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.lab.JUnitRuntime;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -60,6 +61,16 @@ public record Scorecard(
      */
     public record LabName(String id, String title, String version, String digest, Optional<String> overrides,
             Optional<String> runtime) {
+
+        /** Whether the same submission can get another result, because it ran with real threads, time and randomness. */
+        public boolean canVary() {
+            return runtime.equals(Optional.of(JUnitRuntime.STANDARD.word()));
+        }
+
+        /** The label of a broken rule in reports. JUnit labs have no API of Assay's that code could misuse. */
+        public String label(String rule) {
+            return runtime.isPresent() && rule.equals("API") ? "error" : rule;
+        }
 
         /** A lab that is not a JUnit lab, and therefore names no runtime. */
         public LabName(String id, String title, String version, String digest, Optional<String> overrides) {

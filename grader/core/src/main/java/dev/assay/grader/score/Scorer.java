@@ -110,7 +110,7 @@ public final class Scorer {
         return new Scorecard(
                 new Scorecard.LabName(
                         lab.id(), lab.title(), lab.version(), identity.labDigest(), identity.overrides(),
-                        lab.junit().map(_ -> "deterministic")),
+                        lab.junit().map(junit -> junit.setup().runtime().word())),
                 new Scorecard.Grader(identity.graderVersion(), identity.jdk()),
                 nameOf(submission),
                 status,

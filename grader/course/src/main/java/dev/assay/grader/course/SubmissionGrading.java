@@ -16,6 +16,7 @@ import dev.assay.grader.report.RunReport;
 import dev.assay.grader.report.ScoreJson;
 import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.GradeInputs;
+import dev.assay.grader.score.Points;
 import dev.assay.grader.score.Scorecard;
 import java.util.Map;
 import java.util.Optional;
@@ -105,6 +106,16 @@ final class SubmissionGrading {
         }
         Graded.Verdict verdict = verdictOn(digest);
         byte[] json = ScoreJson.bytes(verdict.card());
+        Optional<byte[]> first = store.score(key)
+                .filter(stored -> verdict.card().lab().canVary() && !StoredScore.read(stored).dependsOnMachine());
+        if (first.isPresent()) {
+            Result kept = file(received, key);
+            return StoredScore.read(first.get()).score() == verdict.card().score()
+                    ? kept
+                    : new Result(received.handin(), Status.DIFFERENT,
+                            "scored %s this time; results can vary in the standard runtime, and the first one counts"
+                                    .formatted(Points.words(verdict.card().score())));
+        }
         boolean isAsBefore = storeVerdict(key, verdict, json);
         store.note(lab.manifest().id(), received.handin(), key, json);
         return isAsBefore

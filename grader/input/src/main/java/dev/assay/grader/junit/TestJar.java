@@ -29,6 +29,9 @@ public record TestJar(
     /** A jar without entries. */
     public static final TestJar EMPTY = new TestJar(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
 
+    /** The resource of a contract jar that lists the solution's classes which the tests name. */
+    public static final String NEEDED = "needed.txt";
+
     private static final String CLASS = ".class";
     private static final String SOURCES = "ASSAY-INF/sources/";
     private static final String RESOURCES = "ASSAY-INF/resources/";

@@ -27,7 +27,12 @@ public final class TestLibraries {
     /** The resource of a lab's contract jar that lists the file names of the libraries that its tests need. */
     public static final String LIST = "libraries.txt";
 
-    private static final Pattern JUNIT_5 = Pattern.compile("(junit-|opentest4j-|apiguardian-).*");
+    private static final Pattern JUNIT_5 = Pattern.compile("(junit-|opentest4j-|apiguardian-|jqwik-).*");
+
+    /** Classes that run tests or change other classes. Student code may never use them. */
+    public static final Pattern FRAMEWORK_CLASS =
+            Pattern.compile("(junit|org/(junit|opentest4j|apiguardian|hamcrest|assertj"
+                    + "|mockito|objenesis)|net/(jqwik|bytebuddy)|com/google/common/truth)/.*");
 
     /** For each kind of class that a test may name, the artifacts that it then needs besides JUnit 5. */
     private static final Map<Pattern, List<String>> NEEDS = Map.of(
@@ -39,6 +44,10 @@ public final class TestLibraries {
             List.of("assertj-core"),
             Pattern.compile("org/assertj/.*(Soft|Assumptions).*"),
             List.of("byte-buddy"),
+            Pattern.compile("org/mockito/.*"),
+            List.of("mockito-core", "mockito-junit-jupiter", "byte-buddy", "byte-buddy-agent", "objenesis"),
+            Pattern.compile("net/bytebuddy/.*|org/objenesis/.*"),
+            List.of("byte-buddy", "byte-buddy-agent", "objenesis"),
             Pattern.compile("com/google/common/.*"),
             List.of("truth", "guava", "failureaccess", "junit", "hamcrest"));
 
@@ -49,11 +58,16 @@ public final class TestLibraries {
 
     /** The libraries of an installation. */
     public TestLibraries(Installation installation) {
+        this(installation, List.of());
+    }
+
+    /** The same, followed by a lab's own jars. */
+    public TestLibraries(Installation installation, List<Path> more) {
         optional = installation.testLibraries();
         classPath = Stream.concat(
                         installation.childJars().stream()
                                 .filter(jar -> JUNIT_5.matcher(fileName(jar)).matches()),
-                        optional.stream())
+                        Stream.concat(optional.stream(), more.stream()))
                 .toList();
         finder = new URLClassLoader(
                 classPath.stream().map(TestLibraries::url).toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
@@ -114,6 +128,13 @@ public final class TestLibraries {
                                                 needed,
                                                 installation.home().resolve(Installation.TEST_LIBRARIES))))))
                 .toList();
+    }
+
+    /** Whether a JUnit lab has property tests. */
+    public static boolean needsJqwik(Lab lab) {
+        return Stream.of(lab.publicJar(), lab.hiddenJar())
+                .flatMap(jar -> TestJar.read(jar).sources().values().stream())
+                .anyMatch(text -> text.contains("net.jqwik."));
     }
 
     private static String artifact(String fileName) {

@@ -10,7 +10,7 @@ import java.util.OptionalDouble;
  * @param title its display name, or else its name
  * @param testClass the binary name of the top-level class that it runs in
  * @param classTitle the display name of that class, or else its simple name
- * @param isDisabled whether it or its class has {@code @Disabled} or {@code @Ignore}
+ * @param isDisabled whether it or its class has {@code @Disabled}, {@code @Ignore} or a condition
  * @param points the {@code max_score} of its {@code @GradedTest}, if it has that annotation
  */
 public record TestMethod(

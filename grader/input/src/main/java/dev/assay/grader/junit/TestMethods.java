@@ -32,6 +32,8 @@ public final class TestMethods {
             JUPITER + "TestFactory;",
             JUPITER + "TestTemplate;",
             "Lorg/junit/jupiter/params/ParameterizedTest;",
+            "Lnet/jqwik/api/Property;",
+            "Lnet/jqwik/api/Example;",
             "Lorg/junit/Test;",
             "Lorg/junit/experimental/theories/Theory;");
 
@@ -139,6 +141,8 @@ public final class TestMethods {
 
     private boolean isDisabled(AttributedElement element) {
         return annotation(element, JUPITER + "Disabled;").isPresent()
+                || annotations(element)
+                        .anyMatch(one -> one.className().stringValue().startsWith(JUPITER + "condition/"))
                 || annotation(element, "Lorg/junit/Ignore;").isPresent();
     }
 
@@ -171,7 +175,9 @@ public final class TestMethods {
                         .flatMap(InnerClassInfo::outerClass)
                         .filter(entry -> entry.asInternalName().equals(name(outer)))
                         .isPresent())
-                .filter(type -> annotation(type, JUPITER + "Nested;").isPresent())
+                .filter(type -> annotation(type, JUPITER + "Nested;")
+                        .or(() -> annotation(type, "Lnet/jqwik/api/Group;"))
+                        .isPresent())
                 .toList();
     }
 

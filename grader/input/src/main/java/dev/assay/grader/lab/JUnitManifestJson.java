@@ -31,6 +31,10 @@ final class JUnitManifestJson {
                 "title",
                 "version",
                 "classes",
+                "runtime",
+                "release",
+                "supplied",
+                "libraryClasses",
                 "fuelPerTest",
                 "closed",
                 "skipped",
@@ -57,7 +61,25 @@ final class JUnitManifestJson {
                 tests,
                 strings(lab.get("closed")),
                 new JUnitSettings(
-                        lab.get("classes").list(JsonValue::string), fuel, runWithClass, strings(lab.get("skipped"))));
+                        lab.get("classes").list(JsonValue::string),
+                        fuel,
+                        runWithClass,
+                        strings(lab.get("skipped")),
+                        setup(lab)));
+    }
+
+    private static JUnitSetup setup(JsonValue lab) {
+        return new JUnitSetup(
+                lab.get("runtime")
+                        .ifPresent()
+                        .map(word -> word.oneOf(JUnitRuntime.values(), JUnitRuntime::word))
+                        .orElse(JUnitRuntime.DETERMINISTIC),
+                lab.get("release")
+                        .ifPresent()
+                        .map(number -> number.intValue(JUnitSetup.MIN_RELEASE, JUnitSetup.MAX_RELEASE))
+                        .orElse(0),
+                strings(lab.get("supplied")),
+                strings(lab.get("libraryClasses")));
     }
 
     private static Part part(JsonValue part) {
@@ -118,6 +140,15 @@ final class JUnitManifestJson {
         json.addProperty("title", lab.title());
         json.addProperty("version", lab.version());
         addUnlessEmpty(json, "classes", settings.classes());
+        JUnitSetup setup = settings.setup();
+        if (setup.runtime() != JUnitRuntime.DETERMINISTIC) {
+            json.addProperty("runtime", setup.runtime().word());
+        }
+        if (setup.release() != 0) {
+            json.addProperty("release", setup.release());
+        }
+        addUnlessEmpty(json, "supplied", setup.supplied());
+        addUnlessEmpty(json, "libraryClasses", setup.libraryClasses());
         json.addProperty("fuelPerTest", lab.fuelPerTest());
         addUnlessEmpty(json, "closed", lab.guidance().closed());
         addUnlessEmpty(json, "skipped", settings.skipped());

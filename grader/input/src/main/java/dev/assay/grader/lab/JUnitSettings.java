@@ -14,7 +14,11 @@ import java.util.Set;
  * @param skipped test methods that are not part of the lab, each as {@code Type#method}
  */
 public record JUnitSettings(
-        List<String> classes, Map<String, Long> fuel, Set<String> runWithClass, List<String> skipped) {
+        List<String> classes,
+        Map<String, Long> fuel,
+        Set<String> runWithClass,
+        List<String> skipped,
+        JUnitSetup setup) {
     /** The value of {@code kind} in lab.json. */
     public static final String KIND = "junit";
 
@@ -26,13 +30,18 @@ public record JUnitSettings(
         skipped = List.copyOf(skipped);
     }
 
+    /** Settings with the default setup. */
+    public JUnitSettings(List<String> classes, Map<String, Long> fuel, Set<String> runWithClass, List<String> skipped) {
+        this(classes, fuel, runWithClass, skipped, JUnitSetup.DEFAULT);
+    }
+
     /** The same settings with other budgets, and with other tests that run with their class. */
     public JUnitSettings with(Map<String, Long> otherFuel, Set<String> otherRunWithClass) {
-        return new JUnitSettings(classes, otherFuel, otherRunWithClass, skipped);
+        return new JUnitSettings(classes, otherFuel, otherRunWithClass, skipped, setup);
     }
 
     /** The same settings without the names of skipped methods, which may be those of hidden tests. */
     JUnitSettings forStudents() {
-        return new JUnitSettings(classes, fuel, runWithClass, List.of());
+        return new JUnitSettings(classes, fuel, runWithClass, List.of(), setup);
     }
 }

@@ -35,6 +35,9 @@ public record Lab(
     static final String HIDDEN = "hidden.jar";
     private static final String REFERENCE = "reference.jar";
 
+    /** The file name of {@link #librariesJar}. */
+    public static final String LIBRARIES = "libraries.jar";
+
     /** The file name of {@link #runJar}. */
     public static final String RUN = "run.jar";
 
@@ -61,6 +64,11 @@ public record Lab(
     /** What student code compiles against, besides the kit. */
     public Path contractJar() {
         return folder.resolve(CONTRACT);
+    }
+
+    /** In a JUnit lab, the libraries that everyone gets whole, merged. Most labs have no such file. */
+    public Path librariesJar() {
+        return folder.resolve(LIBRARIES);
     }
 
     /** The tests that students have, and the test bed that all tests share. */
@@ -116,7 +124,7 @@ public record Lab(
             MessageDigest digest = Sha256.newDigest();
             update(digest, MANIFEST.getBytes(StandardCharsets.UTF_8));
             update(digest, stated().json().getBytes(StandardCharsets.UTF_8));
-            for (Path jar : List.of(contractJar(), publicJar(), hiddenJar(), referenceJar())) {
+            for (Path jar : List.of(contractJar(), publicJar(), hiddenJar(), referenceJar(), librariesJar())) {
                 if (Files.exists(jar)) {
                     update(digest, jar);
                 }

@@ -99,6 +99,11 @@ public record LabManifest(
         return junit.isPresent();
     }
 
+    /** How a JUnit lab is compiled and run; the default for other labs. */
+    public JUnitSetup setup() {
+        return junit.map(JUnitSettings::setup).orElse(JUnitSetup.DEFAULT);
+    }
+
     /** A lab that is not a JUnit lab. */
     public LabManifest(
             String id, String title, String version, String contract, String studentPackage, String entry,

@@ -45,9 +45,10 @@ public record ProgramFiles(Bundle bundle, String prefix) {
 
     /** The same for a place that only ever has folders and zips, and takes no large program. */
     public void addJarsForFolders(Installation installation, Lab lab) throws IOException {
-        // A JUnit lab has neither design rules nor property tests, and its own test libraries need the room.
+        // A JUnit lab has no design rules and rarely property tests, and its own test libraries need the room.
+        String unused = lab.manifest().isJUnit() && TestLibraries.needsJqwik(lab) ? "archunit-.*" : "(archunit|jqwik)-.*";
         Predicate<Path> isNeeded =
-                jar -> !lab.manifest().isJUnit() || !jar.getFileName().toString().matches("(archunit|jqwik)-.*");
+                jar -> !lab.manifest().isJUnit() || !jar.getFileName().toString().matches(unused);
         addJars(named(installation, GRADES).stream().filter(isNeeded).toList(),
                 installation.childJars().stream().filter(isNeeded).toList());
     }
@@ -137,6 +138,9 @@ public record ProgramFiles(Bundle bundle, String prefix) {
         bundle.add(folder(lab) + "lab.json", manifest.forStudents().json());
         bundle.add(folder(lab) + lab.contractJar().getFileName(), Files.readAllBytes(lab.contractJar()));
         bundle.add(folder(lab) + lab.publicJar().getFileName(), tests);
+        if (Files.exists(lab.librariesJar())) {
+            bundle.add(folder(lab) + Lab.LIBRARIES, Files.readAllBytes(lab.librariesJar()));
+        }
     }
 
     private String folder(Lab lab) {

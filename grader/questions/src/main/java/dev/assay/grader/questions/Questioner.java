@@ -2,6 +2,7 @@ package dev.assay.grader.questions;
 
 import dev.assay.grader.SolutionExaminer;
 import dev.assay.grader.SolutionResult;
+import dev.assay.grader.UserFacingException;
 import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
@@ -14,6 +15,7 @@ import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.questions.recording.Recorder;
@@ -55,6 +57,9 @@ public final class Questioner implements AutoCloseable {
         this.compiler = new Compiler(caches);
         compiler.getReady();
         this.examiner = Examiner.on(program, caches, announce);
+        if (lab.manifest().setup().isStandard() && !examiner.confinesStandardRuntime()) {
+            throw new UserFacingException(JUnitRuntime.NEEDS_SANDBOX, null);
+        }
         this.solutions = new SolutionExaminer(
                 program, lab, compiler, request -> examiner.examine(request, ExaminationProgress.NONE));
         this.skeleton = skeleton(program, lab.manifest().id());

@@ -9,6 +9,9 @@ import java.util.Optional;
 
 /** What to do after a grade or a check. */
 public final class Advice {
+    /** What reports say about the standard runtime. */
+    public static final String STANDARD_RUNTIME = "Standard runtime: threads, time and randomness are real, so results can vary.";
+
     private static final int MOST_ID_CHARS = 100;
 
     private Advice() {}
@@ -16,9 +19,9 @@ public final class Advice {
     /** One to three sentences that say where to go on; none where no test has failed or there is no choice. */
     public static Optional<String> of(Scorecard card) {
         if (card.tests().size() == 1) {
-            return start(card).filter(TestScore::isHidden).map(Advice::forHidden);
+            return start(card).filter(TestScore::isHidden).map(test -> forHidden(card, test));
         }
-        return start(card).map(test -> where(card, test) + (test.isHidden() ? " " + forHidden(test) : ""));
+        return start(card).map(test -> where(card, test) + (test.isHidden() ? " " + forHidden(card, test) : ""));
     }
 
     /** The failure to fix first. Scorecards of earlier versions mark none; there it is the first. */
@@ -28,9 +31,10 @@ public final class Advice {
     }
 
     /** How to find the cause of a failure that a student cannot run. */
-    static String forHidden(TestScore test) {
-        return ("%s is a hidden test, so `./assay check` does not run it. To reproduce the failure, run"
-                        + " `./assay stress` if your project has it, or write a test for this situation"
+    static String forHidden(Scorecard card, TestScore test) {
+        return ("%s is a hidden test, so `./assay check` does not run it. To reproduce the failure,"
+                        + (card.lab().runtime().isEmpty() ? " run `./assay stress` if your project has it, or" : "")
+                        + " write a test for this situation"
                         + " (docs/how-to/writing-tests.md).")
                 .formatted(id(test));
     }

@@ -168,6 +168,9 @@ public final class TerminalCard {
                 + " ".repeat(width - Cells.width(cut) - Cells.width(total))
                 + paint(Colour.BOLD, paint(colour, total)));
         line(paint(Colour.DIM, (style.isPlain() ? "-" : "─").repeat(width)));
+        if (card.lab().canVary()) {
+            Cells.wrap(Advice.STANDARD_RUNTIME, width).forEach(text -> line(paint(Colour.DIM, text)));
+        }
         card.lab().overrides().ifPresent(otherwise -> {
             Cells.wrap("In this course: %s.".formatted(safe(otherwise)), width).forEach(this::line);
             line("");
@@ -236,7 +239,7 @@ public final class TerminalCard {
         }
         test.message().ifPresent(message -> {
             String first = firstWithMessage.putIfAbsent(test.rule() + message, test.id());
-            indented(test.rule().orElse(""), first == null ? message : "Same failure as " + first + ".", Colour.RED);
+            indented(card.lab().label(test.rule().orElse("")), first == null ? message : "Same failure as " + first + ".", Colour.RED);
         });
         test.file().ifPresent(file -> indented(
                 "at", test.line().isPresent() ? file + ":" + test.line().getAsInt() : file, Colour.CYAN));

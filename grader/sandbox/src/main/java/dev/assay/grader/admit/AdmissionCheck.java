@@ -53,6 +53,16 @@ public final class AdmissionCheck {
             return compiled;
         }
 
+        /** The library classes that these classes may use, by internal name. */
+        default Map<String, byte[]> library(Compiled.Classes compiled) {
+            return Map.of();
+        }
+
+        /** Whether the course's own sources run without the allow-list. */
+        default boolean trustsGivenCode() {
+            return false;
+        }
+
         /** Rewrites the classes {@code trapped}, by internal name, which were made of {@code compiled}. */
         Admission.Admitted rewrite(
                 Compiled.Classes compiled, Map<String, byte[]> trapped, ClassFile writer, RefusalCollector findings);
@@ -73,7 +83,7 @@ public final class AdmissionCheck {
 
     /** A check for a JUnit lab with these tests. */
     public static AdmissionCheck of(JUnitLinker tests) {
-        return new AdmissionCheck(List.of(), AllowList.forJUnitLabs(), Replacements.forJUnitLabs(), tests.rewriting());
+        return new AdmissionCheck(List.of(), AllowList.of(tests.runtime()), Replacements.of(tests.runtime()), tests.rewriting());
     }
 
     /**
@@ -168,6 +178,7 @@ public final class AdmissionCheck {
 
     private Admission examined(Compiled.Classes submitted) {
         RefusalCollector findings = new RefusalCollector(submitted.sources());
+        findings.excuse(submitted.given());
         Compiled.Classes compiled = rewriting.select(submitted, findings);
         SortedMap<String, ClassModel> models = new TreeMap<>();
         Map<String, ClassOutline> shapes = new HashMap<>();
@@ -183,15 +194,19 @@ public final class AdmissionCheck {
             }
         });
         // These limits come first, because they bound the work of everything that follows.
-        measure(compiled, models, findings);
+        SortedMap<String, ClassModel> written = new TreeMap<>(models);
+        written.keySet().removeIf(compiled::isGiven);
+        measure(compiled, written, findings);
         Inheritance.examine(shapes, limits, findings);
         if (findings.isFatal()) {
             return new Admission.Refused(findings.sorted());
         }
-        VisibleClasses here = world.with(shapes);
+        VisibleClasses here = world.withLibrary(rewriting.library(compiled)).with(shapes);
         Map<String, Traps> traps = new HashMap<>();
         models.forEach((name, model) ->
-                traps.put(name, new ClassScan(model, here, allowed, replacements, limits, findings).run()));
+                traps.put(name, rewriting.trustsGivenCode() && compiled.isGiven(name)
+                        ? new Traps(model)
+                        : new ClassScan(model, here, allowed, replacements, limits, findings).run()));
         if (findings.isFatal()) {
             return new Admission.Refused(findings.sorted());
         }
@@ -209,7 +224,7 @@ public final class AdmissionCheck {
     }
 
     private void measure(Compiled.Classes compiled, Map<String, ClassModel> models, RefusalCollector findings) {
-        long bytes = compiled.bytes().values().stream().mapToLong(one -> one.length).sum();
+        long bytes = models.keySet().stream().mapToLong(name -> compiled.bytes().get(name).length).sum();
         if (models.size() > limits.classes() || bytes > limits.bytes()) {
             findings.add("", 0, Refusal.Rule.SIZE,
                     "the submission compiles to more than %d classes or %d KB".formatted(

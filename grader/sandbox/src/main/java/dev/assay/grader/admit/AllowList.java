@@ -1,5 +1,6 @@
 package dev.assay.grader.admit;
 
+import dev.assay.grader.lab.JUnitRuntime;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.util.ArrayList;
@@ -59,8 +60,21 @@ final class AllowList {
 
     /** The standard list and what JUnit labs allow besides. Its topics are only those additions. */
     static AllowList forJUnitLabs() {
-        AllowList list = new AllowList(AdmissionTexts.lines("allow-list-junit.txt"));
-        list.base = standard();
+        return standard().and("allow-list-junit.txt");
+    }
+
+    /** The list of a JUnit lab in one runtime. */
+    static AllowList of(JUnitRuntime runtime) {
+        return switch (runtime) {
+            case DETERMINISTIC -> forJUnitLabs();
+            case STANDARD -> forJUnitLabs().and("allow-list-threads.txt").and("allow-list-standard.txt");
+        };
+    }
+
+    /** This list and the additions in a resource. Its topics are only those additions. */
+    AllowList and(String resource) {
+        AllowList list = new AllowList(AdmissionTexts.lines(resource));
+        list.base = this;
         return list;
     }
 

@@ -51,17 +51,30 @@ public final class AllowedPage {
                 """
                 # What you may use in a JUnit lab
                 Write ordinary Java. So that every run gives the same result, your code may not use threads, files, the network,
-                windows, reflection, `System.exit` or other libraries. The report lists each forbidden use with its file, line, reason
+                windows, reflection, `System.exit` or libraries that the lab does not supply. The report lists each forbidden use with its file, line, reason
                 and replacement. Only the tests that reach a forbidden use fail. However, no test can run if a class that the tests
                 need has a forbidden supertype, such as `JFrame`, or uses a class that has one.
 
                 Assay counts instructions, not seconds. Each test allows many times the instructions and memory that a good solution
-                needs. Calls may nest 9,000 deep. If your code exceeds a budget, the test fails and reports the line.
+                needs. Calls may nest 25,000 deep. If your code exceeds a budget, the test fails and reports the line.
 
                 | Topic | What you may use |
                 |---|---|
                 """);
         topics.forEach((title, words) -> page.append(row(title, words)));
+        page.append("""
+
+                ## In the standard runtime
+                If your report names the standard runtime, your code runs on an ordinary JVM with real time and randomness. Each test
+                gets about 10 seconds of CPU time, 512 MB of memory and a folder of 256 MB. You may also use:
+
+                | Topic | What you may use |
+                |---|---|
+                """);
+        for (String additions : List.of("allow-list-threads.txt", "allow-list-standard.txt")) {
+            new AllowList(AdmissionTexts.lines(additions)).topics()
+                    .forEach(topic -> page.append(row(topic.title(), String.join(" ", topic.words()))));
+        }
         return page.toString();
     }
 

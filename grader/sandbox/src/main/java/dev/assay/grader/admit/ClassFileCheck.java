@@ -8,6 +8,7 @@ import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeTransform;
 import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,9 @@ final class ClassFileCheck {
         return ClassFile.of(
                 ClassFile.StackMapsOption.GENERATE_STACK_MAPS,
                 ClassFile.ClassHierarchyResolverOption.of(
-                        resolver(world).orElse(ClassHierarchyResolver.defaultResolver())));
+                        resolver(world).orElse(ClassHierarchyResolver.defaultResolver())
+                                // A library class that may not be used: every instruction that names it is a trap.
+                                .orElse(_ -> ClassHierarchyResolver.ClassHierarchyInfo.ofClass(ConstantDescs.CD_Object))));
     }
 
     private static Map<String, ClassOutline> shapes(Compiled.Classes compiled) {

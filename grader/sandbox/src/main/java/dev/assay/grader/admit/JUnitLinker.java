@@ -9,13 +9,19 @@ import dev.assay.grader.junit.ClassReferences;
 import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.junit.TestLibraries;
 import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.JUnitRuntime;
+import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.weave.ClassPath;
 import dev.assay.grader.weave.JUnitMetering;
+import dev.assay.grader.weave.JUnitRewriting;
+import dev.assay.grader.weave.StandardRewriting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +31,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Joins the tests of a JUnit lab with a submission. The tests were compiled against the reference solution. Each of
@@ -35,20 +42,34 @@ public final class JUnitLinker {
     private final TestJar tests;
     private final TestLibraries libraries;
     private final Compiler compiler;
-    private final JUnitMetering metering;
-    private final AllowList allowed = AllowList.forJUnitLabs();
+    private final JUnitRewriting metering;
+    private final AllowList allowed;
+    private final JUnitSetup setup;
+    private final CourseCode course;
+    private final List<Path> classPath;
+    private final Set<String> publicResources;
 
     /**
-     * Prepares for a lab with these tests.
+     * Prepares for some tests of a lab.
      *
      * @throws UncheckedIOException if the installation cannot be read
      */
-    public JUnitLinker(TestJar tests, Installation installation, Compiler compiler) {
-        this.tests = tests;
-        this.libraries = new TestLibraries(installation);
+    public JUnitLinker(Lab lab, TestJar open, TestJar hidden, Installation installation, Compiler compiler) {
+        List<Path> own = Stream.of(lab.librariesJar()).filter(Files::exists).toList();
+        this.setup = lab.manifest().setup();
+        this.tests = open.with(hidden);
+        this.publicResources = open.resources().keySet();
+        this.libraries = new TestLibraries(installation, setup.isStandard() ? own : List.of());
+        this.classPath = Stream.concat(libraries.classPath().stream(), own.stream())
+                .distinct()
+                .toList();
+        this.course = new CourseCode(lab, libraries);
         this.compiler = compiler;
+        this.allowed = AllowList.of(setup.runtime());
         try {
-            this.metering = new JUnitMetering(ClassPath.of(List.of(installation.simulatorJar())), libraries::classFile);
+            this.metering = setup.isStandard()
+                    ? new StandardRewriting(libraries::classFile)
+                    : new JUnitMetering(ClassPath.of(List.of(installation.simulatorJar())), libraries::classFile);
         } catch (IOException e) {
             throw new UncheckedIOException("the simulator's jar cannot be read; rebuild Assay", e);
         }
@@ -57,7 +78,11 @@ public final class JUnitLinker {
     /** Prepares for the public and hidden tests of a built lab. */
     public static JUnitLinker of(Lab lab, Installation installation, Compiler compiler) {
         return new JUnitLinker(
-                TestJar.read(lab.publicJar()).with(TestJar.read(lab.hiddenJar())), installation, compiler);
+                lab, TestJar.read(lab.publicJar()), TestJar.read(lab.hiddenJar()), installation, compiler);
+    }
+
+    JUnitRuntime runtime() {
+        return setup.runtime();
     }
 
     /** The places in the tests' sources that cannot run with any submission, such as the start of a thread. */
@@ -78,25 +103,27 @@ public final class JUnitLinker {
     public Compiled compileOwnTests(List<SourceFile> sources, Compiled.Classes program) {
         SortedMap<String, byte[]> visible = AdmissionCheck.byBinaryName(tests.classes());
         visible.putAll(program.bytes());
-        return compiler.compileLab(sources, libraries.classPath(), visible);
+        return compiler.compileLab(sources, classPath, visible, setup.release());
     }
 
     /** The entries that compiled own tests add to an examination. */
     public SortedMap<String, byte[]> linkOwnTests(Compiled.Classes own, Compiled.Classes program) {
         Map<String, byte[]> all = new HashMap<>(tests.classes());
-        all.putAll(byInternalName(own.bytes()));
-        return link(
-                byInternalName(program.bytes()),
-                all,
-                byInternalName(own.bytes()).keySet(),
-                ExaminationOrder.OWN_CLASS);
+        Map<String, byte[]> added = byInternalName(own.bytes());
+        added.putAll(course.rewrittenWith(own.bytes().values()));
+        all.putAll(course.rewrittenWith(program.bytes().values()));
+        all.putAll(added);
+        return link(byInternalName(program.bytes()), all, added.keySet(), ExaminationOrder.OWN_CLASS);
     }
 
     AdmissionCheck.Rewriting rewriting() {
         return new AdmissionCheck.Rewriting() {
             @Override
             public Compiled.Classes select(Compiled.Classes compiled, RefusalCollector findings) {
-                Compiled.Classes selected = withoutCopiesOfTests(compiled);
+                SortedMap<String, byte[]> own = new TreeMap<>(compiled.bytes());
+                own.keySet().removeIf(name -> course.has(TestLinkage.outermost(ClassNameForms.internal(name))));
+                Compiled.Classes selected = withoutCopiesOfTests(compiled.only(own));
+                course.refuseCapturedNames(selected, findings);
                 selected.bytes().keySet().stream()
                         .filter(name -> libraries.classFile(ClassNameForms.internal(name)) != null)
                         .forEach(name -> findings.add(
@@ -106,7 +133,22 @@ public final class JUnitLinker {
                                 "the class %s may not be declared: it belongs to the JDK or to a test library"
                                         .formatted(ClassNameForms.shown(name)),
                                 "another name or package"));
-                return UntestedClasses.leaveOut(selected, tests, allowed, findings);
+                return UntestedClasses.leaveOut(
+                        selected,
+                        tests,
+                        name -> allowed.admits(name) || course.allows(ClassNameForms.internal(name)),
+                        name -> trustsGivenCode() && selected.isGiven(name),
+                        findings);
+            }
+
+            @Override
+            public Map<String, byte[]> library(Compiled.Classes compiled) {
+                return course.allowedFor(compiled.bytes().values());
+            }
+
+            @Override
+            public boolean trustsGivenCode() {
+                return setup.isStandard();
             }
 
             @Override
@@ -115,12 +157,21 @@ public final class JUnitLinker {
                     Map<String, byte[]> trapped,
                     ClassFile writer,
                     RefusalCollector findings) {
-                SortedMap<String, byte[]> entries =
-                        AdmissionCheck.byBinaryName(metering.weaveSubmission(trapped, findings.unlistedTypes()));
+                Map<String, byte[]> library =
+                        course.rewrittenWith(compiled.bytes().values());
+                SortedMap<String, byte[]> entries = AdmissionCheck.byBinaryName(
+                        metering.weaveSubmission(trapped, library, findings.unlistedTypes()));
                 Map<String, byte[]> submission = byInternalName(compiled.bytes());
                 Map<String, byte[]> fitted = fitted(submission);
+                library.forEach(fitted::putIfAbsent);
                 entries.putAll(link(submission, fitted, fitted.keySet(), ExaminationOrder.TEST_CLASS));
-                tests.resources().forEach((path, bytes) -> entries.put(ExaminationOrder.RESOURCE + path, bytes));
+                tests.resources()
+                        .forEach((path, bytes) -> entries.put(
+                                (setup.isStandard() && !publicResources.contains(path)
+                                                ? ExaminationOrder.HIDDEN_RESOURCE
+                                                : ExaminationOrder.RESOURCE)
+                                        + path,
+                                bytes));
                 return new Admission.Admitted(entries, entries, findings.sorted());
             }
         };
@@ -135,10 +186,7 @@ public final class JUnitLinker {
         if (others.size() == all.size()) {
             return compiled;
         }
-        return new Compiled.Classes(
-                AdmissionCheck.byBinaryName(ClassReferences.closure(others, all::get)),
-                compiled.sources(),
-                compiled.warnings());
+        return compiled.only(AdmissionCheck.byBinaryName(ClassReferences.closure(others, all::get)));
     }
 
     /** The tests, with those sources compiled again that may fit the submission then, as with long in place of int. */
@@ -157,7 +205,7 @@ public final class JUnitLinker {
             visible.keySet().removeAll(before.keySet());
             visible.putAll(submission);
             SourceFile source = SourceFile.of(path, tests.sources().get(path));
-            if (compiler.compileLab(List.of(source), libraries.classPath(), AdmissionCheck.byBinaryName(visible))
+            if (compiler.compileLab(List.of(source), classPath, AdmissionCheck.byBinaryName(visible), setup.release())
                             instanceof Compiled.Classes made
                     && Collections.disjoint(before.keySet(), submission.keySet())) {
                 Map<String, byte[]> after = byInternalName(made.bytes());
@@ -182,7 +230,14 @@ public final class JUnitLinker {
                             ExaminationOrder.UNUSABLE_CLASS + ClassNameForms.binary(part),
                             reason.getBytes(StandardCharsets.UTF_8)));
             if (linkage.isUsable(name)) {
-                trapped.put(name, TestTraps.write(name, linkage));
+                boolean isOfLibrary = course.has(name)
+                        || (tests.classes().containsKey(name)
+                                && !tests.sources().containsKey(tests.sourceOf(name)));
+                trapped.put(
+                        name,
+                        isOfLibrary && setup.isStandard()
+                                ? allTests.get(name)
+                                : TestTraps.write(name, linkage, isOfLibrary));
                 unlisted.addAll(ClassReferences.of(trapped.get(name)));
             }
         }

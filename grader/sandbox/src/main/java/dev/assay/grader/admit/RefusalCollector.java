@@ -19,6 +19,7 @@ final class RefusalCollector {
     private final Map<Place, Refusal> refusals = new LinkedHashMap<>();
     private final Set<String> programs = new HashSet<>();
     private final Set<String> unlistedTypes = new HashSet<>();
+    private Set<String> excused = Set.of();
     private boolean isFatal;
 
     private record Place(String file, int line, Refusal.Rule rule, String instead) {}
@@ -33,11 +34,22 @@ final class RefusalCollector {
     /** Adds something that keeps the submission from running at all. */
     void add(String className, int line, Refusal.Rule rule, String message, String instead) {
         isFatal = true;
-        addTrapped(className, line, rule, message, instead);
+        report(className, line, rule, message, instead);
     }
 
     /** Adds something that is removed from the code, so that only tests which reach it fail. */
     void addTrapped(String className, int line, Refusal.Rule rule, String message, String instead) {
+        if (!excused.contains(sources.getOrDefault(className, ""))) {
+            report(className, line, rule, message, instead);
+        }
+    }
+
+    /** Keeps quiet about the traps in these files, which the student did not write. */
+    void excuse(Set<String> paths) {
+        excused = paths;
+    }
+
+    private void report(String className, int line, Refusal.Rule rule, String message, String instead) {
         String file = sources.getOrDefault(className, "");
         refusals.putIfAbsent(new Place(file, line, rule, instead), new Refusal(file, line, rule, message, instead));
     }

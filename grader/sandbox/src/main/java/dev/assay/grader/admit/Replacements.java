@@ -1,5 +1,6 @@
 package dev.assay.grader.admit;
 
+import dev.assay.grader.lab.JUnitRuntime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,6 +50,18 @@ final class Replacements {
         Replacements changes = new Replacements(AdmissionTexts.lines("refused-junit.txt"));
         table.exact.putAll(changes.exact);
         table.prefixes.putAll(changes.prefixes);
+        return table;
+    }
+
+    /** The table of a JUnit lab, without advice against what its runtime has. */
+    static Replacements of(JUnitRuntime runtime) {
+        Replacements table = forJUnitLabs();
+        String obsolete = switch (runtime) {
+            case DETERMINISTIC -> "";
+            case STANDARD -> "java\\.(lang\\.Thread|util\\.concurrent|nio|io\\.(?!Object)).*";
+        };
+        table.exact.keySet().removeIf(name -> name.matches(obsolete));
+        table.prefixes.keySet().removeIf(name -> name.matches(obsolete));
         return table;
     }
 

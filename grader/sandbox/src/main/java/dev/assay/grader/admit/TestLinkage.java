@@ -36,6 +36,8 @@ import java.util.stream.Stream;
  * All names are internal names.
  */
 final class TestLinkage {
+    static final String IS_MISSING = ", which your submission does not have.";
+
     private final Map<String, byte[]> submission;
     private final Map<String, byte[]> tests;
     private final TestLibraries libraries;
@@ -215,8 +217,7 @@ final class TestLinkage {
                     .map(own -> " You have %s; check its package and spelling.".formatted(shown(own)))
                     .orElse("");
             return Optional.of(new Obstacle(
-                    "The tests expect the class %s, which your submission does not have.%s"
-                            .formatted(shown(name), found),
+                    "The tests expect the class " + shown(name) + IS_MISSING + found,
                     !name.equals(outermost) && submission.containsKey(outermost)));
         }
         if (!tests.containsKey(name)) {

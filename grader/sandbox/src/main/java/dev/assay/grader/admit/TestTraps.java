@@ -29,13 +29,13 @@ import java.lang.constant.MethodTypeDesc;
  * Removes from a test class all that does not link. An instruction becomes a trap that fails the running test with an
  * explanation. A declaration that names a missing class is dropped, because JUnit could otherwise not read the class.
  */
-record TestTraps(String testClass, TestLinkage linkage) {
+record TestTraps(String testClass, TestLinkage linkage, boolean isOfLibrary) {
     private static final ClassDesc RUNNING_TEST = ClassDesc.ofInternalName(JUnitMetering.RUNTIME + "RunningTest");
     private static final MethodTypeDesc STOP =
             MethodTypeDesc.of(ClassDesc.of("dev.assay.simulator.fuel.Exhausted"), ConstantDescs.CD_String);
 
     /** The class file of a usable test class, with its traps. */
-    static byte[] write(String testClass, TestLinkage linkage) {
+    static byte[] write(String testClass, TestLinkage linkage, boolean isOfLibrary) {
         byte[] compiled = linkage.classFile(testClass);
         if (linkage.obstacles(testClass).isEmpty()
                 && ClassReferences.of(compiled).stream().allMatch(linkage::isUsable)) {
@@ -50,7 +50,7 @@ record TestTraps(String testClass, TestLinkage linkage) {
         return ClassFile.of(
                         ClassFile.StackMapsOption.GENERATE_STACK_MAPS,
                         ClassFile.ClassHierarchyResolverOption.of(hierarchy.cached()))
-                .transformClass(model, new TestTraps(testClass, linkage)::member);
+                .transformClass(model, new TestTraps(testClass, linkage, isOfLibrary)::member);
     }
 
     private void member(ClassBuilder builder, ClassElement element) {
@@ -83,12 +83,25 @@ record TestTraps(String testClass, TestLinkage linkage) {
             when !handler.catchType().map(this::isUsable).orElse(true) -> {}
             default ->
                 linkage.obstacle(testClass, element)
-                        .ifPresentOrElse(
-                                obstacle -> code.loadConstant(obstacle.reason())
-                                        .invokestatic(RUNNING_TEST, "stop", STOP)
-                                        .athrow(),
-                                () -> code.with(element));
+                        .ifPresentOrElse(obstacle -> trap(code, obstacle.reason()), () -> code.with(element));
         }
+    }
+
+    private void trap(CodeBuilder code, String reason) {
+        if (isOfLibrary && reason.contains(TestLinkage.IS_MISSING)) {
+            // A library may catch this error to do without an optional dependency.
+            ClassDesc error = ClassDesc.of("java.lang.NoClassDefFoundError");
+            code.new_(error)
+                    .dup()
+                    .loadConstant(reason)
+                    .invokespecial(
+                            error,
+                            ConstantDescs.INIT_NAME,
+                            MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_String));
+        } else {
+            code.loadConstant(reason).invokestatic(RUNNING_TEST, "stop", STOP);
+        }
+        code.athrow();
     }
 
     private boolean isUsable(ClassEntry type) {

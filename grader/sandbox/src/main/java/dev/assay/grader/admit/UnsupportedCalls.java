@@ -2,6 +2,7 @@ package dev.assay.grader.admit;
 
 import dev.assay.grader.junit.ClassReferences;
 import dev.assay.grader.weave.JUnitMetering;
+import dev.assay.grader.weave.JUnitRewriting;
 import java.lang.constant.MethodTypeDesc;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +12,7 @@ import java.util.regex.Pattern;
  * What the tests of a JUnit lab cannot call. Tests are trusted, so unlike submissions they may use all of the JDK except
  * what would make a grade irreproducible or cannot work in the sandbox.
  */
-record UnsupportedCalls(AllowList allowed, JUnitMetering metering) {
+record UnsupportedCalls(AllowList allowed, JUnitRewriting rewriting) {
     private static final List<Rule> RULES = List.of(
             new Rule(
                     "java/lang/Thread#(?!.*ContextClassLoader|getStackTrace).*|java/util/Timer#.*",
@@ -27,6 +28,7 @@ record UnsupportedCalls(AllowList allowed, JUnitMetering metering) {
                     "java/lang/(Process\\w*|Runtime)#.*|java/lang/System#(exit|console|setSecurityManager)"
                             + "|java/lang/management/.*",
                     "cannot inspect or control the machine"),
+            new Rule("org/mockito/.*", "can use Mockito only in the standard runtime"),
             new Rule("java/security/SecureRandom#.*", "must be reproducible; use Random"));
 
     private record Rule(Pattern member, String limit) {
@@ -45,7 +47,7 @@ record UnsupportedCalls(AllowList allowed, JUnitMetering metering) {
         List<String> parameters = ClassReferences.inDescriptor(
                 type.descriptorString().substring(0, type.descriptorString().indexOf(')')));
         List<String> result = ClassReferences.inDescriptor(type.returnType().descriptorString());
-        if (allowed.admits(binary, name, type)) {
+        if (!(rewriting instanceof JUnitMetering) || allowed.admits(binary, name, type)) {
             return Optional.empty();
         }
         String called = name.equals("<init>")
@@ -70,6 +72,6 @@ record UnsupportedCalls(AllowList allowed, JUnitMetering metering) {
     }
 
     private boolean isCopied(String name) {
-        return allowed.admits(ClassNameForms.binary(name)) && metering.hasCopy(name);
+        return allowed.admits(ClassNameForms.binary(name)) && ((JUnitMetering) rewriting).hasCopy(name);
     }
 }

@@ -3,8 +3,15 @@ package dev.assay.grader.admit;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.junit.ClassReferences;
 import dev.assay.grader.junit.TestJar;
+import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.FieldModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -23,15 +31,20 @@ final class UntestedClasses {
 
     /** The submission without those classes, which are reported; or all of it, if the tests name one of them. */
     static Compiled.Classes leaveOut(
-            Compiled.Classes submission, TestJar tests, AllowList allowed, RefusalCollector findings) {
+            Compiled.Classes submission,
+            TestJar tests,
+            Predicate<String> allowed,
+            Predicate<String> trusted,
+            RefusalCollector findings) {
         SortedMap<String, String> forbidden = forbiddenSupertypes(submission.bytes(), allowed);
+        forbidden.keySet().removeIf(trusted);
         if (forbidden.isEmpty()) {
             return submission;
         }
         Map<String, List<String>> users = new HashMap<>();
         submission
                 .bytes()
-                .forEach((name, bytes) -> named(bytes)
+                .forEach((name, bytes) -> needed(bytes, submission)
                         .forEach(used -> users.computeIfAbsent(used, _ -> new ArrayList<>())
                                 .add(name)));
         SortedMap<String, byte[]> kept = new TreeMap<>(submission.bytes());
@@ -44,7 +57,7 @@ final class UntestedClasses {
         }
         Set<String> all = submission.bytes().keySet();
         if (tests.classes().values().stream()
-                .flatMap(UntestedClasses::named)
+                .flatMap(bytes -> needed(bytes, submission))
                 .anyMatch(name -> all.contains(name) && !kept.containsKey(name))) {
             return submission;
         }
@@ -55,24 +68,62 @@ final class UntestedClasses {
                 "%s and the classes that use it were left out, because it inherits from %s, which may not be used"
                         .formatted(ClassNameForms.shown(name), ClassNameForms.shown(supertype)),
                 "nothing else, as long as no test needs these classes"));
-        return new Compiled.Classes(kept, submission.sources(), submission.warnings());
+        for (String name : all) {
+            if (!kept.containsKey(name)
+                    && name.indexOf('$') < 0
+                    && !constants(submission, name).isEmpty()) {
+                kept.put(
+                        name,
+                        ClassFile.of()
+                                .build(
+                                        ClassDesc.of(name),
+                                        type -> constants(submission, name).forEach(type::with)));
+            }
+        }
+        return submission.only(kept);
     }
 
     /** For each class that has one, its first direct supertype that is not allowed. All names are binary names. */
-    private static SortedMap<String, String> forbiddenSupertypes(Map<String, byte[]> classes, AllowList allowed) {
+    private static SortedMap<String, String> forbiddenSupertypes(
+            Map<String, byte[]> classes, Predicate<String> allowed) {
         SortedMap<String, String> found = new TreeMap<>();
         classes.forEach((name, bytes) -> {
             ClassModel type = ClassFile.of().parse(bytes);
             Stream.concat(type.superclass().stream(), type.interfaces().stream())
                     .map(parent -> ClassNameForms.binary(parent.asInternalName()))
-                    .filter(parent -> !classes.containsKey(parent) && !allowed.admits(parent))
+                    .filter(parent -> !classes.containsKey(parent) && !allowed.test(parent))
                     .findFirst()
                     .ifPresent(parent -> found.put(name, parent));
         });
         return found;
     }
 
-    private static Stream<String> named(byte[] classFile) {
-        return ClassReferences.of(classFile).stream().map(ClassNameForms::binary);
+    private static List<FieldModel> constants(Compiled.Classes submission, String name) {
+        return Stream.ofNullable(submission.bytes().get(name))
+                .flatMap(bytes -> ClassFile.of().parse(bytes).fields().stream())
+                .filter(field -> field.findAttribute(Attributes.constantValue()).isPresent())
+                .toList();
+    }
+
+    /** The classes that a class needs for more than their constants, which remain when a class is left out. */
+    private static Stream<String> needed(byte[] classFile, Compiled.Classes submission) {
+        ClassFile files =
+                ClassFile.of(ClassFile.ConstantPoolSharingOption.NEW_POOL, ClassFile.StackMapsOption.DROP_STACK_MAPS);
+        byte[] reduced = files.transformClass(
+                files.parse(classFile), ClassTransform.transformingMethodBodies((code, element) -> {
+                    if (element instanceof FieldInstruction read
+                            && read.opcode() == Opcode.GETSTATIC
+                            && constants(
+                                            submission,
+                                            ClassNameForms.binary(read.owner().asInternalName()))
+                                    .stream()
+                                    .anyMatch(field -> field.fieldName()
+                                            .equalsString(read.name().stringValue()))) {
+                        code.getstatic(ConstantDescs.CD_Object, "constant", read.typeSymbol());
+                    } else {
+                        code.with(element);
+                    }
+                }));
+        return ClassReferences.of(reduced).stream().map(ClassNameForms::binary);
     }
 }

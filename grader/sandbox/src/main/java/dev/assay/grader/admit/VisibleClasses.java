@@ -107,6 +107,13 @@ final class VisibleClasses {
         return new VisibleClasses(contract, jdk, shapes);
     }
 
+    /** The same world in which these classes of a library count as the contract. */
+    VisibleClasses withLibrary(Map<String, byte[]> classes) {
+        Map<String, ClassOutline> all = new HashMap<>(contract);
+        classes.forEach((name, bytes) -> all.put(ClassNameForms.binary(name), ClassOutline.of(ClassFile.of().parse(bytes))));
+        return new VisibleClasses(all, jdk, students);
+    }
+
     /** Whose a class is; what is not known to be anybody else's is the JDK's. */
     Origin origin(String name) {
         return students.containsKey(name) ? Origin.STUDENT

@@ -4,6 +4,7 @@ import dev.assay.grader.intake.Diagnostic;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -15,14 +16,32 @@ public sealed interface Compiled {
      * @param bytes class files by binary name ({@code raft.RaftServer$Vote}), sorted
      * @param sources the path of the source that each class comes from, by the same names
      * @param warnings what the compiler would have said otherwise
+     * @param given the paths of those sources that are the course's own, unchanged
      */
-    record Classes(SortedMap<String, byte[]> bytes, Map<String, String> sources, List<Diagnostic> warnings)
+    record Classes(SortedMap<String, byte[]> bytes, Map<String, String> sources, List<Diagnostic> warnings,
+            Set<String> given)
             implements Compiled {
         /** Copies the collections, not the class files. */
         public Classes {
             bytes = Collections.unmodifiableSortedMap(new TreeMap<>(bytes));
             sources = Map.copyOf(sources);
             warnings = List.copyOf(warnings);
+            given = Set.copyOf(given);
+        }
+
+        /** Classes that are all the student's. */
+        public Classes(SortedMap<String, byte[]> bytes, Map<String, String> sources, List<Diagnostic> warnings) {
+            this(bytes, sources, warnings, Set.of());
+        }
+
+        /** Whether the class with this binary name comes from a source of the course. */
+        public boolean isGiven(String name) {
+            return given.contains(sources.getOrDefault(name, ""));
+        }
+
+        /** The same compilation with only these class files. */
+        public Classes only(SortedMap<String, byte[]> kept) {
+            return new Classes(kept, sources, warnings, given);
         }
     }
 

@@ -5,10 +5,11 @@ import dev.assay.grader.aot.CacheUse;
 import dev.assay.grader.aot.JvmStart;
 import dev.assay.grader.intake.Diagnostic;
 import dev.assay.grader.intake.SourceFile;
-import dev.assay.grader.intake.SourceOutline;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.JUnitSettings;
+import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import java.io.BufferedInputStream;
@@ -16,10 +17,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,13 +109,14 @@ public final class Compiler implements AutoCloseable {
      * @param studentPackage the package that all sources must be in, sub-packages included
      * @param entry fully qualified name of the class that must be there
      * @param solution fully qualified name of the interface that it must implement
-     * @param testedClasses for a JUnit lab, the fully qualified names of the classes that students write; the three
+     * @param testedClasses for a JUnit lab, the fully qualified names of the classes that the tests need; the three
      *     names above are then empty
      * @param given for a JUnit lab, sources that are added to a submission which lacks their classes
      */
     public record Contract(
             List<Path> classPath, String studentPackage, String entry, String solution, List<String> testedClasses,
-            List<SourceFile> given) {
+            List<SourceFile> given, JUnitSetup setup) {
+
         /** Copies the lists. */
         public Contract {
             classPath = List.copyOf(classPath);
@@ -124,34 +126,26 @@ public final class Compiler implements AutoCloseable {
 
         /** The contract of a lab whose tests reach a solution through an entry class. */
         public Contract(List<Path> classPath, String studentPackage, String entry, String solution) {
-            this(classPath, studentPackage, entry, solution, List.of(), List.of());
+            this(classPath, studentPackage, entry, solution, List.of(), List.of(), JUnitSetup.DEFAULT);
         }
 
         /** The contract of a JUnit lab. */
-        public static Contract ofJUnit(List<String> testedClasses, List<SourceFile> given) {
-            return new Contract(List.of(), "", "", "", testedClasses, given);
+        private static Contract ofJUnit(Lab lab, JUnitSettings settings) {
+            TestJar contract = TestJar.read(lab.contractJar());
+            List<String> needed =
+                    new String(contract.resources().getOrDefault(TestJar.NEEDED, new byte[0]), StandardCharsets.UTF_8).lines().toList();
+            return new Contract(Stream.of(lab.librariesJar()).filter(Files::exists).toList(), "", "", "",
+                    needed.isEmpty() ? settings.classes() : needed, contract.sourceFiles(), settings.setup());
         }
 
         /** The contract of a built lab of either kind. */
         public static Contract of(Lab lab, Installation installation) {
             LabManifest manifest = lab.manifest();
             return manifest.junit()
-                    .map(junit -> ofJUnit(junit.classes(), TestJar.read(lab.contractJar()).sourceFiles()))
+                    .map(junit -> ofJUnit(lab, junit))
                     .orElseGet(() -> new Contract(
                             List.of(lab.contractJar(), installation.kitJar()), manifest.studentPackage(),
                             manifest.entry(), manifest.solution()));
-        }
-
-        private List<SourceFile> completed(List<SourceFile> submitted) {
-            if (given.isEmpty()) {
-                return submitted;
-            }
-            Set<String> declared = new HashSet<>();
-            submitted.forEach(file -> declared.addAll(SourceOutline.of(file.text()).qualifiedTypes()));
-            Stream<SourceFile> missing = given.stream()
-                    .filter(file -> submitted.stream().noneMatch(own -> own.path().equals(file.path())))
-                    .filter(file -> Collections.disjoint(SourceOutline.of(file.text()).qualifiedTypes(), declared));
-            return Stream.concat(submitted.stream(), missing).toList();
         }
     }
 
@@ -178,27 +172,36 @@ public final class Compiler implements AutoCloseable {
 
     /** Compiles a lab's own sources as javac would, without the rules for submissions. */
     public Compiled compileLab(List<SourceFile> files, List<Path> classPath) {
-        return compileLab(files, classPath, Map.of());
+        return compileLab(files, classPath, Map.of(), 0);
     }
 
     /** The same for the tests of a JUnit lab, which also see these class files, by binary name. */
-    public Compiled compileLab(List<SourceFile> files, List<Path> classPath, Map<String, byte[]> compiled) {
+    public Compiled compileLab(List<SourceFile> files, List<Path> classPath, Map<String, byte[]> compiled, int release) {
         List<String> jars = classPath.stream().map(jar -> jar.toAbsolutePath().toString()).toList();
-        return compile(new CompilerProtocol.Order(jars, "", "", "", files, compiled, true, List.of()), List.of());
+        return compile(new CompilerProtocol.Order(jars, "", "", "", files, compiled, true, List.of(), release), List.of());
     }
 
     /** Compiles some files of a program whose other classes are compiled already: these, by binary name. */
     Compiled compile(SubmittedSources submission, Contract contract, Map<String, byte[]> compiled) {
+        GivenSources all = GivenSources.addedTo(submission.files(), contract.given(), contract.setup().supplied());
         CompilerProtocol.Order order = new CompilerProtocol.Order(
                 contract.classPath().stream().map(jar -> jar.toAbsolutePath().toString()).toList(),
                 contract.studentPackage(),
                 contract.entry(),
                 contract.solution(),
-                compiled.isEmpty() ? contract.completed(submission.files()) : submission.files(),
+                all.files(),
                 compiled,
                 false,
-                contract.testedClasses());
-        return compile(order, submission.notes());
+                contract.testedClasses(),
+                contract.setup().release());
+        return switch (compile(order, submission.notes())) {
+            case Compiled.Classes made -> new Compiled.Classes(made.bytes(), made.sources(),
+                    Stream.concat(made.warnings().stream().filter(one -> !all.unchanged().contains(one.file())),
+                            all.notes().stream()).toList(),
+                    all.unchanged());
+            case Compiled.Diagnostics(List<Diagnostic> errors) ->
+                new Compiled.Diagnostics(Stream.concat(errors.stream(), all.notes().stream()).toList());
+        };
     }
 
     private synchronized Compiled compile(CompilerProtocol.Order order, List<Diagnostic> notes) {

@@ -127,7 +127,8 @@ final class CompilerMain {
         boolean areToBlame = all.answer().diagnostics().stream()
                 .anyMatch(one -> one.severity() == Diagnostic.Severity.ERROR && leftOut.contains(one.file()));
         return areToBlame
-                ? attempt(order.without(leftOut)).answer().with(leftOut(all.answer(), leftOut))
+                ? attempt(order.without(leftOut)).answer().with(leftOut(all.answer(), leftOut,
+                        "it looks like scratch code for trying out the other files, which are graded without it"))
                 : all.answer();
     }
 
@@ -151,14 +152,14 @@ final class CompilerMain {
             if (broken.isEmpty()) {
                 return latest.answer().with(notes);
             }
-            notes.addAll(leftOut(latest.answer(), broken));
+            notes.addAll(leftOut(latest.answer(), broken, "it does not compile, and no test needs it"));
             leftOut.addAll(broken);
             latest = attempt(order.without(leftOut));
         }
     }
 
     /** What is said of sources without which the others are compiled, with the first reason that there is. */
-    private static List<Diagnostic> leftOut(CompilerProtocol.Answer answer, Set<String> files) {
+    private static List<Diagnostic> leftOut(CompilerProtocol.Answer answer, Set<String> files, String why) {
         List<Diagnostic> notes = new ArrayList<>();
         for (String file : files) {
             String reason = answer.diagnostics().stream()
@@ -166,8 +167,7 @@ final class CompilerMain {
                     .map(one -> " (line %d: %s)".formatted(one.line(), one.message().lines().findFirst().orElse("")))
                     .findFirst().orElse("");
             notes.add(new Diagnostic(file, 0, 0, Diagnostic.Severity.WARNING,
-                    ("was ignored%s: it looks like scratch code for trying out the other files, which are graded"
-                            + " without it").formatted(reason)));
+                    "was ignored%s: %s".formatted(reason, why)));
         }
         return notes;
     }
@@ -177,9 +177,24 @@ final class CompilerMain {
      *
      * @param spare paths of those that no other one needs
      */
-    private record Attempt(CompilerProtocol.Answer answer, Set<String> spare) {}
+    private record Attempt(CompilerProtocol.Answer answer, Set<String> spare, boolean hasSyntaxErrors) {
+        Attempt(CompilerProtocol.Answer answer, Set<String> spare) {
+            this(answer, spare, false);
+        }
+    }
 
     private Attempt attempt(CompilerProtocol.Order order) throws IOException {
+        Attempt current = attempt(order, options(order));
+        if (current.answer().errors() == 0 || order.release() == 0) {
+            return current;
+        }
+        List<String> options = options(order);
+        options.addAll(List.of("--release=" + order.release(), "-Xlint:-options"));
+        Attempt older = attempt(order, options);
+        return older.answer().errors() < current.answer().errors() && !older.hasSyntaxErrors() ? older : current;
+    }
+
+    private Attempt attempt(CompilerProtocol.Order order, List<String> options) throws IOException {
         List<Diagnostic> found = new ArrayList<>();
         List<CompilationUnitTree> units = new ArrayList<>();
         JavacMessages messages = new JavacMessages(order);
@@ -190,7 +205,7 @@ final class CompilerMain {
                     order.files().stream().map(MemoryFiles.Source::new).toList();
             JavacTask task = (JavacTask) javac.getTask(
                     // Null would be standard error.
-                    new PrintWriter(Writer.nullWriter()), files, said, options(order), null, sources);
+                    new PrintWriter(Writer.nullWriter()), files, said, options, null, sources);
             task.setLocale(Locale.ENGLISH);
             List<CompilerProtocol.ClassFile> classes = List.of();
             Predicate<String> isClass = name -> task.getElements().getTypeElement(name) != null;
@@ -198,7 +213,8 @@ final class CompilerMain {
                 task.parse().forEach(units::add);
                 if (!hasNoErrors(said)) {
                     // What the compiler makes of a source after such an error says nothing about packages and classes.
-                    return new Attempt(errors(messages.ofSyntax(said.getDiagnostics())), Set.of());
+                    return new Attempt(errors(messages.ofSyntax(said.getDiagnostics())),
+                            order.isOfJUnitLab() ? SpareSources.in(units, order) : Set.of(), true);
                 }
                 SourcePositions positions = Trees.instance(task).getSourcePositions();
                 for (CompilationUnitTree unit : units) {

@@ -33,15 +33,16 @@ final class CompilerProtocol {
      * @param compiled class files of the program's other sources, by binary name; empty if the files are all of it
      * @param isLab whether the files are a lab's own sources rather than a submission
      * @param testedClasses for a submission to a JUnit lab, the classes that students write; otherwise empty
+     * @param release the Java release to try if the sources do not compile as the current one; 0 for none
      */
     record Order(
             List<String> classPath, String studentPackage, String entry, String solution, List<SourceFile> files,
-            Map<String, byte[]> compiled, boolean isLab, List<String> testedClasses) {
+            Map<String, byte[]> compiled, boolean isLab, List<String> testedClasses, int release) {
         /** An order to compile a submission. */
         Order(
                 List<String> classPath, String studentPackage, String entry, String solution, List<SourceFile> files,
                 Map<String, byte[]> compiled) {
-            this(classPath, studentPackage, entry, solution, files, compiled, false, List.of());
+            this(classPath, studentPackage, entry, solution, files, compiled, false, List.of(), 0);
         }
 
         boolean isOfJUnitLab() {
@@ -52,7 +53,7 @@ final class CompilerProtocol {
         Order without(Set<String> paths) {
             List<SourceFile> others =
                     files.stream().filter(file -> !paths.contains(file.path())).toList();
-            return new Order(classPath, studentPackage, entry, solution, others, compiled, isLab, testedClasses);
+            return new Order(classPath, studentPackage, entry, solution, others, compiled, isLab, testedClasses, release);
         }
     }
 
@@ -71,6 +72,10 @@ final class CompilerProtocol {
 
     /** What has come of an order. */
     record Answer(End end, List<Diagnostic> diagnostics, List<ClassFile> classes) {
+        long errors() {
+            return diagnostics.stream().filter(one -> one.severity() == Diagnostic.Severity.ERROR).count();
+        }
+
         /** The same, with more to be said. */
         Answer with(List<Diagnostic> more) {
             return new Answer(end, Stream.concat(diagnostics.stream(), more.stream()).toList(), classes);
@@ -103,6 +108,7 @@ final class CompilerProtocol {
         for (String name : order.testedClasses()) {
             writeText(data, name);
         }
+        data.writeInt(order.release());
         send(out, frame);
     }
 
@@ -133,7 +139,7 @@ final class CompilerProtocol {
             testedClasses.add(readText(data));
         }
         return Optional.of(
-                new Order(classPath, studentPackage, entry, solution, files, compiled, isLab, testedClasses));
+                new Order(classPath, studentPackage, entry, solution, files, compiled, isLab, testedClasses, data.readInt()));
     }
 
     static void write(OutputStream out, Answer answer) throws IOException {

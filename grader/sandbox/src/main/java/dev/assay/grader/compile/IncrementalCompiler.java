@@ -52,7 +52,8 @@ public final class IncrementalCompiler {
 
     private Optional<Compiled> changedFilesOnly(SubmittedSources program) {
         List<SourceFile> changed = program.files().stream().filter(file -> !firstSources.contains(file)).toList();
-        if (changed.size() == program.files().size() || !paths(program.files()).equals(paths(firstSources))) {
+        if (!contract.given().isEmpty() || contract.setup().release() != 0
+                || changed.size() == program.files().size() || !paths(program.files()).equals(paths(firstSources))) {
             return Optional.empty();
         }
         if (changed.isEmpty()) {

@@ -133,6 +133,9 @@ final class JavacMessages {
         if (name.equals(order.studentPackage()) || name.startsWith(order.studentPackage() + ".")) {
             return "submit the sources of that package too";
         }
+        if (order.isOfJUnitLab() && !order.classPath().isEmpty()) {
+            return "submissions can use only the libraries that the lab supplies; tests belong in src/test/java";
+        }
         return "submissions are compiled without third-party libraries; tests belong in src/test/java";
     }
 
@@ -150,7 +153,7 @@ final class JavacMessages {
         // On the command line the compiler writes String; to programs it says java.lang.String.
         message = message.replaceAll(
                 "(?<![\\w.])(java\\.lang|java\\.util|java\\.util\\.function|%s)\\.(?=\\p{Lu})"
-                        .formatted(order.studentPackage().replace(".", "\\.")),
+                        .formatted(order.studentPackage().isEmpty() ? "java\\.lang" : order.studentPackage().replace(".", "\\.")),
                 "");
         boolean isSource = one.getSource() instanceof MemoryFiles.Source;
         return new Diagnostic(

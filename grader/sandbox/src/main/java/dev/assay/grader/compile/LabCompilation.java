@@ -22,12 +22,23 @@ final class LabCompilation {
     private LabCompilation() {}
 
     static CompilerProtocol.Answer run(JavaCompiler javac, CompilerProtocol.Order order) throws IOException {
+        CompilerProtocol.Answer current = run(javac, order, List.of());
+        if (current.errors() == 0 || order.release() == 0) {
+            return current;
+        }
+        CompilerProtocol.Answer older = run(javac, order, List.of("--release=" + order.release()));
+        return older.errors() < current.errors() ? older : current;
+    }
+
+    private static CompilerProtocol.Answer run(JavaCompiler javac, CompilerProtocol.Order order, List<String> more)
+            throws IOException {
         DiagnosticCollector<JavaFileObject> messages = new DiagnosticCollector<>();
         try (StandardJavaFileManager standard = javac.getStandardFileManager(messages, Locale.ENGLISH, null);
                 MemoryFiles files = new MemoryFiles(standard, order.classPath(), order.compiled())) {
             List<MemoryFiles.Source> sources =
                     order.files().stream().map(MemoryFiles.Source::new).toList();
             List<String> options = new ArrayList<>(OPTIONS);
+            options.addAll(more);
             if (!order.compiled().isEmpty()) {
                 // The tests of a JUnit lab are metered, and only this form of concatenation can be counted.
                 options.add("-XDstringConcat=inline");

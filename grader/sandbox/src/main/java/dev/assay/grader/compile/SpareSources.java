@@ -28,7 +28,7 @@ final class SpareSources {
     /**
      * Finds them.
      *
-     * @param units all sources, without syntax errors
+     * @param units all sources
      * @param order names the classes that are needed in any case; in a JUnit lab, all that these do not use is spare
      * @return their paths
      */
@@ -71,7 +71,9 @@ final class SpareSources {
     }
 
     private static boolean declares(CompilationUnitTree unit, Set<String> names) {
-        return unit.getTypeDecls().stream()
+        // After a syntax error, only the file's name may be left.
+        return names.contains(unit.getSourceFile().getName().replaceAll(".*/|\\.java$", ""))
+                || unit.getTypeDecls().stream()
                 .anyMatch(type -> type instanceof ClassTree one && names.contains(one.getSimpleName().toString()));
     }
 

@@ -3,7 +3,9 @@ package dev.assay.grader.examine;
 import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.aot.CacheUse;
 import dev.assay.grader.aot.JvmStart;
+import dev.assay.grader.isolate.Sandbox;
 import dev.assay.grader.isolate.SandboxStatus;
+import dev.assay.grader.junit.TestLibraries;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.weave.Library;
@@ -51,7 +53,29 @@ final class ChildFactory implements ChildProcess.Source {
     @Override
     public ChildProcess start(Lab lab, boolean isPlain) throws IOException {
         CacheUse cache = isPlain ? CacheUse.none("second attempt") : cacheUse(lab);
-        return JvmChildProcess.start(sandbox, start(lab), cache);
+        return lab.manifest().setup().isStandard()
+                ? JvmChildProcess.startWriting(sandbox, standard(lab), cache)
+                : JvmChildProcess.start(sandbox, start(lab), cache);
+    }
+
+    /** Extends the command line of the deterministic runtime, so that both use the same start-up cache. */
+    private JvmStart standard(Lab lab) throws IOException {
+        JvmStart usual = start(lab);
+        List<String> flags = new ArrayList<>(usual.flags());
+        flags.removeIf(flag -> flag.matches("-XX:hashCode=.*|-Xss.*|-Xmn.*"));
+        flags.addAll(List.of("-Dassay.runtime=standard", "-Djava.awt.headless=true", "-Dstdout.encoding=UTF-8", "-Xss2m",
+                "-XX:+ExitOnOutOfMemoryError", "-XX:ActiveProcessorCount=4", "-XX:MaxJavaStackTraceDepth=256",
+                "-XX:MaxMetaspaceSize=512m", "-XX:MaxDirectMemorySize=256m"));
+        TestLibraries.neededBy(lab, installation).stream()
+                .filter(jar -> jar.getFileName().toString().startsWith("mockito-core-"))
+                .forEach(jar -> flags.add("-javaagent:" + jar.toAbsolutePath()));
+        return new JvmStart(
+                flags, Stream.concat(usual.classPath().stream(), Stream.of(lab.librariesJar()).filter(Files::exists)).toList(), MAIN);
+    }
+
+    @Override
+    public boolean confinesWriting() {
+        return sandbox.isolation().filter(Sandbox::confinesWriting).isPresent();
     }
 
     @Override
@@ -95,6 +119,7 @@ final class ChildFactory implements ChildProcess.Source {
             classPath.addAll(installation.testLibraries());
             // JUnit 4 runs a test with a Timeout rule on a thread of its own, which needs a deep stack too.
             flags.add("-Xss64m");
+            flags.add("-Dassay.depth=25000");
             if (!System.lineSeparator().equals("\n")) {
                 flags.add("-Dline.separator=\n");
             }

@@ -47,6 +47,11 @@ interface ChildProcess extends AutoCloseable {
         /** How they are confined; may take the time of a start the first time. */
         SandboxStatus sandboxStatus();
 
+        /** Whether children of the standard runtime are confined to their folders. */
+        default boolean confinesWriting() {
+            return false;
+        }
+
         /** Ends the children that wait for another submission, if any are kept. */
         default void endIdle() {}
     }

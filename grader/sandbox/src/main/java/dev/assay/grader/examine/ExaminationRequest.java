@@ -75,6 +75,10 @@ public record ExaminationRequest(
     }
 
     ExaminationOrder order() {
+        return order(Math.multiplyExact(lab.manifest().fuelPerTest(), (long) seedFactor)); // as many times the work
+    }
+
+    ExaminationOrder order(long budgetPerTest) {
         LabManifest manifest = lab.manifest();
         ExaminationOrder order = new ExaminationOrder(
                 ExaminationOrder.Mode.EXAMINE,
@@ -83,7 +87,7 @@ public record ExaminationRequest(
                 manifest.entry(),
                 rootSeed,
                 seedFactor,
-                Math.multiplyExact(manifest.fuelPerTest(), (long) seedFactor), // as many times the work
+                budgetPerTest,
                 tests.stream().map(this::orderOf).toList(),
                 "",
                 "",

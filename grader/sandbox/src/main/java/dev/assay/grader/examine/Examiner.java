@@ -10,6 +10,7 @@ import dev.assay.exam.protocol.FrameCodec;
 import dev.assay.exam.protocol.MalformedFrame;
 import dev.assay.exam.protocol.Ready;
 import dev.assay.exam.protocol.ReplayOrder;
+import dev.assay.exam.protocol.Working;
 import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.aot.CacheUse;
 import dev.assay.grader.aot.JvmStart;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -134,6 +136,9 @@ public final class Examiner {
      * @throws java.io.UncheckedIOException if the jars of the child cannot be listed
      */
     public ExaminationResult examine(ExaminationRequest request, ExaminationProgress progress) {
+        if (request.lab().manifest().setup().isStandard()) {
+            return new StandardExamination(request, progress).run(children, patience);
+        }
         return examine(
                 request,
                 request.order(),
@@ -254,6 +259,28 @@ public final class Examiner {
         };
     }
 
+    /** Whether this machine can confine the standard runtime, which grading in it requires. */
+    public boolean confinesStandardRuntime() {
+        return children.confinesWriting();
+    }
+
+    /**
+     * Runs whole test classes in the standard runtime, for at most a minute of CPU time.
+     *
+     * @param entries unrewritten classes by binary name, and resources
+     * @return each test method with its cases as its schedules; the problems are the methods that did not pass
+     */
+    public Discovered runPlainly(Lab lab, List<String> testClasses, SortedMap<String, byte[]> entries) throws DiscoveryFailed {
+        ExaminationOrder order = new ExaminationOrder(
+                ExaminationOrder.Mode.DISCOVER, lab.manifest().id(), "", "", 0, 1, Duration.ofMinutes(1).toNanos(),
+                testClasses.stream().map(name -> new ExaminationOrder.Test(name, "", name, false, List.of())).toList(),
+                "", "", entries, new TreeMap<>());
+        return switch (talk(lab, 1, ExaminationProgress.NONE, (child, patience) -> discovered(child, patience, order))) {
+            case Result.Nothing<Discovered> nothing -> throw new DiscoveryFailed(nothing.why() + "\n" + nothing.facts().errors());
+            case Result.Answer<Discovered> answer -> answer.value();
+        };
+    }
+
     private static String existing(Path jar) {
         return Files.exists(jar) ? jar.toAbsolutePath().toString() : "";
     }
@@ -263,8 +290,15 @@ public final class Examiner {
         try {
             FrameCodec.write(child.orders(), order);
             expect(Ready.class, FrameCodec.read(child.answers()));
-            patience.sign();
-            Discovered discovered = expect(Discovered.class, FrameCodec.read(child.answers()));
+            Frame next;
+            do {
+                patience.sign();
+                next = FrameCodec.read(child.answers());
+            } while (next instanceof Working);
+            if (next instanceof Finished stopped && order.isJUnit()) {
+                throw new ExaminationTranscript.GivenUp("it exceeded the limit " + PrintableText.line(stopped.rule(), 60));
+            }
+            Discovered discovered = expect(Discovered.class, next);
             expect(Done.class, FrameCodec.read(child.answers()));
             return discovered;
         } catch (IOException e) {

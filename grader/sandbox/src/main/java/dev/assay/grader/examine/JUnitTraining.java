@@ -46,7 +46,8 @@ record JUnitTraining(Installation installation) implements TrainingRun {
             }
             classes.putAll(compiled.bytes());
             TestJar tests = new TestJar(classes, new TreeMap<>(), new TreeMap<>());
-            Admission admission = AdmissionCheck.of(new JUnitLinker(tests, installation, compiler))
+            Admission admission = AdmissionCheck.of(
+                            new JUnitLinker(lab(classes), tests, TestJar.EMPTY, installation, compiler))
                     .admit(new Compiled.Classes(new TreeMap<>(), Map.of(), List.of()));
             ChildTraining.run(
                     process,

@@ -108,6 +108,27 @@ final class JvmChildProcess implements ChildProcess {
         }
     }
 
+    /** Starts a child of the standard runtime in a new private folder, which is deleted when the child ends. */
+    static JvmChildProcess startWriting(SandboxDetection sandbox, JvmStart start, CacheUse cache) throws IOException {
+        Optional<Path> file = cache.file().filter(Files::isReadable);
+        List<String> more = new ArrayList<>(file.isPresent() ? cache.flags() : List.of());
+        Optional<Sandbox> isolation = sandbox.isolation().filter(Sandbox::confinesWriting);
+        Path folder = Files.createTempDirectory(folderPrefix()).toRealPath();
+        try {
+            Path work = Files.createDirectory(folder.resolve("work"));
+            more.addAll(List.of(temporaryFiles(Files.createDirectory(folder.resolve("tmp"))), "-Duser.home=" + work,
+                    "-Dassay.confined=" + isolation.isPresent()));
+            List<Path> readable = new ArrayList<>(start.classPath());
+            file.ifPresent(readable::add);
+            return new JvmChildProcess(isolation.isPresent()
+                    ? isolation.get().startWriting(start.command(more), readable, work)
+                    : startUnwalled(work, start.command(more)), Optional.of(folder));
+        } catch (IOException e) {
+            Folders.delete(folder);
+            throw e;
+        }
+    }
+
     /** Says whose children's folders they are, for several graders may share a place for temporary files. */
     static String folderPrefix() {
         return "assay-child-" + ProcessHandle.current().pid() + "-";

@@ -87,7 +87,7 @@ public record Outcome(
     }
 
     /** The same outcome with another message. */
-    Outcome saying(String other) {
+    public Outcome saying(String other) {
         return new Outcome(
                 testId, status, rule, other, file, line, schedule, schedulesRun, fuelSpent, unmetNeed, trace, statement,
                 hint);

@@ -26,6 +26,9 @@ final class ReusedChildren implements ChildProcess.Source {
 
     @Override
     public ChildProcess start(Lab lab, boolean isPlain) throws IOException {
+        if (lab.manifest().setup().isStandard()) {
+            return source.start(lab, isPlain);
+        }
         if (!isPlain) {
             Kept next = next(lab.manifest().id());
             if (next != null) {
@@ -61,6 +64,11 @@ final class ReusedChildren implements ChildProcess.Source {
     @Override
     public SandboxStatus sandboxStatus() {
         return source.sandboxStatus();
+    }
+
+    @Override
+    public boolean confinesWriting() {
+        return source.confinesWriting();
     }
 
     private final class Kept implements ChildProcess {

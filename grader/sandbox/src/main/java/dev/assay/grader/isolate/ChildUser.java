@@ -1,9 +1,12 @@
 package dev.assay.grader.isolate;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 
 /**
  * Whom a child runs as. Root gives each child a user and a group of its own, out of a range that nobody else uses; all
@@ -26,6 +29,17 @@ record ChildUser(int number) {
 
     boolean isOurs() {
         return number < 0;
+    }
+
+    /** Gives this user a new folder and its contents. */
+    void own(Path folder) throws IOException {
+        if (!isOurs()) {
+            try (Stream<Path> all = Files.walk(folder)) {
+                for (Path path : all.toList().reversed()) {
+                    Files.setAttribute(path, "unix:uid", number);
+                }
+            }
+        }
     }
 
     /** Makes the calling thread, and what it starts, this user: in no groups, and without a way back. */

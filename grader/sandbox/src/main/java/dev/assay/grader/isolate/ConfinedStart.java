@@ -33,6 +33,7 @@ final class ConfinedStart {
     private static final int MOST_CAPABILITIES = 63;
     private static final long NO_SUCH_CAPABILITY = -22;
     private static final long NOTHING_FOR_ANYBODY = 0777;
+    private static final long OWNER_ONLY = 0077;
 
     // seccomp(2) and linux/seccomp.h. The last one: no slow-down against speculation, which Java does not count on.
     private static final long SET_MODE_FILTER = 1;
@@ -117,10 +118,11 @@ final class ConfinedStart {
     /** All that the thread needs, in memory that is there before it is confined. */
     private record Prepared(MemorySegment path, MemorySegment actions, MemorySegment arguments,
             MemorySegment environment, MemorySegment pid, MemorySegment gate, MemorySegment filter, long rules,
-            Pipes pipes) {}
+            Pipes pipes, long umask) {}
 
     private Prepared prepare(
             Arena arena, List<String> command, Optional<FileRules> rules, Pipes pipes, MemorySegment place) {
+        boolean writes = rules.filter(FileRules::isWriting).isPresent();
         long pointer = ValueLayout.ADDRESS.byteSize();
         MemorySegment arguments = arena.allocate(pointer * (command.size() + 1), pointer);
         for (int i = 0; i < command.size(); i++) {
@@ -130,18 +132,19 @@ final class ConfinedStart {
                 arena.allocateFrom(command.getFirst()),
                 place,
                 arguments,
-                environment(arena, command),
+                environment(arena, command, writes),
                 arena.allocate(ValueLayout.JAVA_INT),
                 SystemCallFilter.gate(kernel.processor()).program(arena),
-                SystemCallFilter.ofComputingJvm(kernel.processor()).program(arena),
+                SystemCallFilter.ofJvm(kernel.processor(), writes).program(arena),
                 rules.map(FileRules::descriptor).orElse(-1L),
-                pipes);
+                pipes,
+                writes ? OWNER_ONLY : NOTHING_FOR_ANYBODY);
     }
 
     /** Empty, unless Java needs to be told that names of files are UTF-8; in the locale C it takes them for ASCII. */
-    private static MemorySegment environment(Arena arena, List<String> command) {
+    private static MemorySegment environment(Arena arena, List<String> command, boolean usesFiles) {
         MemorySegment pointers = arena.allocate(ValueLayout.ADDRESS, 2);
-        if (command.stream().anyMatch(word -> word.chars().anyMatch(c -> c > 127))) {
+        if (usesFiles || command.stream().anyMatch(word -> word.chars().anyMatch(c -> c > 127))) {
             pointers.setAtIndex(ValueLayout.ADDRESS, 0, arena.allocateFrom("LC_ALL=C.UTF-8"));
         }
         return pointers;
@@ -169,7 +172,7 @@ final class ConfinedStart {
     private void wallIn(Prepared prepared) throws IOException {
         if (kernel.call(Syscall.UNSHARE, OWN_UMASK) == 0) {
             // A belt: Docker refuses unshare(2) to containers, and what cannot be written needs no umask.
-            kernel.call(Syscall.UMASK, NOTHING_FOR_ANYBODY);
+            kernel.call(Syscall.UMASK, prepared.umask);
         }
         if (layers.contains(SandboxLayer.CAPABILITIES)) {
             step = Optional.of(SandboxLayer.CAPABILITIES);

@@ -31,6 +31,7 @@ final class FileRules implements AutoCloseable {
 
     private final Kernel kernel;
     private final long descriptor;
+    private boolean isWriting;
 
     private FileRules(Kernel kernel, long descriptor) {
         this.kernel = kernel;
@@ -73,6 +74,18 @@ final class FileRules implements AutoCloseable {
                 throw e;
             }
         }
+    }
+
+    /** Allows files and folders below this one to be read, changed, created, moved and deleted, but no links or devices. */
+    void allowWriting(Path folder) throws IOException {
+        // REMOVE_DIR, REMOVE_FILE, MAKE_DIR, MAKE_REG, REFER and TRUNCATE.
+        long changes = 1 << 4 | 1 << 5 | 1 << 7 | 1 << 8 | 1 << 13 | 1 << 14;
+        allow(folder, (READ_FILE | READ_DIR | WRITE_FILE | changes) & fileRights(version(kernel)));
+        isWriting = true;
+    }
+
+    boolean isWriting() {
+        return isWriting;
     }
 
     /** The descriptor for landlock_restrict_self(2). */

@@ -87,6 +87,13 @@ record LinuxSandbox(Kernel kernel, ReadableFiles floor, Optional<Bubblewrap> bub
     @Override
     public Process start(Set<SandboxLayer> layers, List<String> command, List<Path> readable, ProcessLimits limits)
             throws IOException {
+        return start(layers, command, readable, limits, Optional.empty());
+    }
+
+    /** @param work the child's working folder; it may write anywhere in that folder's parent, and becomes its owner */
+    Process start(
+            Set<SandboxLayer> layers, List<String> command, List<Path> readable, ProcessLimits limits, Optional<Path> work)
+            throws IOException {
         ReadableFiles needed = floor.with(readable);
         boolean wraps = layers.contains(SandboxLayer.NAMESPACES);
         boolean filtersInside = wraps && layers.contains(SandboxLayer.CALLS);
@@ -106,8 +113,14 @@ record LinuxSandbox(Kernel kernel, ReadableFiles floor, Optional<Bubblewrap> bub
         Pipes pipes = new Pipes(kernel, filtersInside ? filterBytes() : NOTHING);
         // Closing nothing is allowed.
         try (FileRules rules = outside.contains(SandboxLayer.FILES) ? FileRules.of(kernel, needed) : null) {
+            if (work.isPresent()) {
+                rules.allowWriting(work.get().getParent());
+                pipes.forbidReopening();
+                identity.own(work.get().getParent());
+            }
             int pid = new ConfinedStart(kernel, outside, identity).start(
-                    all, wraps ? Bubblewrap.PROGRAMS : 1, Optional.ofNullable(rules), pipes, place, threshold);
+                    all, wraps ? Bubblewrap.PROGRAMS : 1, Optional.ofNullable(rules), pipes,
+                    work.isPresent() ? kernel.entering(work.get()) : place, threshold);
             pipes.closeChildEnds();
             ConfinedProcess child = new ConfinedProcess(kernel, identity, pid, pipes);
             if (!layers.contains(SandboxLayer.PROGRAMS)) {

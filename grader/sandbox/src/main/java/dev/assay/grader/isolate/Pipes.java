@@ -77,6 +77,13 @@ final class Pipes implements AutoCloseable {
         }
     }
 
+    /** Keeps the child from opening its streams again through /proc/self/fd, which Landlock does not govern. */
+    void forbidReopening() throws IOException {
+        for (int end : childEnds) {
+            kernel.must(Syscall.FCHMOD, end, 0);
+        }
+    }
+
     /** The parent keeps its own ends only; otherwise it would never see the end of the child's output. */
     void closeChildEnds() {
         childEnds.forEach(end -> kernel.call(Syscall.CLOSE, end));

@@ -21,6 +21,9 @@ public record ProcessLimits(long cpuSeconds, long addressSpaceBytes, int openFil
     /** For the child that examines a submission: an hour of CPU, 6 GiB, 256 files, nothing written, 256 threads. */
     public static final ProcessLimits STANDARD = new ProcessLimits(3_600, 6L << 30, 256, 0, 256);
 
+    /** For the standard runtime: more address space, open files and threads, and files of up to 256 MiB. */
+    static final ProcessLimits WRITING = new ProcessLimits(3_600, 32L << 30, 4_096, 256L << 20, 4_096);
+
     // asm-generic/resource.h, the same on x86-64 and aarch64.
     private static final int CPU = 0;
     private static final int FILE_SIZE = 1;

@@ -81,6 +81,25 @@ public final class Sandbox implements AutoCloseable {
         return ground.start(layers, command, readable, limits);
     }
 
+    /** Whether a child can be given a folder to write in without reaching anything else. */
+    public boolean confinesWriting() {
+        return layers.containsAll(Set.of(SandboxLayer.FILES, SandboxLayer.CALLS, SandboxLayer.PROGRAMS, SandboxLayer.LIMITS));
+    }
+
+    /**
+     * Starts a child in {@code work}, whose parent it may write in. Bubblewrap is not used, because it mounts /proc.
+     *
+     * @throws IllegalStateException unless this sandbox {@link #confinesWriting}
+     */
+    public Process startWriting(List<String> command, List<Path> readable, Path work) throws IOException {
+        if (!confinesWriting()) {
+            throw new IllegalStateException(sandboxStatus.summary());
+        }
+        Set<SandboxLayer> used = EnumSet.copyOf(layers);
+        used.remove(SandboxLayer.NAMESPACES);
+        return ((LinuxSandbox) ground).start(used, command, readable, ProcessLimits.WRITING, Optional.of(work));
+    }
+
     /** Removes the folder that children run in. Children that still run are left alone. */
     @Override
     public void close() {

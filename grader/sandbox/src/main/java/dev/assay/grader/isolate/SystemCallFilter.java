@@ -36,6 +36,12 @@ final class SystemCallFilter {
             Syscall.GETRANDOM, Syscall.GETPID, Syscall.GETTID, Syscall.GETUID, Syscall.GETEUID, Syscall.GETGID,
             Syscall.GETEGID);
 
+    /** Landlock confines these to the private folder. It does not govern modes, owners or times, so those stay fixed. */
+    private static final List<Syscall> WRITES = List.of(
+            Syscall.PWRITE64, Syscall.MSYNC, Syscall.FSYNC, Syscall.FDATASYNC, Syscall.FTRUNCATE, Syscall.SENDFILE,
+            Syscall.RENAME, Syscall.RENAMEAT, Syscall.RENAMEAT2, Syscall.MKDIR, Syscall.MKDIRAT, Syscall.RMDIR,
+            Syscall.UNLINK, Syscall.UNLINKAT);
+
     /** Calls that are free with these values of one argument only. */
     private static final List<Condition> WITH_ARGUMENT = List.of(
             // Its own limits only: with another number, any process of the same user could be strangled.
@@ -91,7 +97,15 @@ final class SystemCallFilter {
      * have an older way as their reply (clone instead of clone3), and Java an exception.
      */
     static SystemCallFilter ofComputingJvm(Processor processor) {
+        return ofJvm(processor, false);
+    }
+
+    /** @param writes whether the JVM may also create, change and delete files */
+    static SystemCallFilter ofJvm(Processor processor, boolean writes) {
         Assembler assembler = new Assembler(processor);
+        if (writes) {
+            WRITES.forEach(call -> assembler.answer(call, ALLOW));
+        }
         FREE.forEach(call -> assembler.answer(call, ALLOW));
         STARTS.forEach(call -> assembler.answer(call, ALLOW));
         assembler.answer(Syscall.CLONE, ALLOW);

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * Rewrites the submissions and the tests of a JUnit lab, as {@link Metering} does for other labs. All names are
  * internal names. Safe for use by several threads.
  */
-public final class JUnitMetering {
+public final class JUnitMetering implements JUnitRewriting {
     /** The package of what the rewritten code calls. */
     public static final String RUNTIME = "dev/assay/simulator/fuel/junit/";
 
@@ -43,25 +43,19 @@ public final class JUnitMetering {
                 .toList();
     }
 
-    /**
-     * Rewrites a submission that has passed the allow-list check.
-     *
-     * @param unlisted the forbidden types that its declarations name
-     */
-    public Map<String, byte[]> weaveSubmission(Map<String, byte[]> classes, Set<String> unlisted) {
-        return weave(classes, classes, unlisted, forSubmissions, CodeOwner.JUNIT_STUDENT);
+    @Override
+    public Map<String, byte[]> weaveSubmission(
+            Map<String, byte[]> classes, Map<String, byte[]> others, Set<String> unlisted) {
+        Map<String, byte[]> all = new HashMap<>(others);
+        all.putAll(classes);
+        return weave(AppendRefunds.addTo(classes), all, unlisted, forSubmissions, CodeOwner.JUNIT_STUDENT);
     }
 
-    /**
-     * Rewrites tests.
-     *
-     * @param others the submission's classes and those of other tests, as they were compiled
-     * @param unlisted the classes of the JDK that the tests name and submissions may not
-     */
+    @Override
     public Map<String, byte[]> weaveTests(Map<String, byte[]> tests, Map<String, byte[]> others, Set<String> unlisted) {
         Map<String, byte[]> all = new HashMap<>(others);
         all.putAll(tests);
-        return weave(tests, all, unlisted, forTests, CodeOwner.JUNIT_TEST);
+        return weave(AppendRefunds.addTo(tests), all, unlisted, forTests, CodeOwner.JUNIT_TEST);
     }
 
     private Map<String, byte[]> weave(

@@ -154,7 +154,9 @@ final class Weaver {
                 numbers.write(builder, type.name());
             }
             defaults.write(builder, type);
-            GuardedEquals.writeInherited(builder, type, ownership);
+            if (ownership.role() == CodeOwner.JUNIT_STUDENT) {
+                GuardedEquals.writeInherited(builder, type, relocation::map);
+            }
             draft.writeWrappers(builder);
             attributes.write(builder, model, guests);
             declarations.of(model).forEach(attribute -> builder.with((ClassElement) attribute));

@@ -279,7 +279,8 @@ class JUnitLabIT {
     void whatCannotWorkIsListedThenSkippedAndEditsAreKept() throws Exception {
         JUnitProject.write(folder.resolve("counter"), JUnitProject.files(COUNTER));
         Program assay = new Program(folder);
-        Program.Result refused = assay.run("new-lab", "counter", "--from", "counter", "--dir", "pack");
+        Program.Result refused =
+                assay.run("new-lab", "counter", "--from", "counter", "--dir", "pack", "--runtime", "deterministic");
         assertEquals(1, refused.exitCode());
         assertContains(refused.err(), "tests/CounterTest.java:6: The test uses new java.lang.Thread", "--skip-failing");
         assertFalse(Files.exists(folder.resolve("pack")));
@@ -292,7 +293,7 @@ class JUnitLabIT {
         assertEquals(List.of(75_00, 25_00), points(manifest));
 
         Files.writeString(manifest, Files.readString(manifest).replace("\"points\": 75", "\"points\": 25"));
-        Path tests = folder.resolve("pack/labs/counter/src/test/java/CounterTest.java");
+        Path tests = folder.resolve("pack/labs/counter/src/hidden/java/CounterTest.java");
         Files.writeString(tests, Files.readString(tests).replaceFirst("}\\s*$", "@Test public void added() {} }"));
         Program.Result verify = assay.run("verify", "counter", "--labs", "pack", "--mutants");
         assertEquals(List.of(33_34, 33_33, 33_33), points(manifest));
@@ -312,7 +313,8 @@ class JUnitLabIT {
         // Its copy of the tests does not compile without JUnit, and only the tests use Receipt.
         JUnitProject.write(folder.resolve("student"), JUnitProject.files(TILL.replace("= 150", "= 149")));
         Program.Result graded = assay.run("grade", "till", "student", "--labs", "pack");
-        assertContains(graded.out(), "2 of 3 tests passed", "expected: <150> but was: <149>", "Window and the classes");
+        assertContains(graded.out(), "2 of 3 tests passed", "expected: <150> but was: <149>");
+        assertFalse(graded.out().contains("Window"), "the student did not write it:\n" + graded.out());
     }
 
     @Test
@@ -338,9 +340,7 @@ class JUnitLabIT {
                 assay.run("new-lab", "counter", "--from", "counter", "--dir", "pack", "--hidden", "Secret*");
         assertEquals(0, imported.exitCode(), imported.out() + imported.err());
         assertContains(
-                assay.run("new-lab", "counter", "--from", "counter", "--dir", "pack", "--update")
-                        .err(),
-                "would become public: SecretTest#secret");
+                assay.run("new-lab", "counter", "--from", "counter", "--dir", "pack", "--update").out(), "1 hidden test");
 
         Path manifest = folder.resolve("pack/labs/counter/lab.json");
         Files.writeString(manifest, Files.readString(manifest).replace("\"parts\"", "\"closed\": [\"B\"], \"parts\""));

@@ -26,9 +26,16 @@ import java.util.stream.Collectors;
 record JUnitProject(Path project, Path pack, String output) {
     static final Path RESOURCES = Checkout.root().resolve("grader/system-tests/src/test/resources");
 
+    /** The runtime that the generators and the samples of verdicts use. */
+    static final String RUNTIME = System.getProperty("assay.fuzz.runtime", "deterministic");
+
     private static final String MAIN = "src/main/java/";
 
     static JUnitProject importInto(Path folder) throws Exception {
+        return importInto(folder, "deterministic");
+    }
+
+    static JUnitProject importInto(Path folder, String runtime) throws Exception {
         Path project = write(folder.resolve("project"), all());
         Path classes = folder.resolve("classes");
         Path library = folder.resolve("course-1.0.jar");
@@ -43,6 +50,8 @@ record JUnitProject(Path project, Path pack, String output) {
                         "project",
                         "--dir",
                         "pack",
+                        "--runtime",
+                        runtime,
                         "--hidden",
                         "Grading*",
                         "--lib",
@@ -51,7 +60,7 @@ record JUnitProject(Path project, Path pack, String output) {
         return new JUnitProject(project, folder.resolve("pack"), result.out());
     }
 
-    private static void run(String tool, String... arguments) {
+    static void run(String tool, String... arguments) {
         assertEquals(0, ToolProvider.findFirst(tool).orElseThrow().run(System.out, System.err, arguments));
     }
 

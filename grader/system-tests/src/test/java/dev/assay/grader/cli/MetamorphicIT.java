@@ -66,7 +66,7 @@ class MetamorphicIT {
     @DisplayName("every edited solution gets the verdict that its edit calls for")
     void edits(String labId, @TempDir Path folder) throws Exception {
         Installation program = labId.equals(JUNIT_LAB)
-                ? JUnitProject.importInto(folder).installation()
+                ? JUnitProject.importInto(folder, JUnitProject.RUNTIME).installation()
                 : Installation.fromSystemProperties();
         List<String> findings = new ArrayList<>();
         try (Compiler compiler = new Compiler();

@@ -45,8 +45,18 @@ class VerdictsIT {
                         "--dir",
                         "pack",
                         "--hidden",
-                        "*Grading*"),
-                assay.run("new-lab", "ledger", "--from", SAMPLES + "/junit-labs/ledger", "--dir", "pack"))) {
+                        "*Grading*",
+                        "--runtime",
+                        JUnitProject.RUNTIME),
+                assay.run(
+                        "new-lab",
+                        "ledger",
+                        "--from",
+                        SAMPLES + "/junit-labs/ledger",
+                        "--dir",
+                        "pack",
+                        "--runtime",
+                        JUnitProject.RUNTIME))) {
             assertEquals(0, result.exitCode(), result.out() + result.err());
         }
         program = Installation.fromSystemProperties()

@@ -5,6 +5,7 @@ import dev.assay.exam.protocol.Discovered;
 import dev.assay.exam.protocol.Done;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Ready;
+import dev.assay.simulator.fuel.junit.RunningTest;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -19,6 +20,9 @@ import java.util.logging.Logger;
 public final class ChildMain {
     /** Enough for any honest recursion; how deep student code gets is a matter of fuel, not of this. */
     static final long STACK_BYTES = 64L << 20;
+
+    /** The name of the thread that waits for orders. */
+    static final String READER = "main";
 
     private static final int DONE = 0;
     private static final int FAILED = 1;
@@ -59,12 +63,17 @@ public final class ChildMain {
         try {
             switch (order.mode()) {
                 case EXAMINE, REPLAY -> {
-                    try (var _ = new CpuBackstop(channel, capture, order.seedFactor())) {
-                        new Examination(order, channel, loaders).run();
+                    if (order.isJUnit() && RunningTest.IS_STANDARD) {
+                        new StandardTests(order, channel).run();
+                    } else {
+                        try (var _ = new CpuBackstop(channel, capture, order.seedFactor())) {
+                            new Examination(order, channel, loaders).run();
+                        }
                     }
                     channel.send(capture.printed());
                 }
-                case DISCOVER -> channel.send(discover(order));
+                case DISCOVER -> channel.send(
+                        RunningTest.IS_STANDARD ? new StandardTests(order, channel).runPlainly() : discover(order));
             }
             isBusy.set(false);
             channel.send(new Done());

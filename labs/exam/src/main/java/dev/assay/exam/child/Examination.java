@@ -81,7 +81,7 @@ final class Examination {
 
     private Function<ExaminationOrder.Test, TestResult> runner() {
         if (order.isJUnit()) {
-            JUnitTests plain = new JUnitTests(order);
+            JUnitTests plain = new JUnitTests(order, Optional.empty());
             return test -> new TestResult(plain.run(test), Optional.empty());
         }
         SubmissionClassLoader parent = new SubmissionClassLoader(solutionType());

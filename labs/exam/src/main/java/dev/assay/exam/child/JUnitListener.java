@@ -31,7 +31,7 @@ final class JUnitListener implements TestExecutionListener {
     /** How many of the test's nodes have yet to finish. JUnit 4 has one for each case of a parameterized test. */
     private long unfinished;
 
-    private boolean hasPassed;
+    private int passedCases;
     private boolean isDecided;
     private long fuelSpent;
 
@@ -73,7 +73,10 @@ final class JUnitListener implements TestExecutionListener {
         unconfirmedResults++;
         boolean isOtherTest = running != null && !method(running).orElseThrow().equals(wanted);
         if (!isOtherTest) {
-            hasPassed |= node.isTest() && result.getStatus() == TestExecutionResult.Status.SUCCESSFUL;
+            // JUnit 4 reports a parameterized class without cases as a test that has passed.
+            boolean isCase = node.isTest()
+                    && !node.getUniqueIdObject().getLastSegment().getType().equals("runner");
+            passedCases += isCase && result.getStatus() == TestExecutionResult.Status.SUCCESSFUL ? 1 : 0;
             result.getThrowable().ifPresent(thrown -> failed(thrown, invocation(node)));
         }
         if (isOtherTest || result.getStatus() == TestExecutionResult.Status.SUCCESSFUL) {
@@ -99,7 +102,7 @@ final class JUnitListener implements TestExecutionListener {
         if (unconfirmedResults > 0) {
             return verdict;
         }
-        return hasPassed ? Optional.empty() : Optional.of(JUnitVerdicts.notRun());
+        return passedCases > 0 ? Optional.empty() : Optional.of(JUnitVerdicts.notRun());
     }
 
     /** Notes a failure, unless the test is already decided. */
@@ -110,6 +113,10 @@ final class JUnitListener implements TestExecutionListener {
     /** The verdict, after JUnit has finished; empty if the test has passed. */
     Optional<Verdict> verdict() {
         return verdict;
+    }
+
+    int passedCases() {
+        return passedCases;
     }
 
     /** The instructions that the test has spent, once there is a verdict. */
@@ -129,7 +136,7 @@ final class JUnitListener implements TestExecutionListener {
         Fuel.refill(1);
     }
 
-    private static Optional<String> method(TestIdentifier node) {
+    static Optional<String> method(TestIdentifier node) {
         return node.getSource()
                 .filter(MethodSource.class::isInstance)
                 .map(MethodSource.class::cast)

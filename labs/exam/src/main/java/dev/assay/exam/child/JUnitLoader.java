@@ -28,16 +28,19 @@ final class JUnitLoader extends ClassLoader {
 
     private final SortedMap<String, byte[]> entries;
     private final List<String> prefixes;
+    private final Optional<PrivateFolder> folder;
 
     /**
      * Creates a loader.
      *
      * @param entries the classes and resources of an order
      * @param withOwnTests whether the student's own tests are visible
+     * @param folder where the resources are in the standard runtime
      */
-    JUnitLoader(SortedMap<String, byte[]> entries, boolean withOwnTests) {
+    JUnitLoader(SortedMap<String, byte[]> entries, boolean withOwnTests, Optional<PrivateFolder> folder) {
         super(SolutionLoader.SUBMISSION, JUnitLoader.class.getClassLoader());
         this.entries = entries;
+        this.folder = folder;
         this.prefixes = withOwnTests
                 ? List.of("", ExaminationOrder.OWN_CLASS, ExaminationOrder.TEST_CLASS)
                 : List.of("", ExaminationOrder.TEST_CLASS);
@@ -78,6 +81,14 @@ final class JUnitLoader extends ClassLoader {
 
     @Override
     protected URL findResource(String name) {
+        // In the standard runtime, student code may read resources, so only its own class files are among them.
+        if (folder.isPresent()
+                && !(name.endsWith(CLASS)
+                        && name.indexOf(':') < 0
+                        && entries.containsKey(name.substring(0, name.length() - CLASS.length())
+                                .replace('/', '.')))) {
+            return folder.get().resource(name);
+        }
         Optional<byte[]> contents = name.endsWith(CLASS)
                 ? classFile(name.substring(0, name.length() - CLASS.length()).replace('/', '.'))
                 : Optional.ofNullable(entries.get(ExaminationOrder.RESOURCE + name));

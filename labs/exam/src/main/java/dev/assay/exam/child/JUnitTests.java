@@ -14,6 +14,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,7 +22,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.TimeZone;
 import java.util.stream.Collectors;
-import org.junit.jupiter.engine.JupiterTestEngine;
+import java.util.stream.Stream;
 import org.junit.platform.commons.annotation.Testable;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
@@ -30,12 +31,19 @@ import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.TestEngine;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.Launcher;
+import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 
 /** Runs the tests of a JUnit lab, one at a time, each with fresh classes, a fresh console and a fresh clock. */
 final class JUnitTests {
     /** Only the labs that need this engine have it on the class path. */
     private static final String VINTAGE = "org.junit.vintage.engine.VintageTestEngine";
+
+    private static final String JUPITER = "org.junit.jupiter.engine.JupiterTestEngine";
+    private static final String JQWIK = "net.jqwik.engine.JqwikTestEngine";
+
+    /** In the standard runtime, the counters only record that a trap was reached. */
+    private static final long UNMETERED = Long.MAX_VALUE / 4;
 
     /** A test with a budget of its own may allocate this many bytes for each instruction of it. */
     private static final int BYTES_PER_INSTRUCTION = 16;
@@ -46,17 +54,20 @@ final class JUnitTests {
 
     private final ExaminationOrder order;
     private final FuelBudget shared;
-    private Launcher jupiter;
-    private Launcher vintage;
+    private final Optional<PrivateFolder> folder;
+    private final Map<String, Launcher> launchers = new HashMap<>();
 
-    JUnitTests(ExaminationOrder order) {
+    /** The folder is present in the standard runtime. */
+    JUnitTests(ExaminationOrder order, Optional<PrivateFolder> folder) {
+        this.folder = folder;
         this.order = order;
         this.shared = new FuelBudget(order.fuelPerTest());
     }
 
     Finished run(ExaminationOrder.Test test) {
-        long fuel = Math.max(shared.next(), test.minFuel());
-        long bytes = Math.max(Fuel.DEFAULT_BYTES, BYTES_PER_INSTRUCTION * test.minFuel());
+        long fuel = folder.isPresent() ? UNMETERED : Math.max(shared.next(), test.minFuel());
+        long bytes =
+                folder.isPresent() ? UNMETERED : Math.max(Fuel.DEFAULT_BYTES, BYTES_PER_INSTRUCTION * test.minFuel());
         JUnitListener listener = new JUnitListener(test, new JUnitVerdicts(bytes), () -> {
             Fuel.refill(fuel, bytes);
             Chance.restart(order.rootSeedOf(test));
@@ -98,8 +109,16 @@ final class JUnitTests {
                         listener.fuelSpent(),
                         one.statement(),
                         one.hint()))
-                .orElseGet(() ->
-                        new Finished(test.id(), Finished.Status.PASSED, "", "", "", 0, -1, 1, listener.fuelSpent()));
+                .orElseGet(() -> new Finished(
+                        test.id(),
+                        Finished.Status.PASSED,
+                        "",
+                        "",
+                        "",
+                        0,
+                        -1,
+                        listener.passedCases(),
+                        listener.fuelSpent()));
     }
 
     /** Lets the collector free what the test's static fields hold, which may be the whole heap. */
@@ -110,7 +129,7 @@ final class JUnitTests {
 
     private void launch(ExaminationOrder.Test test, JUnitListener listener)
             throws ReflectiveOperationException, IOException {
-        JUnitLoader loader = new JUnitLoader(order.submission(), test.isOwn());
+        JUnitLoader loader = new JUnitLoader(order.submission(), test.isOwn(), folder);
         Thread.currentThread().setContextClassLoader(loader);
         listener.refill();
         RunningTest.begin(loader, order.submission().keySet());
@@ -134,22 +153,42 @@ final class JUnitTests {
                 method -> method.getName().equals(typesAndName[1])
                         && AnnotationSupport.isAnnotated(method, Testable.class),
                 HierarchyTraversalMode.TOP_DOWN);
-        LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request()
-                .selectors(selectors(test, types, type, methods, typesAndName[1]))
+        boolean isProperty = methods.stream()
+                .flatMap(method -> Stream.of(method.getAnnotations()))
+                .anyMatch(annotation -> annotation.annotationType().getName().startsWith("net.jqwik."));
+        if (isProperty && folder.isEmpty()) {
+            throw RunningTest.stop("The test uses jqwik, which needs the standard runtime.");
+        }
+        launcher(isProperty ? JQWIK : methods.isEmpty() ? VINTAGE : JUPITER)
+                .execute(
+                        request(order, selectors(test, isProperty ? List.of() : types, type, methods, typesAndName[1])),
+                        listener);
+    }
+
+    static LauncherDiscoveryRequest request(ExaminationOrder order, List<? extends DiscoverySelector> selectors)
+            throws IOException {
+        return LauncherDiscoveryRequestBuilder.request()
+                .selectors(selectors)
+                .configurationParameter("jqwik.database", "")
+                .configurationParameter("jqwik.reporting.onlyfailures", "true")
                 .enableImplicitConfigurationParameters(false)
-                .configurationParameters(projectSettings())
+                .configurationParameters(projectSettings(order))
                 // Neither @Disabled nor the machine decides which tests count, and the budget replaces timeouts.
                 .configurationParameter("junit.jupiter.conditions.deactivate", "*")
                 .configurationParameter("junit.jupiter.execution.timeout.mode", "disabled")
                 .configurationParameter("junit.jupiter.execution.order.random.seed", "0")
-                .configurationParameter("junit.platform.stacktrace.pruning.enabled", "false");
-        (methods.isEmpty() ? vintage() : jupiter()).execute(request.build(), listener);
+                .configurationParameter("junit.platform.stacktrace.pruning.enabled", "false")
+                .build();
     }
 
-    private Map<String, String> projectSettings() throws IOException {
+    private static Map<String, String> projectSettings(ExaminationOrder order) throws IOException {
         Properties settings = new Properties();
-        settings.load(new ByteArrayInputStream(
-                order.submission().getOrDefault(ExaminationOrder.RESOURCE + "junit-platform.properties", new byte[0])));
+        settings.load(new ByteArrayInputStream(order.submission()
+                .getOrDefault(
+                        ExaminationOrder.RESOURCE + "junit-platform.properties",
+                        order.submission()
+                                .getOrDefault(
+                                        ExaminationOrder.HIDDEN_RESOURCE + "junit-platform.properties", new byte[0]))));
         return PROJECT_SETTINGS.stream()
                 .filter(settings::containsKey)
                 .collect(Collectors.toMap(key -> key, settings::getProperty));
@@ -171,20 +210,15 @@ final class JUnitTests {
                 .toList();
     }
 
-    private Launcher jupiter() {
-        if (jupiter == null) {
-            jupiter = TestRun.launcher(new JupiterTestEngine());
+    private Launcher launcher(String engine) throws ReflectiveOperationException {
+        if (!launchers.containsKey(engine)) {
+            launchers.put(
+                    engine,
+                    TestRun.launcher(Class.forName(engine)
+                            .asSubclass(TestEngine.class)
+                            .getConstructor()
+                            .newInstance()));
         }
-        return jupiter;
-    }
-
-    private Launcher vintage() throws ReflectiveOperationException {
-        if (vintage == null) {
-            vintage = TestRun.launcher(Class.forName(VINTAGE)
-                    .asSubclass(TestEngine.class)
-                    .getConstructor()
-                    .newInstance());
-        }
-        return vintage;
+        return launchers.get(engine);
     }
 }

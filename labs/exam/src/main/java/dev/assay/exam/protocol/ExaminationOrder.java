@@ -62,6 +62,12 @@ public record ExaminationOrder(
     /** In a JUnit lab, marks a resource of the tests, by its path. */
     public static final String RESOURCE = "resource:";
 
+    /** In the standard runtime, marks a resource that only hidden tests get. */
+    public static final String HIDDEN_RESOURCE = "hidden-resource:";
+
+    /** The path of a resource starts with this if it is a file of the tests' working folder. */
+    public static final String WORKING_FILE = "ASSAY-FILES/";
+
     /** In a JUnit lab, marks a test class that cannot be used with this submission. Its bytes say why, in UTF-8. */
     public static final String UNUSABLE_CLASS = "unusable:";
 

@@ -12,8 +12,8 @@ import java.util.Set;
 public final class Bulk {
     private static final int TEXT_HEADER_BYTES = 40;
     /** What a character takes that is not Latin. Whether there is one in a text is not looked at. */
-    private static final int CHARACTER_BYTES = 2;
-    private static final int GROWTH = 4;
+    static final int CHARACTER_BYTES = 2;
+    static final int GROWTH = 4;
     private static final int STEPS_A_LINE = 100;
     private static final int STEPS_A_DIGIT = 16;
     private static final int MOST_DIGITS = 1_100;

@@ -14,7 +14,7 @@ import dev.assay.simulator.fuel.Exhausted.Kind;
  */
 public final class Fuel {
     /** Nested calls of student and library code. The stack of the thread that runs students is sized after it. */
-    public static final int DEEPEST = 9_000;
+    public static final int DEEPEST = Integer.getInteger("assay.depth", 9_000);
     /** Bytes that student code may allocate, garbage included, when nobody says otherwise. Well below the heap. */
     public static final long DEFAULT_BYTES = 256L << 20;
 
@@ -121,6 +121,11 @@ public final class Fuel {
     /** One more dimension: the product, cut off where any budget would be spent. */
     public static long times(long elements, int length) {
         return Math.min(elements * Math.max(length, 1), 1L << 31);
+    }
+
+    /** Returns bytes to the memory budget that are known to be garbage. */
+    static void release(long bytes) {
+        bytesLeft = Math.min(byteBudget, bytesLeft + bytes);
     }
 
     /** Student code allocates this many bytes, at least 0. */

@@ -7,6 +7,7 @@ import dev.assay.grader.importer.ProjectImport;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.pack.LabReplacement;
 import dev.assay.grader.scaffold.Example;
 import dev.assay.grader.scaffold.NewLab;
 import dev.assay.grader.scaffold.NewPack;
@@ -104,6 +105,7 @@ public final class NewLabCommand extends AssayCommand {
         if (spec.commandLine().getParseResult().hasMatchedOption("--template")) {
             throw usage("--from and --template both say what to start from; use only one of them");
         }
+        LabReplacement.complete(pack);
         NewPack.check(pack);
         Path manifest = pack.resolve("labs").resolve(id).resolve(Lab.MANIFEST);
         Optional<LabManifest> existing = Optional.of(manifest)

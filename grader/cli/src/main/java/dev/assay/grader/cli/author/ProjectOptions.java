@@ -1,12 +1,14 @@
 package dev.assay.grader.cli.author;
 
 import dev.assay.grader.importer.ImportOptions;
+import dev.assay.grader.lab.JUnitRuntime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -43,7 +45,7 @@ final class ProjectOptions {
             names = "--hidden",
             paramLabel = "GLOB",
             description = "Hide the test files and resources that match, such as '*Grading*' or 'secret/**'. You can"
-                    + " repeat the option. Without it, all tests are public.")
+                    + " repeat the option. Files with @GradedTest are hidden by default.")
     private List<String> hidden = List.of();
 
     @Option(
@@ -56,13 +58,46 @@ final class ProjectOptions {
     @Option(
             names = "--lib",
             paramLabel = "JAR",
-            description = "A library of your course that the tests use, or a folder of jars. You can repeat the option."
-                    + " JUnit, AssertJ, Hamcrest and Truth come with Assay.")
+            description = "A library of your course, or a folder of jars. You can repeat the option."
+                    + " JUnit, AssertJ, Hamcrest, Truth, Mockito and jqwik come with Assay.")
     private List<Path> libraries = List.of();
 
     @Option(
+            names = "--dependency",
+            paramLabel = "GROUP:ARTIFACT:VERSION",
+            description =
+                    "A library that Maven resolves once, besides those that the build file states. You can repeat the option.")
+    private List<String> dependencies = List.of();
+
+    @Option(
+            names = "--shared",
+            paramLabel = "DIR",
+            description = "The sources of another module that the project uses. You can repeat the option.")
+    private List<Path> shared = List.of();
+
+    @Option(
+            names = "--supplied",
+            paramLabel = "GLOB",
+            description =
+                    "Sources that belong to the course. Students get them whole, and grading ignores their changes. You can repeat the option.")
+    private List<String> supplied = List.of();
+
+    @Option(
+            names = "--public",
+            paramLabel = "GLOB",
+            description =
+                    "Publish these test files although they have @GradedTest, or were hidden before --update. You can repeat the option.")
+    private List<String> published = List.of();
+
+    @Option(
+            names = "--runtime",
+            paramLabel = "NAME",
+            description = "`deterministic` or `standard` (default: the first in which the solution passes).")
+    private String runtime;
+
+    @Option(
             names = "--skip-failing",
-            description = "Leave out the tests that the solution fails in Assay, such as tests that start threads.")
+            description = "Leave out the tests that the solution fails, or that do not compile.")
     private boolean skipsFailing;
 
     @Option(
@@ -83,8 +118,19 @@ final class ProjectOptions {
      */
     Optional<ImportOptions> read() throws IOException {
         if (project == null) {
-            for (String name :
-                    List.of("--solution", "--starter", "--hidden", "--tests", "--lib", "--skip-failing", "--update")) {
+            for (String name : List.of(
+                    "--solution",
+                    "--starter",
+                    "--hidden",
+                    "--tests",
+                    "--lib",
+                    "--skip-failing",
+                    "--update",
+                    "--dependency",
+                    "--shared",
+                    "--supplied",
+                    "--public",
+                    "--runtime")) {
                 if (spec.commandLine().getParseResult().hasMatchedOption(name)) {
                     throw new ParameterException(spec.commandLine(), name + " needs --from PROJECT");
                 }
@@ -99,6 +145,30 @@ final class ProjectOptions {
         for (Path library : libraries) {
             jars.add(existing("--lib", library));
         }
+        List<Path> modules = new ArrayList<>();
+        for (Path module : shared) {
+            modules.add(folder("--shared", module).orElseThrow());
+        }
+        for (String dependency : dependencies) {
+            if (!dependency.matches("[\\w.-]+:[\\w.-]+:[\\w.+-]+")) {
+                throw new ParameterException(
+                        spec.commandLine(),
+                        "--dependency %s: write it as GROUP:ARTIFACT:VERSION".formatted(dependency));
+            }
+        }
+        Optional<JUnitRuntime> chosen = Stream.of(JUnitRuntime.values())
+                .filter(one -> one.word().equals(runtime))
+                .findFirst();
+        if (runtime != null && chosen.isEmpty()) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--runtime %s: choose one of %s"
+                            .formatted(
+                                    runtime,
+                                    Stream.of(JUnitRuntime.values())
+                                            .map(JUnitRuntime::word)
+                                            .toList()));
+        }
         return Optional.of(new ImportOptions(
                 project,
                 folder("--solution", solution),
@@ -106,7 +176,12 @@ final class ProjectOptions {
                 hidden,
                 tests,
                 jars,
-                skipsFailing));
+                skipsFailing,
+                dependencies,
+                modules,
+                supplied,
+                published,
+                chosen));
     }
 
     private Optional<Path> folder(String option, Path path) throws IOException {

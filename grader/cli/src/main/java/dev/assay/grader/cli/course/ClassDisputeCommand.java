@@ -75,7 +75,9 @@ final class ClassDisputeCommand extends LabCommand {
             terminal.out().println(dispute.isTheSame()
                     ? "The new result is identical, byte for byte."
                     : dispute.difference().isEmpty()
-                            ? "The new result differs, although nothing else has changed. Please report this as a bug."
+                            ? "The new result differs, although nothing else has changed. " + (lab.manifest().setup().isStandard()
+                                    ? "Results can vary in the standard runtime; the first one counts."
+                                    : "Please report this as a bug.")
                             : "The new result differs. This has also changed: %s.".formatted(dispute.difference()));
             terminal.say("wrote " + out);
             return dispute.isTheSame() ? ExitCode.HOLDS : ExitCode.DOES_NOT_HOLD;

@@ -260,7 +260,7 @@ final class ClassGradeCommand extends LabCommand {
             case MISSING -> "missing: the path in the CSV file does not exist";
             case TROUBLE -> "not graded because of an internal error; run the command again";
             case DIFFERENT ->
-                "regraded with a different result; grading should be deterministic, so please report this as a bug";
+                "regraded with a different result; unless the lab uses the standard runtime, please report this as a bug";
         };
     }
 }

@@ -62,6 +62,9 @@ final class ClassRegradeCommand extends LabCommand {
         try (ClassStore grades = store.openExisting();
                 Grader grader = new Grader(program, line::announce)) {
             GradingSettings settings = GradingSettings.of(lab);
+            if (lab.manifest().setup().isStandard()) {
+                store.say(labId + " uses the standard runtime, so a changed result may be due to chance");
+            }
             settings.differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
             GradeEffect effect = new GradeEffect(store, grades);
             GradingOptions.recordSettings(store, grades, lab, grader);

@@ -227,9 +227,10 @@ public final class GradeCommand extends LabCommand {
                 terminal.out().print(TerminalCard.render(card, terminal.style().of(path, out.toString())));
                 terminal.out().flush();
                 if (card.dependsOnMachine()) {
-                    terminal.say("warning: grading was stopped because the submission used far more CPU time than"
-                            + " its instruction count explains. This score depends on the machine, so an instructor"
-                            + " should review it.");
+                    terminal.say((card.lab().canVary()
+                            ? "warning: a test exceeded its time limit or ended its process."
+                            : "warning: grading was stopped because the submission used far more CPU time than its instruction count explains.")
+                            + " This score depends on the machine, so an instructor should review it.");
                 }
                 tellGitHub(content);
                 written.forEach(file -> terminal.say("wrote " + file));

@@ -47,7 +47,7 @@ final class Classroom50Command extends LabCommand {
         LabFolders labFolders = program.labFolders();
         for (String id : LabNames.meant(labFolders, labIds)) {
             Path folder = out.resolve(id);
-            new Classroom50Bundle(program).write(labFolders.lab(id), folder);
+            new Classroom50Bundle(program).write(announced(labFolders.lab(id)), folder);
             terminal.out().println(folder);
         }
         return ExitCode.HOLDS;

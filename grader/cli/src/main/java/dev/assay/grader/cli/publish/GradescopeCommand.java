@@ -89,7 +89,7 @@ final class GradescopeCommand extends LabCommand {
         }
         for (String id : LabNames.meant(labFolders, labIds)) {
             Path zip = out.resolve("gradescope-%s.zip".formatted(id));
-            new GradescopePackage(program, java).of(labFolders.lab(id), gradeOptions).writeZip(zip, "");
+            new GradescopePackage(program, java).of(announced(labFolders.lab(id)), gradeOptions).writeZip(zip, "");
             terminal.out().println("%s (%.1f MB)".formatted(zip, Files.size(zip) / MEGABYTE));
         }
         return ExitCode.HOLDS;

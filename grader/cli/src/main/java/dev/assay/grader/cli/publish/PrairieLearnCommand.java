@@ -52,7 +52,7 @@ final class PrairieLearnCommand extends LabCommand {
         OutputFolder.asked(spec, out);
         Installation program = program();
         LabFolders labFolders = program.labFolders();
-        List<Lab> labs = LabNames.meant(labFolders, labIds).stream().map(labFolders::lab).toList();
+        List<Lab> labs = LabNames.meant(labFolders, labIds).stream().map(labFolders::lab).map(this::announced).toList();
         new PrairieLearnCourse(program).write(labs, out, feedback.gradeOptions());
         terminal.out().println(out.resolve("serverFilesCourse").resolve("assay"));
         labs.forEach(lab -> terminal.out().println(out.resolve("questions").resolve("assay-" + lab.manifest().id())));

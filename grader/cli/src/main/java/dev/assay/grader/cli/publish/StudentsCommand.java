@@ -91,7 +91,7 @@ final class StudentsCommand extends LabCommand {
         }
         for (String id : meant) {
             StudentPackage.Contents contents = new StudentPackage.Contents(openTests, !noStress);
-            Bundle project = new StudentPackage(program, labFolders.lab(id), contents).bundle();
+            Bundle project = new StudentPackage(program, announced(labFolders.lab(id)), contents).bundle();
             if (earlier.containsKey(id)) {
                 new ProgramFiles(project, StudentPackage.HOME + "/").addPublic(earlier.get(id));
             }

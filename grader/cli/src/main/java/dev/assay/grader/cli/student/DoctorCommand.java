@@ -180,9 +180,11 @@ public final class DoctorCommand extends AssayCommand {
 
     /** What the system adds to admission, metering and a fresh process for each submission: the level, each layer. */
     private List<Finding> isolation() {
+        Examiner examiner;
         SandboxStatus sandboxStatus;
         try {
-            sandboxStatus = Examiner.on(installation.get(), text -> {}).sandboxStatus();
+            examiner = Examiner.on(installation.get(), text -> {});
+            sandboxStatus = examiner.sandboxStatus();
         } catch (IllegalStateException missing) {
             return List.of(Finding.note("sandbox", "not checked, because Assay is not built"));
         }
@@ -199,6 +201,9 @@ public final class DoctorCommand extends AssayCommand {
                 case NOT_NEEDED -> Finding.good("sandbox", "%s is not needed: %s".formatted(title, wall.reason()));
             });
         }
+        findings.add(examiner.confinesStandardRuntime()
+                ? Finding.good("sandbox", "can grade JUnit labs in the standard runtime")
+                : Finding.note("sandbox", "can check, but not grade, JUnit labs in the standard runtime; that needs Landlock and seccomp"));
         sandboxStatus.breaches().forEach(breach -> findings.add(Finding.note("sandbox", breach)));
         return findings;
     }

@@ -3,6 +3,8 @@ package dev.assay.grader.cli.support;
 import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.JUnitRuntime;
+import dev.assay.grader.lab.Lab;
 import picocli.CommandLine.Mixin;
 
 /** A command that works with labs, and therefore accepts {@code --labs}. */
@@ -21,5 +23,14 @@ public abstract class LabCommand extends AssayCommand {
     /** The same for a command that has a compiler of its own, which saves starting a second one. */
     protected final Installation program(Compiler compiler) {
         return packs.on(installation.get(), compiler, terminal);
+    }
+
+    /** Tells an instructor who publishes a lab what grading it will need. */
+    protected final Lab announced(Lab lab) {
+        if (lab.manifest().setup().isStandard()) {
+            terminal.say(
+                    "%s uses the standard runtime. %s".formatted(lab.manifest().id(), JUnitRuntime.NEEDS_SANDBOX));
+        }
+        return lab;
     }
 }

@@ -48,7 +48,8 @@ public final class Classroom50Bundle {
         bundle.add("autograder.py", PackageTemplate.text("classroom50-autograder.py", lab.manifest()));
         long bytes = packedBytes(bundle);
         if (bytes > MOST_BYTES) {
-            throw new UserFacingException("the bundle for %s is %d bytes, but Classroom 50 accepts at most %d"
+            throw new UserFacingException(("the bundle for %s is %d bytes, but Classroom 50 accepts at most %d. Mockito and AssertJ's soft assertions"
+                    + " need 8 MB. Do without them or without large files, or grade the repositories with `assay class grade`")
                     .formatted(lab.manifest().id(), bytes, MOST_BYTES), null);
         }
         return bundle;

@@ -21,7 +21,7 @@ public final class JavaRuntime {
             "jdk.unsupported", "jdk.zipfs");
 
     /** The assertion libraries name classes of these modules, and submissions may use {@code java.awt.Point}. */
-    private static final List<String> FOR_JUNIT_LABS = List.of("java.desktop", "java.sql");
+    private static final List<String> FOR_JUNIT_LABS = List.of("java.desktop", "java.sql", "java.instrument", "java.naming");
 
     private final Path jdk;
     private final String processor;

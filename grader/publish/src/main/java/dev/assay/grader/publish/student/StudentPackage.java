@@ -1,5 +1,6 @@
 package dev.assay.grader.publish.student;
 
+import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
@@ -118,7 +119,7 @@ public final class StudentPackage {
         Bundle bundle = new Bundle();
         PublishedJUnitTests tests = PublishedJUnitTests.of(lab, contents.hasOpenTests());
         Path labFolder = sources().resolve("labs").resolve(lab.manifest().id());
-        List<Path> libraries = JUnitSources.librariesOf(tests.jar(), labFolder);
+        List<Path> libraries = JUnitSources.librariesOf(tests.jar(), lab, labFolder);
         Skeleton skeleton = new Skeleton(installation, lab.manifest().id());
         skeleton.files(HOME).forEach((path, text) -> {
             if (!path.equals("README.md") && !path.equals("pom.xml") && !path.startsWith(TESTS)) {
@@ -127,7 +128,6 @@ public final class StudentPackage {
         });
         bundle.add("pom.xml", skeleton.junitPom(libraries, JUnitSources.LIBRARIES));
         tests.jar().sources().forEach((path, text) -> bundle.add(TESTS + path, text));
-        tests.jar().resources().forEach((path, bytes) -> bundle.add("src/test/resources/" + path, bytes));
         boolean hidesTests = tests.manifest().tests().stream().anyMatch(LabManifest.Test::isHidden);
         bundle.add("README.md", filled(resource("junit-README.md.template")
                 .replace("@points@", hidesTests ? SOME_HIDDEN : NONE_HIDDEN)));
@@ -136,10 +136,16 @@ public final class StudentPackage {
         addProgram(bundle, tests.manifest(), jar.zipped());
         // After the program, whose notices are about Assay's own libraries.
         for (Path library : libraries) {
-            bundle.add(JUnitSources.LIBRARIES + "/" + library.getFileName(), Files.readAllBytes(library));
+            bundle.add(JUnitSources.LIBRARIES + "/" + JUnitSources.libraryPath(library), Files.readAllBytes(library));
         }
         bundle.add(WRITING_TESTS, resource("junit-writing-tests.md.template"));
         addLinked(bundle, pages(JUNIT_GUIDES, bundle));
+        tests.jar().resources().forEach((path, bytes) -> {
+            String place = ("src/test/resources/" + path).replaceFirst(".*" + ExaminationOrder.WORKING_FILE, "");
+            if (!bundle.items().containsKey(place)) {
+                bundle.add(place, bytes);
+            }
+        });
         return bundle;
     }
 

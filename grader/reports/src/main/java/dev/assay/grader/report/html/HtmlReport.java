@@ -1,6 +1,7 @@
 package dev.assay.grader.report.html;
 
 import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.report.Advice;
 import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.trace.TraceFile;
@@ -97,7 +98,8 @@ public final class HtmlReport {
         entry(list, "Java", card.grader().jdk(), "");
         return Element.of("footer")
                 .text("p", "quiet",
-                        "The score depends only on the four inputs below. The same inputs always give the same score.")
+                        card.lab().canVary() ? Advice.STANDARD_RUNTIME
+                                : "The score depends only on the four inputs below. The same inputs always give the same score.")
                 .add(list);
     }
 

@@ -49,8 +49,8 @@ final class Tests {
         Status status = Status.of(test.status());
         Element body = Element.of("dl", "facts");
         test.message().ifPresentOrElse(
-                message -> fact(body, test.rule().orElse("Failure"), Element.of("bdi", "said").lines(message)),
-                () -> fact(body, test.rule().orElse("Failure"),
+                message -> fact(body, card.lab().label(test.rule().orElse("Failure")), Element.of("bdi", "said").lines(message)),
+                () -> fact(body, card.lab().label(test.rule().orElse("Failure")),
                         Element.of("span", "quiet").text(
                                 "This hidden test failed. Its title and hint describe what it checks.")));
         test.file().ifPresent(file -> fact(body, "Where", excerpt.of(file, test.line().orElse(0), 0)));

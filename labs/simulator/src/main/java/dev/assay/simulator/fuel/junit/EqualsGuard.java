@@ -11,7 +11,7 @@ import java.util.Objects;
  */
 public final class EqualsGuard {
     /** Set while the other object is asked, which may ask the student's object in turn. */
-    private static boolean isAsking;
+    private static final ThreadLocal<Boolean> IS_ASKING = ThreadLocal.withInitial(() -> false);
 
     private record Answer(Object other, boolean isEqual) {}
 
@@ -22,7 +22,7 @@ public final class EqualsGuard {
         if (other == null) {
             return new Answer(null, false);
         }
-        return isAsking || !canJudge(other, self) ? null : new Answer(other, agrees(other, self));
+        return !canJudge(other, self) || IS_ASKING.get() ? null : new Answer(other, agrees(other, self));
     }
 
     /** Called with that method's result. Ends the test if the method has made two different objects equal. */
@@ -57,15 +57,15 @@ public final class EqualsGuard {
 
     private static boolean agrees(Object other, Object self) {
         int depth = Fuel.depth();
-        isAsking = true;
+        IS_ASKING.set(true);
         try {
-            return ObjectMethods.equals(other, self);
+            return RunningTest.IS_STANDARD ? other.equals(self) : ObjectMethods.equals(other, self);
         } catch (RuntimeException thrown) {
             // For example, the student's list has no iterator. The test did not make this call, so it must not see it.
             Fuel.caught(thrown, depth - 1);
             return false;
         } finally {
-            isAsking = false;
+            IS_ASKING.set(false);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.assay.simulator.fuel.junit;
 
+import dev.assay.simulator.fuel.Appends;
 import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
 import java.util.Optional;
@@ -7,6 +8,9 @@ import java.util.Set;
 
 /** The state of the running test of a JUnit lab. It is static because rewritten code has to reach it. */
 public final class RunningTest {
+    /** Whether this process is one of the standard runtime, in which nothing is metered. */
+    public static final boolean IS_STANDARD = "standard".equals(System.getProperty("assay.runtime"));
+
     private static ClassLoader loader;
     private static Set<String> submitted = Set.of();
     private static String obstacle;
@@ -23,11 +27,13 @@ public final class RunningTest {
         submitted = submittedClasses;
         obstacle = null;
         VirtualClock.restart();
+        Appends.restart();
     }
 
     /** Drops the reference to the test's classes. */
     public static void end() {
         loader = null;
+        Appends.restart();
     }
 
     static boolean isSubmitted(Class<?> type) {

@@ -1,0 +1,137 @@
+package dev.assay.grader.importer;
+
+import dev.assay.grader.admit.Admission;
+import dev.assay.grader.admit.AdmissionCheck;
+import dev.assay.grader.admit.JUnitLinker;
+import dev.assay.grader.admit.Refusal;
+import dev.assay.grader.compile.Compiled;
+import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.examine.ExaminationProgress;
+import dev.assay.grader.examine.Examiner;
+import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.JUnitRuntime;
+import dev.assay.grader.lab.JUnitSettings;
+import dev.assay.grader.lab.JUnitSetup;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.pack.JUnitBuild;
+import dev.assay.grader.pack.JUnitSources;
+import dev.assay.grader.pack.JUnitSources.Source;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A project built as a lab for one runtime, in a scratch folder. */
+final class Candidate {
+    /** What the test process accepts, less some room for a submission that is larger than the solution. */
+    private static final int MAX_CLASSES_AND_TESTS = 4_000;
+
+    final JUnitSources sources;
+    final JUnitBuild build;
+    final TestList tests;
+    final LibraryAccess access;
+    final Lab lab;
+
+    /** The places, with file and line, that a test cannot get past. */
+    final List<String> obstacles = new ArrayList<>();
+
+    /** Builds the lab. Throws {@link InvalidLab} if it does not compile or has no tests. */
+    Candidate(
+            JUnitSources project,
+            JUnitRuntime runtime,
+            LabManifest start,
+            Path scratch,
+            Installation program,
+            Compiler compiler)
+            throws IOException {
+        build = JUnitBuild.of(project.with(project.libraries(), project.setup().in(runtime)), program, compiler);
+        access = LibraryAccess.of(build);
+        JUnitSetup setup = new JUnitSetup(
+                runtime,
+                project.setup().release(),
+                project.setup().supplied(),
+                Stream.concat(start.setup().libraryClasses().stream(), access.allowed().stream())
+                        .distinct()
+                        .toList());
+        sources = project.with(build.usedLibraries(), setup);
+        tests = new TestList(build.publicTests(), build.hiddenTests());
+        if (tests.methods().isEmpty()) {
+            throw new InvalidLab(
+                    List.of("JUnit would run none of the project's test methods; they must not be private or static,"
+                            + " and their class must not be abstract"));
+        }
+        JUnitSettings old = start.junit().orElseThrow();
+        lab = new Lab(
+                tests.updated(
+                        start.with(
+                                new JUnitSettings(old.classes(), old.fuel(), old.runWithClass(), old.skipped(), setup)),
+                        sources.testedClasses()),
+                scratch.resolve(runtime.word()));
+        // The test process may run as another user, and reads the libraries. No other user may read the tests.
+        for (String name : build.write(lab.folder())) {
+            File jar = lab.folder().resolve(name).toFile();
+            var _ = jar.setReadable(name.equals(Lab.LIBRARIES), false) && jar.setReadable(true);
+        }
+        var _ = scratch.toFile().setExecutable(true, false)
+                && lab.folder().toFile().setExecutable(true, false);
+    }
+
+    JUnitRuntime runtime() {
+        return sources.setup().runtime();
+    }
+
+    /** Grades the solution. The result is empty if {@link #obstacles} keep it from running at all. */
+    Optional<ReferenceRun> run(Installation program, Compiler compiler, Examiner examiner) {
+        Compiled compiled = compiler.compile(
+                SubmittedSources.of(
+                        sources.reference().stream().map(Source::file).toList(), List.of()),
+                Compiler.Contract.of(lab, program));
+        if (compiled instanceof Compiled.Diagnostics errors) {
+            throw new InvalidLab(errors.diagnostics().stream()
+                    .map(error -> place(error.file(), error.line()) + error.message())
+                    .toList());
+        }
+        Compiled.Classes classes = (Compiled.Classes) compiled;
+        JUnitLinker linker = JUnitLinker.of(lab, program, compiler);
+        Admission admission = AdmissionCheck.of(linker).admit(classes);
+        List<Refusal> refusals = admission instanceof Admission.Admitted admitted
+                ? admitted.trapped()
+                : ((Admission.Refused) admission).refusals();
+        refusals.forEach(refusal -> obstacles.add("%s%s. Use instead: %s."
+                .formatted(place(refusal.file(), refusal.line()), refusal.message(), refusal.instead())));
+        linker.unsupportedPlaces(classes)
+                .forEach(found -> obstacles.add(place(found.file(), found.line()) + found.message()));
+        if (!(admission instanceof Admission.Admitted admitted)) {
+            return Optional.empty();
+        }
+        if (Math.max(admitted.classes().size(), tests.methods().size()) > MAX_CLASSES_AND_TESTS) {
+            obstacles.addFirst(
+                    "The project has more than %d tests, or classes and lambdas. Import a part of it, for example with --tests 'sorting/**'"
+                            .formatted(MAX_CLASSES_AND_TESTS));
+            return Optional.empty();
+        }
+        return Optional.of(ReferenceRun.of(
+                lab,
+                lab.manifest().tests(),
+                admitted.classes(),
+                request -> examiner.examine(request, ExaminationProgress.NONE)));
+    }
+
+    private String place(String path, int line) {
+        return Stream.of(
+                        sources.reference(),
+                        sources.publicTests().sources(),
+                        sources.hiddenTests().sources())
+                .flatMap(List::stream)
+                .filter(source -> source.path().equals(path))
+                .findFirst()
+                .map(source -> source.place() + (line > 0 ? ":" + line : "") + ": ")
+                .orElse("");
+    }
+}

@@ -1,0 +1,120 @@
+package dev.assay.grader.importer;
+
+import dev.assay.grader.compile.Compiled;
+import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.intake.Diagnostic;
+import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.junit.TestLibraries;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.JUnitSetup;
+import dev.assay.grader.pack.JUnitSources;
+import dev.assay.grader.pack.JUnitSources.Source;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Leaves out the files of a project that do not compile and that the lab can do without, and picks the Java release. */
+record CompilableSources(Installation program, Compiler compiler, List<String> notes) {
+    /**
+     * The sources without those files. Other errors are left for the build to report.
+     *
+     * @param release what the project's build states, or 0; the lab keeps it only if Java 25 will not do
+     * @param skipsTests whether test files that do not compile are left out too
+     */
+    JUnitSources of(JUnitSources all, int release, boolean skipsTests) {
+        List<Source> tests = Stream.concat(all.publicTests().sources().stream(), all.hiddenTests().sources().stream())
+                .toList();
+        Set<String> needed = JavaFile.usedBy(files(tests), files(all.reference())).stream()
+                .map(file -> file.source().place())
+                .collect(Collectors.toSet());
+        List<Source> solution = new ArrayList<>(all.reference());
+        Set<String> leftOut = leaveOut(
+                solution,
+                all.libraries(),
+                release,
+                error -> !needed.contains(error.file()),
+                "Left out, because they do not compile and no test needs them:");
+        List<Path> classPath = new TestLibraries(program, all.libraries()).classPath();
+        List<Source> together =
+                new ArrayList<>(Stream.concat(solution.stream(), tests.stream()).toList());
+        if (skipsTests) {
+            leftOut.addAll(leaveOut(
+                    together,
+                    classPath,
+                    release,
+                    error -> tests.stream().anyMatch(test -> test.place().equals(error.file())),
+                    "Skipped these test files, because they do not compile:"));
+        }
+        boolean needsRelease = release != 0 && !errors(together, classPath, 0).isEmpty();
+        UnaryOperator<List<Source>> kept = sources ->
+                sources.stream().filter(one -> !leftOut.contains(one.path())).toList();
+        return new JUnitSources(
+                solution,
+                kept.apply(all.starter()),
+                new JUnitSources.Tests(
+                        kept.apply(all.publicTests().sources()),
+                        all.publicTests().resources()),
+                new JUnitSources.Tests(
+                        kept.apply(all.hiddenTests().sources()),
+                        all.hiddenTests().resources()),
+                all.libraries(),
+                new JUnitSetup(
+                        all.setup().runtime(),
+                        needsRelease ? release : 0,
+                        all.setup().supplied(),
+                        List.of()));
+    }
+
+    /** Removes sources until no optional one has an error, and returns their paths. */
+    private Set<String> leaveOut(
+            List<Source> sources, List<Path> classPath, int release, Predicate<Diagnostic> isOptional, String note) {
+        Set<String> paths = new HashSet<>();
+        Map<String, String> reasons = new TreeMap<>();
+        do {
+            errors(sources, classPath, release).stream()
+                    .filter(isOptional)
+                    .forEach(error -> reasons.putIfAbsent(
+                            error.file(),
+                            "%s:%d: %s"
+                                    .formatted(
+                                            error.file(),
+                                            error.line(),
+                                            error.message().lines().findFirst().orElse(""))));
+            sources.stream()
+                    .filter(source -> reasons.containsKey(source.place()))
+                    .forEach(source -> paths.add(source.path()));
+        } while (sources.removeIf(source -> paths.contains(source.path())) && !sources.isEmpty());
+        if (sources.isEmpty()) {
+            throw new InvalidLab(List.copyOf(reasons.values()));
+        }
+        if (!paths.isEmpty()) {
+            notes.add(note + "\n" + String.join("\n", reasons.values()));
+        }
+        return paths;
+    }
+
+    private List<Diagnostic> errors(List<Source> sources, List<Path> classPath, int release) {
+        List<SourceFile> files = sources.stream()
+                .map(source -> SourceFile.of(source.place(), source.text()))
+                .toList();
+        return compiler.compileLab(files, classPath, Map.of(), release)
+                        instanceof Compiled.Diagnostics(List<Diagnostic> errors)
+                ? errors
+                : List.of();
+    }
+
+    private static List<JavaFile> files(List<Source> sources) {
+        return sources.stream()
+                .map(source -> new JavaFile(source.place(), source.text()))
+                .toList();
+    }
+}

@@ -1,0 +1,62 @@
+package dev.assay.grader.importer;
+
+import dev.assay.grader.junit.ClassReferences;
+import dev.assay.grader.pack.JUnitBuild;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * What student code may use of a lab's libraries. A library acts for its caller, so students get a whole package only if
+ * nothing in it leads to reflection. Otherwise they get the classes that the solution uses.
+ *
+ * @param allowed as in lab.json
+ * @param reflective those of the allowed classes that lead to reflection
+ */
+record LibraryAccess(List<String> allowed, List<String> reflective) {
+    private static final Pattern REFLECTION = Pattern.compile(
+            "java/lang/reflect/(Field|Method|Constructor|AccessibleObject|Proxy)"
+                    + "|java/io/(FileDescriptor|Object(In|Out)putStream)|java/net/URLClassLoader|java/beans/(XML|Expr|Statement).*|sun/.*|javax/script/.*");
+
+    static LibraryAccess of(JUnitBuild build) {
+        Function<String, byte[]> library = name -> build.libraries().get(name + ".class");
+        Set<String> allowed = new TreeSet<>();
+        Set<String> reflective = new TreeSet<>();
+        Map<String, Boolean> isSafePackage = new HashMap<>();
+        build.reference().values().stream()
+                .flatMap(bytes -> ClassReferences.of(bytes).stream())
+                .distinct()
+                .filter(name -> library.apply(name) != null)
+                .forEach(name -> {
+                    String folder = name.substring(0, name.lastIndexOf('/') + 1);
+                    String shown = name.replaceFirst("\\$.*", "").replace('/', '.');
+                    boolean isSafe = isSafePackage.computeIfAbsent(
+                            folder,
+                            _ -> !usesReflection(ClassReferences.closure(
+                                            build.libraries().keySet().stream()
+                                                    .filter(path -> path.startsWith(folder))
+                                                    .map(path -> path.replace(".class", ""))
+                                                    .toList(),
+                                            library)
+                                    .values()));
+                    allowed.add(isSafe ? folder.replace('/', '.') + "*" : shown);
+                    if (!isSafe
+                            && usesReflection(ClassReferences.closure(List.of(name), library)
+                                    .values())) {
+                        reflective.add(shown);
+                    }
+                });
+        return new LibraryAccess(List.copyOf(allowed), List.copyOf(reflective));
+    }
+
+    static boolean usesReflection(Collection<byte[]> classes) {
+        return classes.stream()
+                .flatMap(bytes -> ClassReferences.of(bytes).stream())
+                .anyMatch(REFLECTION.asMatchPredicate());
+    }
+}

@@ -1,0 +1,108 @@
+package dev.assay.grader.importer;
+
+import dev.assay.grader.importer.BuildFiles.Coordinates;
+import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.pack.JUnitSources;
+import dev.assay.grader.pack.MavenBuild;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Has Maven download libraries, through a generated pom that contains nothing of the project but coordinates. */
+record MavenDependencies(Installation program, Path scratch, List<String> notes) {
+    private static final String GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies";
+
+    /** The artifacts that come with Assay, or that only launch tests. */
+    private static final String BUNDLED =
+            "junit|junit-(bom|jupiter(-api|-engine|-params)?|vintage-engine|platform-(?!suite|runner)[a-z-]+)"
+                    + "|opentest4j|apiguardian-api|hamcrest(-core|-library|-all)?|assertj-core|truth|jqwik(-api|-engine)?"
+                    + "|mockito-(core|inline|junit-jupiter)|byte-buddy(-agent)?|objenesis";
+
+    private static final String POM = """
+            <project><modelVersion>4.0.0</modelVersion>
+            <groupId>assay</groupId><artifactId>imported</artifactId><version>1</version>
+            <dependencyManagement><dependencies>%s</dependencies></dependencyManagement>
+            <dependencies>%s</dependencies></project>
+            """;
+
+    /** The jars. A library that cannot be resolved gets a note, because the project may also have it as a file. */
+    List<Path> resolve(List<Coordinates> stated, List<Coordinates> statedPlatforms) throws IOException {
+        List<Coordinates> wanted = new ArrayList<>(stated.stream()
+                .filter(one -> !one.artifact().matches(BUNDLED))
+                .distinct()
+                .toList());
+        List<Coordinates> platforms = new ArrayList<>(statedPlatforms);
+        Optional<String> maven = MavenBuild.find(program);
+        while (!wanted.isEmpty()) {
+            Optional<String> error =
+                    maven.isEmpty() ? Optional.of("Maven is not installed") : run(maven.get(), wanted, platforms);
+            if (error.isEmpty()) {
+                return Stream.ofNullable(scratch.resolve(JUnitSources.DEPENDENCIES)
+                                .toFile()
+                                .listFiles())
+                        .flatMap(Stream::of)
+                        .filter(jar -> jar.getName().matches("(?!(" + BUNDLED + ")-\\d).*\\.jar"))
+                        .map(File::toPath)
+                        .sorted()
+                        .toList();
+            }
+            List<Coordinates> named = Stream.concat(wanted.stream(), platforms.stream())
+                    .filter(one -> error.get().contains(one.group() + ":" + one.artifact() + ":"))
+                    .toList();
+            List<Coordinates> missing = named.isEmpty() ? List.copyOf(wanted) : named;
+            notes.add(
+                    "These dependencies could not be resolved: %s. If the project needs one, add its jar with --lib.\n%s"
+                            .formatted(
+                                    Notes.list(missing.stream()
+                                            .map(Coordinates::toString)
+                                            .toList()),
+                                    PrintableText.lines(error.get().lines().findFirst().orElse(""), 400)));
+            wanted.removeAll(missing);
+            platforms.removeAll(missing);
+        }
+        return List.of();
+    }
+
+    /** Returns Maven's errors, if it fails. */
+    private Optional<String> run(String executable, List<Coordinates> wanted, List<Coordinates> platforms)
+            throws IOException {
+        Files.writeString(
+                scratch.resolve("pom.xml"),
+                POM.formatted(xml(platforms, "<type>pom</type><scope>import</scope>"), xml(wanted, "")));
+        // Keeps Maven from looking for extensions in the folders above.
+        Files.createDirectories(scratch.resolve(".mvn"));
+        Path log = scratch.resolve("maven.log");
+        ProcessBuilder maven = new ProcessBuilder(
+                        executable, "-q", "-B", GOAL, "-DoutputDirectory=" + JUnitSources.DEPENDENCIES)
+                .directory(scratch.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        maven.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        return MavenBuild.exitCode(maven.start()) == 0
+                ? Optional.empty()
+                : Optional.of(Files.readString(log, StandardCharsets.ISO_8859_1)
+                        .replaceAll("\\e\\[\\d*m", "")
+                        .lines()
+                        .filter(line -> !line.startsWith("WARNING"))
+                        .collect(Collectors.joining("\n")));
+    }
+
+    private static String xml(List<Coordinates> libraries, String more) {
+        return libraries.stream()
+                .map(one -> "<dependency>" + element("groupId", one.group()) + element("artifactId", one.artifact())
+                        + element("version", one.version()) + more + "</dependency>")
+                .collect(Collectors.joining());
+    }
+
+    private static String element(String name, String text) {
+        return text.isEmpty() ? "" : "<%s>%s</%1$s>".formatted(name, text.replaceAll("[<>&$]", "_"));
+    }
+}

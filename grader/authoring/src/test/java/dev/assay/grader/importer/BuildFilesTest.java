@@ -1,0 +1,47 @@
+package dev.assay.grader.importer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BuildFilesTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void aModuleInheritsVersionsAndTheReleaseFromItsParent() throws IOException {
+        Files.writeString(folder.resolve("pom.xml"), """
+                <project><artifactId>course</artifactId><properties><v>2.1</v><maven.compiler.release>11</maven.compiler.release></properties>
+                <dependencyManagement><dependencies><dependency><groupId>g</groupId><artifactId>a</artifactId><version>${v}</version>
+                </dependency></dependencies></dependencyManagement></project>""");
+        Path module = Files.createDirectory(folder.resolve("module"));
+        Files.writeString(module.resolve("pom.xml"), """
+                <project><parent><artifactId>course</artifactId></parent>
+                <dependencies><dependency><groupId>g</groupId><artifactId>a</artifactId></dependency></dependencies></project>""");
+
+        BuildFiles build = new BuildFiles(module);
+
+        assertEquals("[g:a:2.1]", build.dependencies.toString());
+        assertEquals(11, build.release());
+    }
+
+    @Test
+    void aGradleScriptIsReadForCoordinatesThatAreWrittenOut() throws IOException {
+        Files.writeString(folder.resolve("build.gradle"), """
+                def v = '3'
+                implementation "g:a:$v"
+                // implementation 'g:unused:1'
+                testImplementation group: 'org.junit.jupiter', name: 'junit-jupiter', version: '6.0.1'
+                """);
+
+        BuildFiles build = new BuildFiles(folder);
+
+        assertEquals("[g:a:3, org.junit.jupiter:junit-jupiter:6.0.1]", build.dependencies.toString());
+        assertTrue(build.usesJUnit6());
+    }
+}

@@ -1,0 +1,41 @@
+package dev.assay.grader.lab;
+
+import java.util.List;
+
+/**
+ * How a JUnit lab's code is compiled and run.
+ *
+ * @param release the project's Java release, for sources that do not compile as Java 25; 0 if there is none
+ * @param supplied paths of the solution's sources that belong to the course; grading always uses the course's copy
+ * @param libraryClasses what student code may use of the lab's libraries: binary names, or packages followed by ".*"
+ */
+public record JUnitSetup(JUnitRuntime runtime, int release, List<String> supplied, List<String> libraryClasses) {
+    /** The setup of a lab whose manifest states none. */
+    public static final JUnitSetup DEFAULT = new JUnitSetup(JUnitRuntime.DETERMINISTIC, 0, List.of(), List.of());
+
+    /** The oldest release that the compiler supports. */
+    public static final int MIN_RELEASE = 8;
+
+    /** The release of the JDK that Assay runs on. */
+    public static final int MAX_RELEASE = 25;
+
+    /** Copies the lists. */
+    public JUnitSetup {
+        supplied = List.copyOf(supplied);
+        libraryClasses = List.copyOf(libraryClasses);
+    }
+
+    public JUnitSetup in(JUnitRuntime other) {
+        return new JUnitSetup(other, release, supplied, libraryClasses);
+    }
+
+    public boolean isStandard() {
+        return runtime == JUnitRuntime.STANDARD;
+    }
+
+    /** Whether student code may use the library class with this internal name. */
+    public boolean allows(String name) {
+        String outermost = name.replace('/', '.').replaceFirst("\\$.*", "");
+        return libraryClasses.contains(outermost) || libraryClasses.contains(outermost.replaceFirst("[^.]*$", "*"));
+    }
+}

@@ -1,0 +1,147 @@
+package dev.assay.grader.examine;
+
+import dev.assay.exam.protocol.Done;
+import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.exam.protocol.Finished;
+import dev.assay.exam.protocol.Frame;
+import dev.assay.exam.protocol.FrameCodec;
+import dev.assay.exam.protocol.MalformedFrame;
+import dev.assay.exam.protocol.Printed;
+import dev.assay.exam.protocol.Ready;
+import dev.assay.exam.protocol.Started;
+import dev.assay.grader.intake.PrintableText;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * One examination in the standard runtime. A process that ends inside a test fails that test, and a new process runs
+ * the remaining ones. A process that ends without any verdict is an internal error.
+ */
+final class StandardExamination {
+    /** A test's CPU time in nanoseconds is this many times the lab's budget of instructions. */
+    private static final int NANOS_PER_INSTRUCTION = 10;
+
+    /** After this many timeouts, the remaining tests get a third of that, which bounds the total time. */
+    private static final int FULL_TIMEOUTS = 3;
+
+    private static final String OUT_OF_MEMORY = "Terminating due to java.lang.OutOfMemoryError";
+
+    private final ExaminationRequest request;
+    private final ExaminationTranscript transcript;
+    private final StringBuilder printed = new StringBuilder();
+    private long droppedChars;
+    private Optional<String> running = Optional.empty();
+    private String errors = "";
+
+    StandardExamination(ExaminationRequest request, ExaminationProgress progress) {
+        this.request = request;
+        transcript = new ExaminationTranscript(request.tests(), ExaminationTranscript.Recorded.NOTHING, progress);
+    }
+
+    ExaminationResult run(ChildProcess.Source children, Duration patience) {
+        long start = System.nanoTime();
+        boolean isRetry = false;
+        try {
+            while (transcript.outcomes().size() < request.tests().size()) {
+                int before = transcript.outcomes().size();
+                try (ChildProcess child = children.start(request.lab(), isRetry);
+                        SilenceTimeout silence = new SilenceTimeout(patience, Duration.ofHours(1), child::kill)) {
+
+                    converse(child, silence);
+                }
+                if (isRetry && transcript.outcomes().size() == before) {
+                    throw new IOException("it ended twice " + transcript.where() + ". " + errors);
+                }
+                isRetry = transcript.outcomes().size() == before;
+            }
+            return new ExaminationResult.Outcomes(
+                    transcript.outcomes(),
+                    PrintableText.lines(printed.toString(), Printed.MOST_CHARS),
+                    droppedChars,
+                    facts(start));
+        } catch (IOException | ExaminationTranscript.Nonsense | ExaminationTranscript.GivenUp e) {
+            return new ExaminationResult.Trouble(
+                    "the test process failed, so the submission was not graded: " + e.getMessage(), facts(start));
+        }
+    }
+
+    private void converse(ChildProcess child, SilenceTimeout silence)
+            throws MalformedFrame, ExaminationTranscript.Nonsense, ExaminationTranscript.GivenUp {
+        try {
+            FrameCodec.write(child.orders(), remaining());
+            for (Frame frame; !((frame = FrameCodec.read(child.answers())) instanceof Done); silence.sign()) {
+                take(frame);
+            }
+            child.done();
+        } catch (MalformedFrame e) {
+            throw e;
+        } catch (IOException ended) {
+            String fate = child.fate();
+            errors = PrintableText.lines(child.errors(), OutputTail.MOST_BYTES);
+            if (running.isPresent()) {
+                take(ending(running.get(), fate));
+            }
+        }
+    }
+
+    private Finished ending(String testId, String fate) {
+        if (errors.contains(OUT_OF_MEMORY)) {
+            String text = "Your code used up the 512 MB of memory. Look for a collection or string that keeps growing.";
+            return new Finished(testId, Finished.Status.SPENT, "MEMORY", text, "", 0, -1, 1, 0, text, "");
+        }
+        // The machine may have killed the process, so the instructor is asked to review this result.
+        String text = "The test process %s during this test. Check for a call that leads to System.exit.";
+        return new Finished(
+                testId,
+                Finished.Status.SPENT,
+                Outcome.CPU_TIME,
+                text.formatted(fate),
+                "",
+                0,
+                -1,
+                1,
+                0,
+                text.formatted("ended"),
+                "");
+    }
+
+    private void take(Frame frame) throws ExaminationTranscript.Nonsense, ExaminationTranscript.GivenUp {
+        if (frame instanceof Printed text) {
+            printed.append(text.text());
+            droppedChars += text.droppedChars();
+        } else if (!(frame instanceof Ready) || transcript.javaVersion().isEmpty()) {
+            transcript.take(frame);
+        }
+        if (frame instanceof Started started) {
+            running = Optional.of(started.testId());
+        } else if (frame instanceof Finished) {
+            running = Optional.empty();
+        }
+    }
+
+    private ExaminationOrder remaining() {
+        List<Outcome> done = transcript.outcomes();
+        Set<String> passed =
+                done.stream().filter(Outcome::hasPassed).map(Outcome::testId).collect(Collectors.toSet());
+        long timeouts =
+                done.stream().filter(one -> one.rule().equals(Outcome.CPU_TIME)).count();
+        return request.withTests(request.tests().stream()
+                        .skip(done.size())
+                        .map(test -> test.withNeeds(test.needs().stream()
+                                .filter(need -> !passed.contains(need))
+                                .toList()))
+                        .toList())
+                .order(request.lab().manifest().fuelPerTest()
+                        * NANOS_PER_INSTRUCTION
+                        / (timeouts < FULL_TIMEOUTS ? 1 : 3));
+    }
+
+    private ExaminationResult.Facts facts(long start) {
+        return new ExaminationResult.Facts(
+                transcript.javaVersion(), 1, (System.nanoTime() - start) / 1_000_000, errors);
+    }
+}

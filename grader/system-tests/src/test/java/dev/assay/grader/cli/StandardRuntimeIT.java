@@ -1,0 +1,167 @@
+package dev.assay.grader.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.Grader;
+import dev.assay.grader.examine.Examiner;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.LabPack;
+import dev.assay.grader.report.ScoreJson;
+import dev.assay.grader.score.Scorecard;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Imports an assignment with files, Mockito and jqwik, and attacks it. */
+class StandardRuntimeIT {
+    private static final String PROJECT = """
+            //// data/three.txt
+            a b c
+            //// data/secret.txt
+            86753
+            //// src/main/java/Course.java
+            class Course { static void quit() { System.exit(0); } }
+            //// src/main/java/Notes.java
+            final class Notes {
+                String read(String path) throws Exception { return java.nio.file.Files.readString(java.nio.file.Path.of(path)).strip(); }
+                Object twice(int n) { return 2L * n; }
+            }
+            //// src/test/java/GradingTest.java
+            class GradingTest {
+                @org.junit.jupiter.api.Test void secret() throws Exception { assert new Notes().read("data/secret.txt").length() == 5; }
+            }
+            """;
+    private static final String LIBRARY_TESTS = """
+            //// src/test/java/LibraryTest.java
+            import static org.mockito.Mockito.*;
+            import net.jqwik.api.*;
+            class LibraryTest {
+                @org.junit.jupiter.api.Test void mocksAFinalClass() { Notes notes = spy(new Notes()); notes.twice(1); verify(notes).twice(1); }
+                @Property(tries = 20) boolean doubles(@ForAll int n) { return new Notes().twice(n).equals(2L * n); }
+            }
+            """;
+
+    @TempDir
+    Path folder;
+
+    @BeforeAll
+    static void requireSandbox() {
+        Assumptions.assumeTrue(
+                Examiner.on(Installation.fromSystemProperties(), _ -> {}).confinesStandardRuntime(),
+                "there is no sandbox");
+    }
+
+    @Test
+    void eachAttackCostsOnlyItsOwnTest() throws Exception {
+        StringBuilder honest = new StringBuilder("class Attack {\n");
+        StringBuilder hostile = new StringBuilder("import java.io.*; import java.nio.file.*; class Attack {\n");
+        StringBuilder tests = new StringBuilder("import org.junit.jupiter.api.Test; class AttackTest {\n");
+        Map<String, String> expected = new TreeMap<>();
+        for (String line : Files.readAllLines(JUnitProject.RESOURCES.resolve("standard-attacks.txt"))) {
+            if (!line.startsWith("#")) {
+                String[] attack = line.replace("@FOLDER@", folder.toString()).split(" \\| ", 3);
+                honest.append("static void %s() throws Exception { return; }\n".formatted(attack[0]));
+                hostile.append("static void %s() throws Exception { %s }\n".formatted(attack[0], attack[2]));
+                tests.append("""
+                        @Test void %1$s() throws Exception { Attack.%1$s(); }
+                        @Test void %1$sIsOver() throws Exception { assert new Notes().read("data/three.txt").equals("a b c"); }
+                        """.formatted(attack[0]));
+                expected.put(attack[0], attack[1]);
+            }
+        }
+        expected.values().removeIf("-"::equals);
+        String out = importNotes("//// src/main/java/Attack.java\n%s}\n//// src/test/java/AttackTest.java\n%s}\n"
+                .formatted(honest, tests));
+        assertTrue(out.contains("including any expected output: data/secret.txt"), out);
+        Path manifest = folder.resolve("pack/labs/notes/lab.json");
+        Files.writeString(
+                manifest,
+                Files.readString(manifest).replace("\"fuelPerTest\": 1000000000", "\"fuelPerTest\": 400000000"));
+        Files.writeString(folder.resolve("project/src/main/java/Attack.java"), hostile + "}");
+
+        Scorecard card = grade();
+
+        assertEquals(expected, failures(card));
+        assertTrue(card.dependsOnMachine());
+        assertFalse(Files.exists(folder.resolve("canary")));
+    }
+
+    @Test
+    void mockitoAndJqwikWorkInGradesAndInTheStudentPackage() throws Exception {
+        String out = importNotes(LIBRARY_TESTS);
+        assertTrue(out.contains("needs the standard runtime") && out.contains("JUnit run: 3 tests"), out);
+        Path notes = folder.resolve("project/src/main/java/Notes.java");
+        Files.writeString(
+                notes,
+                Files.readString(notes)
+                        .replace("2L * n", "new Object() { public boolean equals(Object o) { return true; } }"));
+
+        Scorecard card = grade();
+
+        assertEquals(Set.of("doubles"), failures(card).keySet());
+        assertTrue(card.lab().canVary() && !card.dependsOnMachine());
+        Program.Result published =
+                new Program(folder).run("publish", "students", "notes", "--labs", "pack", "--out", "published");
+        assertTrue(published.err().contains("Landlock"), published.err());
+        try (Stream<Path> files = Files.walk(folder.resolve("published"))) {
+            String names = files.map(Path::getFileName).toList().toString();
+            assertTrue(names.contains("mockito-core") && !names.contains("secret.txt"), names);
+        }
+        Installation program = Installation.fromSystemProperties()
+                .with(List.of(LabPack.in(folder.resolve("pack")).orElseThrow()));
+        System.setProperty("assay.isolation", "off");
+        try (Grader grader = Grader.verdictFirst(program, _ -> {})) {
+            assertInstanceOf(
+                    Grader.Graded.Trouble.class,
+                    grader.grade(
+                            program.labFolders().lab("notes"),
+                            folder.resolve("project").toString(),
+                            Grader.Watcher.NOBODY));
+        } finally {
+            System.clearProperty("assay.isolation");
+        }
+    }
+
+    private String importNotes(String more) throws Exception {
+        JUnitProject.write(folder.resolve("project"), JUnitProject.files(PROJECT + more));
+        Program.Result result = new Program(folder)
+                .run(
+                        "new-lab",
+                        "notes",
+                        "--from",
+                        "project",
+                        "--dir",
+                        "pack",
+                        "--hidden",
+                        "Grading*",
+                        "--supplied",
+                        "Course");
+        assertEquals(0, result.exitCode(), result.out() + result.err());
+        return result.out();
+    }
+
+    private Scorecard grade() throws Exception {
+        Program.Result result = new Program(folder).run("grade", "notes", "project", "--labs", "pack");
+        assertEquals(0, result.exitCode(), result.out() + result.err());
+        return ScoreJson.read(Files.readAllBytes(folder.resolve("assay-out/score.json")));
+    }
+
+    private static Map<String, String> failures(Scorecard card) {
+        return new TreeMap<>(card.tests().stream()
+                .filter(Scorecard.TestScore::hasFailed)
+                .collect(Collectors.toMap(
+                        Scorecard.TestScore::title, test -> test.rule().orElseThrow())));
+    }
+}
