@@ -28,7 +28,7 @@ record LibraryAccess(List<String> allowed, List<String> reflective) {
         Set<String> allowed = new TreeSet<>();
         Set<String> reflective = new TreeSet<>();
         Map<String, Boolean> isSafePackage = new HashMap<>();
-        build.reference().values().stream()
+        tested(build).stream()
                 .flatMap(bytes -> ClassReferences.of(bytes).stream())
                 .distinct()
                 .filter(name -> library.apply(name) != null)
@@ -52,6 +52,15 @@ record LibraryAccess(List<String> allowed, List<String> reflective) {
                     }
                 });
         return new LibraryAccess(List.copyOf(allowed), List.copyOf(reflective));
+    }
+
+    /** The classes of the solution that the tests can reach. */
+    private static Collection<byte[]> tested(JUnitBuild build) {
+        List<String> roots = build.publicTests().with(build.hiddenTests()).classes().values().stream()
+                .flatMap(bytes -> ClassReferences.of(bytes).stream()).toList();
+        Collection<byte[]> reached = ClassReferences.closure(roots, name -> build.reference().get(name.replace('/', '.'))).values();
+        // Tests that name no class find them by reflection.
+        return reached.isEmpty() ? build.reference().values() : reached;
     }
 
     static boolean usesReflection(Collection<byte[]> classes) {

@@ -6,6 +6,7 @@ import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.Diagnostic;
 import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.score.Scorecard.PartScore;
 import dev.assay.grader.score.Scorecard.TestScore;
@@ -151,8 +152,13 @@ public final class Scorer {
                 .flatMap(test -> outcomes.of(test.id()).stream())
                 .filter(outcome -> !outcome.hasPassed() && outcome.status() != Outcome.Status.SKIPPED)
                 .min(Comparator.comparing((Outcome outcome) -> lab.test(outcome.testId()).orElseThrow().isHidden())
+                        .thenComparing(outcome -> isStress(outcome) && outcome.trace().isEmpty())
                         .thenComparingInt(outcome -> lab.guidance().distance(outcome.rule())))
                 .map(Outcome::testId);
+    }
+
+    private boolean isStress(Outcome outcome) {
+        return lab.test(outcome.testId()).orElseThrow().part().equals(Guidance.STRESS.id());
     }
 
     private TestScore tested(LabManifest.Test test, Outcome outcome, boolean startHere) {
@@ -186,13 +192,21 @@ public final class Scorer {
         return outcome.status() == Outcome.Status.FAILED
                 ? present(outcome.hint())
                         .or(() -> lab.guidance().hint(outcome.rule()))
-                        .or(() -> present(test.hint()).filter(_ -> isWhatTheTestChecks(outcome)))
+                        .or(() -> present(test.hint()).filter(_ -> isWhatTheTestChecks(outcome) && !speaksForItself(test, outcome)))
                 : Optional.empty();
     }
 
     /** Any test can meet a crash or a deadlock, and a stress workload has another subject than the test that runs it. */
     private boolean isWhatTheTestChecks(Outcome outcome) {
         return lab.isJUnit() || !(INCIDENTAL_RULES.contains(outcome.rule()) || outcome.message().contains(Finished.IN_WORKLOAD));
+    }
+
+    /**
+     * A public example is the first test that any mistake fails, so its hint often describes another one. Its message has
+     * the values, and a lab that lists the broken rule has had the chance to give a hint for it.
+     */
+    private boolean speaksForItself(LabManifest.Test test, Outcome outcome) {
+        return !test.isHidden() && lab.guidance().rules().stream().anyMatch(rule -> rule.id().equals(outcome.rule()));
     }
 
     private TestScore ungraded(LabManifest.Test test) {

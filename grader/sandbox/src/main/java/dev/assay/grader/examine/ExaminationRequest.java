@@ -61,6 +61,10 @@ public record ExaminationRequest(
 
     /** The same request with a reference solution for the tests that ask for one. */
     public ExaminationRequest withReference(SortedMap<String, byte[]> classes) {
+        if (lab.manifest().isJUnit()) {
+            // Its tests never call the reference solution, which would bring a second copy of all data files.
+            return this;
+        }
         return new ExaminationRequest(lab, tests, submission, classes, rootSeed, seedFactor, withTraces);
     }
 

@@ -27,7 +27,7 @@ final class DiagramLayout {
     /** Where the names of the lanes end. */
     static final int HEAD = 34;
 
-    private static final int LEAST_COLUMN = 108;
+    private static final int LEAST_COLUMN = 84;
     private static final int LEAST_ROW = 38;
     private static final int LOOSE_STEP = 14;
     private static final int FOOT = 20;
@@ -135,7 +135,7 @@ final class DiagramLayout {
                     .flatMap(event -> labels.at(event).stream())
                     .mapToInt(DiagramLabels::widthOf)
                     .max().orElse(0);
-            x += Math.max(LEAST_COLUMN, MARK + widest + 3 * MARK);
+            x += Math.max(Math.max(LEAST_COLUMN, run.lanes().stream().mapToInt(this::halfOfName).max().orElse(0) * 2 + 4), MARK + widest + 3 * MARK);
         }
         return x - MARK;
     }

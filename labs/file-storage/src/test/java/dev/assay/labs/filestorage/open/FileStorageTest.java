@@ -257,7 +257,7 @@ final class FileStorageTest {
                     "What was saved on the phone is nowhere, and nobody who saw it replaced it.");
             Require.equal(
                     "J3",
-                    "What keeps the path",
+                    "After the conflict, the hash of a.txt, which keeps the content that was uploaded first,",
                     Cloud.DIGEST.sha256(Cloud.bytes("on the laptop")),
                     one.folder().tree().get("a.txt"));
         });

@@ -123,7 +123,7 @@ public final class KeyValueSystem {
     static void requireEnded(Request<?> request, long mostMillis) {
         if (request.state() == Request.State.RUNNING) {
             throw Violation.of("ends", "A client was still waiting long after its operation should have finished.",
-                    "After " + mostMillis + " ms this still runs: " + request.what() + ".");
+                    "After " + mostMillis + " ms, a client is still waiting or retrying, although it should have finished: " + request.what() + ".");
         }
         if (request.failure() != null) {
             throw Violation.of("gives up",

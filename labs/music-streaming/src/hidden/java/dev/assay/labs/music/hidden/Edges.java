@@ -328,7 +328,7 @@ final class Edges {
         world.runFor(500);
         Request<EdgeResponse> late = edge.get(LIST);
         world.runFor(1_000);
-        Require.equal("stale", "The answer when, at the moment of answering, it has expired 45.5 s ago", error,
+        Require.equal("stale", "The answer for an entry that became too stale while the origin was being asked", error,
                 result(late));
     }
 

@@ -63,7 +63,7 @@ final class ReplicationChecks {
             points = 6,
             schedules = 2,
             keeps = "Builds an unconfirmed append on purpose, so that the failure names its cause.",
-            hint = "Reply only when the backup has confirmed this operation in this view. That applies to retries too.")
+            hint = "Every answer, also one to a retry, must come from state that the backup of this view has too.")
     void unconfirmedAppendThenTakeover(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int variant = 0; variant < 4; variant++) {

@@ -22,6 +22,7 @@ final class EverythingChecks {
     @AlsoRuns(stress = "TransactionsStress#stalls", schedules = 50)
     @AlsoRuns(stress = "TransactionsStress#moveDuringRecovery", schedules = 60)
     @AlsoRuns(stress = "TransactionsStress#overtakenTwice", schedules = 80)
+    @AlsoRuns(stress = "TransactionsStress#moveDuringPause", schedules = 40)
     void randomFaults(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> ConcurrentWorkload.run(schedule, solution, 6));
     }

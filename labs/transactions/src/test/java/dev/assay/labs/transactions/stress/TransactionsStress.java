@@ -167,6 +167,25 @@ final class TransactionsStress {
         }));
     }
 
+    @Test
+    @Check(
+            id = "X8",
+            title = "All shards move while a coordinator pauses, and a rival writes its keys",
+            schedules = 30,
+            hint = "Everything that a group knows about a shard moves with it, including the locks of readers.")
+    void moveDuringPause(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> TransactionSystem.run(schedule, Deployment.of(solution), system -> {
+            RandomStream random = schedule.stream("steps");
+            String[] keys = keysOfTwoShards(random).toArray(String[]::new);
+            Program program = random.chance(500) ? Programs.get(keys) : Programs.random(random, List.of(keys), "red");
+            Execution victim = system.client("victim").begin(program);
+            victim.failAt(2 + random.nextInt(4), TransactionSystem.LONG_PAUSE).awaitFault();
+            system.groups().moveTo(system.groups().owners().stream().map(owner -> 1 + owner % 3).toList());
+            system.client("rival").run(update("blue", keys));
+            victim.await();
+        }));
+    }
+
     private static List<String> keysOfTwoShards(RandomStream random) {
         int shard = random.nextInt(Shards.COUNT - 1);
         return List.of(Programs.keyIn(shard, 0), Programs.keyIn(shard + 1, 0));
