@@ -89,7 +89,7 @@ public final class TraceText {
             next = event.id() + 1;
         }
         run.replay().ifPresent(replay -> steps.gap(replay.steps() - run.events().getLast().id() - 1));
-        if (run.verdict().event().isEmpty()) {
+        if (run.verdict().event().isEmpty() && !run.verdict().rule().isEmpty()) {
             steps.text.append("No single step failed. The test found the problem when it checked the result of these steps.\n");
         }
         return steps.text.toString();
