@@ -26,13 +26,6 @@ record MavenDependencies(Installation program, Path scratch, List<String> notes)
                     + "|opentest4j|apiguardian-api|hamcrest(-core|-library|-all)?|assertj-core|truth|jqwik(-api|-engine)?"
                     + "|mockito-(core|inline|junit-jupiter)|byte-buddy(-agent)?|objenesis";
 
-    private static final String POM = """
-            <project><modelVersion>4.0.0</modelVersion>
-            <groupId>assay</groupId><artifactId>imported</artifactId><version>1</version>
-            <dependencyManagement><dependencies>%s</dependencies></dependencyManagement>
-            <dependencies>%s</dependencies></project>
-            """;
-
     /** The jars. A library that cannot be resolved gets a note, because the project may also have it as a file. */
     List<Path> resolve(List<Coordinates> stated, List<Coordinates> statedPlatforms) throws IOException {
         List<Coordinates> wanted = new ArrayList<>(stated.stream()
@@ -64,7 +57,8 @@ record MavenDependencies(Installation program, Path scratch, List<String> notes)
                                     Notes.list(missing.stream()
                                             .map(Coordinates::toString)
                                             .toList()),
-                                    PrintableText.lines(error.get().lines().findFirst().orElse(""), 400)));
+                                    PrintableText.lines(
+                                            error.get().lines().findFirst().orElse(""), 400)));
             wanted.removeAll(missing);
             platforms.removeAll(missing);
         }
@@ -74,9 +68,13 @@ record MavenDependencies(Installation program, Path scratch, List<String> notes)
     /** Returns Maven's errors, if it fails. */
     private Optional<String> run(String executable, List<Coordinates> wanted, List<Coordinates> platforms)
             throws IOException {
-        Files.writeString(
-                scratch.resolve("pom.xml"),
-                POM.formatted(xml(platforms, "<type>pom</type><scope>import</scope>"), xml(wanted, "")));
+        Files.writeString(scratch.resolve("pom.xml"), """
+            <project><modelVersion>4.0.0</modelVersion>
+            <groupId>assay</groupId><artifactId>imported</artifactId><version>1</version>
+            <dependencyManagement><dependencies>%s</dependencies></dependencyManagement>
+            <dependencies>%s</dependencies></project>
+            """.formatted(
+                        xml(platforms, "<type>pom</type><scope>import</scope>"), xml(wanted, "")));
         // Keeps Maven from looking for extensions in the folders above.
         Files.createDirectories(scratch.resolve(".mvn"));
         Path log = scratch.resolve("maven.log");

@@ -25,12 +25,11 @@ import java.io.Writer;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
@@ -65,32 +64,38 @@ final class Stubs {
         this.keptTypes = keptTypes;
     }
 
-    /** The starter code for each source. A solution with syntax errors, which building it reports, is returned as it is. */
+    /** The starter code for each source. One with syntax errors is returned as it is; the build reports it or leaves it out. */
     static List<Source> of(List<Source> solution) {
-        List<JavaFileObject> files = IntStream.range(0, solution.size())
-                .mapToObj(i -> SimpleJavaFileObject.forSource(
-                        URI.create("source:///Source%d.java".formatted(i)),
-                        solution.get(i).text()))
+        return solution.stream()
+                .map(source -> Stream.of("25", "17", "8")
+                        .flatMap(release -> of(source, release).stream())
+                        .findFirst()
+                        .orElse(source))
                 .toList();
+    }
+
+    private static Optional<Source> of(Source source, String release) {
+        JavaFileObject file = SimpleJavaFileObject.forSource(URI.create("source:///Source.java"), source.text());
         DiagnosticCollector<JavaFileObject> messages = new DiagnosticCollector<>();
         JavacTask task = (JavacTask) ToolProvider.getSystemJavaCompiler()
-                .getTask(Writer.nullWriter(), null, messages, List.of("-proc:none"), null, files);
-        Iterator<? extends CompilationUnitTree> units;
+                .getTask(
+                        Writer.nullWriter(),
+                        null,
+                        messages,
+                        List.of("-proc:none", "-source", release),
+                        null,
+                        List.of(file));
+        CompilationUnitTree unit;
         try {
-            units = task.parse().iterator();
+            unit = task.parse().iterator().next();
         } catch (IOException e) {
             throw new UncheckedIOException("a source in memory cannot be read", e);
         }
         if (messages.getDiagnostics().stream().anyMatch(message -> message.getKind() == Diagnostic.Kind.ERROR)) {
-            return solution;
+            return Optional.empty();
         }
-        SourcePositions positions = Trees.instance(task).getSourcePositions();
-        List<Source> stubs = new ArrayList<>();
-        for (Source source : solution) {
-            Stubs writer = new Stubs(source.text(), units.next(), positions, new HashSet<>());
-            stubs.add(new Source(source.path(), source.place(), writer.write()));
-        }
-        return stubs;
+        Stubs writer = new Stubs(source.text(), unit, Trees.instance(task).getSourcePositions(), new HashSet<>());
+        return Optional.of(new Source(source.path(), source.place(), writer.write()));
     }
 
     private String write() {

@@ -126,6 +126,7 @@ final class MutantCheck {
 
     private List<Mutant> chosen(SubmittedSources sources) {
         List<Mutant> chosen = Mutants.of(sources).stream()
+                .filter(one -> !lab.manifest().setup().supplied().contains(one.file()))
                 .filter(one -> only.isEmpty() || only.stream().anyMatch(EquivalentMutants.line(one, sources)::contains))
                 .toList();
         for (String text : only) {

@@ -53,7 +53,9 @@ class SourceRolesTest {
         for (String path : List.of("src/words.txt", "src/notes.md", "test/Old.java.bak", "test/GradingTest.java~")) {
             write(path, "");
         }
-        assertEquals(Set.of("words.txt"), sources().publicTests().resources().keySet());
+        assertEquals(
+                Set.of("ASSAY-FILES/src/words.txt", "words.txt"),
+                sources().publicTests().resources().keySet());
     }
 
     @Test

@@ -46,4 +46,15 @@ class StubsTest {
                 .text();
         assertTrue(stub.contains("PLUS(\"+\", null /* TODO */)"), stub);
     }
+
+    @Test
+    void aSyntaxErrorOrOldSyntaxInOneFileRevealsNoSolution() {
+        List<Source> stubs = Stubs.of(List.of(
+                new Source("Junk.java", "Junk.java", "class Junk { oops"),
+                new Source(
+                        "Old.java",
+                        "Old.java",
+                        "import java.util.*;;\nimport java.io.*;\nclass Old { int f() { return 42; } }")));
+        assertEquals(-1, stubs.getLast().text().indexOf("42"));
+    }
 }

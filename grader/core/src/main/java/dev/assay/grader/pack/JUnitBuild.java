@@ -63,6 +63,9 @@ public record JUnitBuild(
         Map<String, byte[]> reference = classes(
                 compiler.compileLab(files(sources.reference()), sources.libraries(), Map.of(), release),
                 "The solution does not compile.");
+        if (reference.isEmpty()) {
+            throw new InvalidLab(List.of("the solution declares no class; name its folder with --solution"));
+        }
         if (sources.testedClasses().isEmpty()) {
             throw new InvalidLab(List.of("the skeleton would contain the whole reference solution; write starter code"
                     + " that lacks the students' part, or enclose that part in // BEGIN SOLUTION and // END SOLUTION"));

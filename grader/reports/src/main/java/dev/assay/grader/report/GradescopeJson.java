@@ -73,6 +73,9 @@ final class GradescopeJson {
         lines.add("%s: %s".formatted(Sentences.line(card.lab().title()), Sentences.total(card)));
         if (card.status() == Scorecard.Status.GRADED) {
             lines.add(Sentences.passed(card));
+            if (card.lab().canVary()) {
+                lines.add(Advice.STANDARD_RUNTIME);
+            }
             Advice.of(card).ifPresent(lines::add);
         }
         // Failed tests speak for themselves below.

@@ -73,7 +73,10 @@ final class StandardExamination {
             throws MalformedFrame, ExaminationTranscript.Nonsense, ExaminationTranscript.GivenUp {
         try {
             FrameCodec.write(child.orders(), remaining());
-            for (Frame frame; !((frame = FrameCodec.read(child.answers())) instanceof Done); silence.sign()) {
+            for (Frame frame = FrameCodec.read(child.answers());
+                    !(frame instanceof Done);
+                    frame = FrameCodec.read(child.answers())) {
+                silence.sign();
                 take(frame);
             }
             child.done();
