@@ -26,6 +26,7 @@
     <module>labs/raft-log</module>
     <module>labs/consistent-hashing</module>
     <module>labs/rate-limiter</module>
+    <module>labs/concurrent-gateway</module>
     <module>labs/map-reduce</module>
     <module>labs/key-value-server</module>
     <module>labs/raft-key-value</module>

@@ -22,7 +22,6 @@ import dev.assay.grader.score.GradeInputs;
 import dev.assay.grader.trace.FailedRun;
 import dev.assay.grader.trace.ReplayAnswer;
 import dev.assay.grader.trace.TraceFile;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -158,7 +157,7 @@ public final class Replayer implements AutoCloseable {
         SubmittedSources submission;
         EarlierSolution.Built beneath;
         try {
-            submission = new Intake().forPackage(lab.manifest().studentPackage()).read(path);
+            submission = new Intake().forLab(lab.manifest()).read(path);
             beneath = earlier.isPresent() ? earlier.get().build(compiler, installation) : EarlierSolution.Built.NOTHING;
         } catch (Rejected rejected) {
             if (rejected.kind() == Rejected.Kind.USAGE) {
@@ -169,15 +168,12 @@ public final class Replayer implements AutoCloseable {
         if (!beneath.canRun()) {
             return new ReplayResult.Ungradable(beneath.errors(), beneath.refusals());
         }
-        LabManifest manifest = lab.manifest();
-        List<Path> contract = List.of(lab.contractJar(), installation.kitJar());
-        Compiled compiled = compiler.compile(submission, new Compiler.Contract(
-                contract, manifest.studentPackage(), manifest.entry(), manifest.solution()));
+        Compiled compiled = compiler.compile(submission, Compiler.Contract.of(lab, installation));
         return switch (compiled) {
             case Compiled.Diagnostics errors -> new ReplayResult.Ungradable(errors.diagnostics(), List.of());
             case Compiled.Classes classes -> {
                 AdmissionCheck admissionCheck =
-                        new AdmissionCheck(contract, installation.simulatorJar(), manifest.entry());
+                        AdmissionCheck.of(lab, installation, compiler);
                 yield switch (admissionCheck.admit(classes)) {
                     case Admission.Refused refused -> new ReplayResult.Ungradable(List.of(), refused.refusals());
                     case Admission.Admitted admitted -> {

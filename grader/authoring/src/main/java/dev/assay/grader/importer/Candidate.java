@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A project built as a lab for one runtime, in a scratch folder. */
@@ -40,6 +41,9 @@ final class Candidate {
 
     /** The places, with file and line, that a test cannot get past. */
     final List<String> obstacles = new ArrayList<>();
+
+    /** What was done about the data races of the reference solution and its tests. */
+    final List<String> raceNotes = new ArrayList<>();
 
     /** Builds the lab. Throws {@link InvalidLab} if it does not compile or has no tests. */
     Candidate(
@@ -58,7 +62,8 @@ final class Candidate {
                 project.setup().supplied(),
                 Stream.concat(start.setup().libraryClasses().stream(), access.allowed().stream())
                         .distinct()
-                        .toList());
+                        .toList(),
+                start.setup().threads());
         sources = project.with(build.usedLibraries(), setup);
         tests = new TestList(build.publicTests(), build.hiddenTests());
         if (tests.methods().isEmpty()) {
@@ -116,11 +121,12 @@ final class Candidate {
                             .formatted(MAX_CLASSES_AND_TESTS));
             return Optional.empty();
         }
-        return Optional.of(ReferenceRun.of(
-                lab,
-                lab.manifest().tests(),
+        Function<LabManifest, ReferenceRun> grade = manifest -> ReferenceRun.of(
+                new Lab(manifest, lab.folder()),
+                manifest.tests(),
                 admitted.classes(),
-                request -> examiner.examine(request, ExaminationProgress.NONE)));
+                request -> examiner.examine(request, ExaminationProgress.NONE));
+        return Optional.of(ReferenceRaces.tolerate(lab.manifest(), grade, raceNotes));
     }
 
     private String place(String path, int line) {

@@ -48,6 +48,12 @@ record ImportReview(RuntimeChoice.Tried tried, List<String> notes) {
         list(
                 "Warning: these library classes use reflection, so a student might forge a result or read hidden tests through them:",
                 lab.access.reflective());
+        if (lab.sources.setup().hasThreads()) {
+            notes.add(
+                    "Threads are simulated: a test that starts one runs under up to %d schedules. Tell students in the handout that data races are not allowed."
+                            .formatted(lab.sources.setup().threads().schedules()));
+        }
+        notes.addAll(lab.raceNotes);
         if (lab.sources.setup().isStandard()) {
             standardRuntime(lab);
         }

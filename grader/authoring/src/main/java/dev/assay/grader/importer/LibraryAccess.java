@@ -57,8 +57,11 @@ record LibraryAccess(List<String> allowed, List<String> reflective) {
     /** The classes of the solution that the tests can reach. */
     private static Collection<byte[]> tested(JUnitBuild build) {
         List<String> roots = build.publicTests().with(build.hiddenTests()).classes().values().stream()
-                .flatMap(bytes -> ClassReferences.of(bytes).stream()).toList();
-        Collection<byte[]> reached = ClassReferences.closure(roots, name -> build.reference().get(name.replace('/', '.'))).values();
+                .flatMap(bytes -> ClassReferences.of(bytes).stream())
+                .toList();
+        Collection<byte[]> reached = ClassReferences.closure(
+                        roots, name -> build.reference().get(name.replace('/', '.')))
+                .values();
         // Tests that name no class find them by reflection.
         return reached.isEmpty() ? build.reference().values() : reached;
     }

@@ -96,7 +96,7 @@ public final class ProjectImport {
         boolean keepsRuntime = options.skipsFailing() || !start.tests().isEmpty();
         List<JUnitRuntime> runtimes = options.runtime()
                 .map(List::of)
-                .orElse(keepsRuntime ? List.of(start.setup().runtime()) : List.of(JUnitRuntime.values()));
+                .orElse(keepsRuntime ? List.of(start.setup().runtime()) : RuntimeChoice.worthTrying(sources));
         RuntimeChoice.Tried tried =
                 new RuntimeChoice(program, compiler, examiner, causes).choose(runtimes, sources, start, scratch);
         Candidate lab = tried.candidate();

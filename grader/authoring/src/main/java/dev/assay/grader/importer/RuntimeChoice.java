@@ -17,6 +17,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Tries a project in the runtimes, and takes the first in which it behaves as in plain JUnit, or else the closest. */
 final class RuntimeChoice {
@@ -65,6 +67,9 @@ final class RuntimeChoice {
         }
 
         String explanation(Outcome failure) {
+            if (failure.message().matches("(?s).*(HeadlessException|Fontconfig|sun\\.(awt|font)\\.).*")) {
+                return "The test opens a window or draws text, which no runtime supports.";
+            }
             if (failure.rule().equals("FUEL")) {
                 return "The solution needs more than %d billion instructions for it, which is too slow to grade."
                         .formatted(ReferenceRun.MAX_FUEL / 1_000_000_000);
@@ -84,6 +89,25 @@ final class RuntimeChoice {
         this.compiler = compiler;
         this.examiner = examiner;
         this.notes = notes;
+    }
+
+    /** The runtimes for a new lab, in the order of preference. */
+    static List<JUnitRuntime> worthTrying(JUnitSources sources) {
+        String code = Stream.of(
+                        sources.reference(),
+                        sources.publicTests().sources(),
+                        sources.hiddenTests().sources())
+                .flatMap(List::stream)
+                .map(JUnitSources.Source::text)
+                .collect(Collectors.joining("\n"));
+        // Parallel streams would pass on a single thread, but their mistakes would not show, and students could not use
+        // threads.
+        if (code.contains(".parallelStream()") || code.contains(".parallel()")) {
+            return List.of(JUnitRuntime.THREADS, JUnitRuntime.DETERMINISTIC, JUnitRuntime.STANDARD);
+        }
+        return Stream.of("Thread", "Timer", "java.util.concurrent").anyMatch(code::contains)
+                ? List.of(JUnitRuntime.values())
+                : List.of(JUnitRuntime.DETERMINISTIC, JUnitRuntime.STANDARD);
     }
 
     /** Chooses among at least one runtime, in the order of preference. */

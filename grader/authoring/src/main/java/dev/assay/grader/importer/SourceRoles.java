@@ -252,7 +252,8 @@ final class SourceRoles {
                 .filter(file -> !published.select(file) && earlier.hid(file).isEmpty())
                 .filter(file -> !JavaFile.usedBy(List.of(file), invisible).isEmpty())
                 .toList();
-        List<JavaFile> secret = concat(concat(invisible, dependent), all.stream().filter(globs::select).toList());
+        List<JavaFile> secret = concat(
+                concat(invisible, dependent), all.stream().filter(globs::select).toList());
         List<JavaFile> openTests = JavaFile.without(tests, secret);
         List<JavaFile> openHelpers = JavaFile.usedBy(openTests, JavaFile.without(all, openTests));
         List<JavaFile> leaked = openHelpers.stream().filter(secret::contains).toList();

@@ -19,6 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -186,6 +187,12 @@ class SkeletonTest {
     @ParameterizedTest
     @MethodSource("labs")
     void nothing_hidden_is_in_the_project_of_any_lab_of_ours(String lab) throws IOException {
+        // The project of a JUnit lab takes its dependencies from the built lab.
+        Path built = Files.createDirectories(temp.resolve("home/labs").resolve(lab));
+        Files.copy(CHECKOUT.resolve("labs/" + lab + "/lab.json"), built.resolve("lab.json"));
+        for (String jar : List.of("contract.jar", "public.jar")) {
+            new ZipOutputStream(Files.newOutputStream(built.resolve(jar))).close();
+        }
         var files = new Skeleton(stage(CHECKOUT), lab).files();
         String all = String.join("\n", files.values());
         // What is made from a solution. Tests are published as they were written, and may happen to have a line in

@@ -20,6 +20,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Awards points in one lab. What there is to win comes from the lab's manifest alone: an outcome of a test that is not
@@ -68,7 +69,12 @@ public final class Scorer {
                         .map(outcome -> tested(test, outcome, start.equals(Optional.of(test.id()))))
                         .orElseGet(() -> ungraded(test)))
                 .toList();
-        return scorecard(Optional.of(submission), Scorecard.Status.GRADED, tests, warnings, trapped);
+        Stream<Diagnostic> races = outcomes.outcomes().stream()
+                .filter(outcome -> outcome.hasPassed() && !outcome.statement().isEmpty())
+                .map(outcome -> Diagnostic.warning("", "Your code has a data race, which costs no points in this lab. " + outcome.statement()))
+                .limit(1);
+        return scorecard(
+                Optional.of(submission), Scorecard.Status.GRADED, tests, Stream.concat(warnings.stream(), races).toList(), trapped);
     }
 
     /** The recordings of the failures, by the ids of their tests. */
@@ -171,7 +177,7 @@ public final class Scorer {
                 statusOf(outcome.status()),
                 hasPassed ? test.points() : 0,
                 test.points(),
-                test.schedules() * seedFactor,
+                (lab.setup().hasThreads() ? lab.setup().threads().schedules() : test.schedules()) * seedFactor,
                 outcome.schedule() < 0 ? OptionalInt.empty() : OptionalInt.of(outcome.schedule()),
                 present(outcome.rule()),
                 outcome.status() == Outcome.Status.SKIPPED
@@ -182,7 +188,7 @@ public final class Scorer {
                 hint(test, outcome),
                 outcome.trace().map(run -> TRACES + test.id() + ".json"),
                 test.needs(),
-                isHidden(test) ? present(outcome.statement()) : Optional.empty(),
+                isHidden(test) && !hasPassed ? present(outcome.statement()) : Optional.empty(),
                 startHere);
     }
 

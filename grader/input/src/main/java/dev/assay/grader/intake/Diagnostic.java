@@ -39,7 +39,7 @@ public record Diagnostic(String file, int line, int column, Severity severity, S
     }
 
     /** A warning that concerns a whole file, or with an empty file the whole submission. */
-    static Diagnostic warning(String file, String message) {
+    public static Diagnostic warning(String file, String message) {
         return new Diagnostic(file, 0, 0, Severity.WARNING, message);
     }
 

@@ -35,6 +35,9 @@ final class JUnitManifestJson {
                 "release",
                 "supplied",
                 "libraryClasses",
+                "schedules",
+                "racesAreAdvice",
+                "racyTests",
                 "fuelPerTest",
                 "closed",
                 "skipped",
@@ -79,7 +82,17 @@ final class JUnitManifestJson {
                         .map(number -> number.intValue(JUnitSetup.MIN_RELEASE, JUnitSetup.MAX_RELEASE))
                         .orElse(0),
                 strings(lab.get("supplied")),
-                strings(lab.get("libraryClasses")));
+                strings(lab.get("libraryClasses")),
+                new ThreadOptions(
+                        lab.get("schedules")
+                                .ifPresent()
+                                .map(number -> number.intValue(1, ThreadOptions.MAX_SCHEDULES))
+                                .orElse(ThreadOptions.DEFAULT.schedules()),
+                        lab.get("racesAreAdvice")
+                                .ifPresent()
+                                .map(JsonValue::bool)
+                                .orElse(false),
+                        strings(lab.get("racyTests"))));
     }
 
     private static Part part(JsonValue part) {
@@ -149,6 +162,11 @@ final class JUnitManifestJson {
         }
         addUnlessEmpty(json, "supplied", setup.supplied());
         addUnlessEmpty(json, "libraryClasses", setup.libraryClasses());
+        if (setup.hasThreads()) {
+            json.addProperty("schedules", setup.threads().schedules());
+            json.addProperty("racesAreAdvice", setup.threads().racesAreAdvice());
+            addUnlessEmpty(json, "racyTests", setup.threads().racyTests());
+        }
         json.addProperty("fuelPerTest", lab.fuelPerTest());
         addUnlessEmpty(json, "closed", lab.guidance().closed());
         addUnlessEmpty(json, "skipped", settings.skipped());

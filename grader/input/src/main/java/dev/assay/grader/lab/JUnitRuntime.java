@@ -6,6 +6,8 @@ import java.util.Locale;
 public enum JUnitRuntime {
     /** Metered code on one thread, with a virtual clock and without files. */
     DETERMINISTIC,
+    /** The deterministic runtime with simulated threads, which run under many seeded schedules. */
+    THREADS,
     /** An ordinary JVM in the operating system's sandbox, with a private folder and real threads. */
     STANDARD;
 

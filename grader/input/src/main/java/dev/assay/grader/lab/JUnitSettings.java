@@ -44,4 +44,13 @@ public record JUnitSettings(
     JUnitSettings forStudents() {
         return new JUnitSettings(classes, fuel, runWithClass, List.of(), setup);
     }
+
+    public JUnitSettings with(ThreadOptions threads) {
+        return new JUnitSettings(
+                classes,
+                fuel,
+                runWithClass,
+                skipped,
+                new JUnitSetup(setup.runtime(), setup.release(), setup.supplied(), setup.libraryClasses(), threads));
+    }
 }

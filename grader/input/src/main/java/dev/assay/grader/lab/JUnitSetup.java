@@ -9,7 +9,8 @@ import java.util.List;
  * @param supplied paths of the solution's sources that belong to the course; grading always uses the course's copy
  * @param libraryClasses what student code may use of the lab's libraries: binary names, or packages followed by ".*"
  */
-public record JUnitSetup(JUnitRuntime runtime, int release, List<String> supplied, List<String> libraryClasses) {
+public record JUnitSetup(
+        JUnitRuntime runtime, int release, List<String> supplied, List<String> libraryClasses, ThreadOptions threads) {
     /** The setup of a lab whose manifest states none. */
     public static final JUnitSetup DEFAULT = new JUnitSetup(JUnitRuntime.DETERMINISTIC, 0, List.of(), List.of());
 
@@ -25,8 +26,18 @@ public record JUnitSetup(JUnitRuntime runtime, int release, List<String> supplie
         libraryClasses = List.copyOf(libraryClasses);
     }
 
+    /** A setup with the default options for threads. */
+    public JUnitSetup(JUnitRuntime runtime, int release, List<String> supplied, List<String> libraryClasses) {
+        this(runtime, release, supplied, libraryClasses, ThreadOptions.DEFAULT);
+    }
+
     public JUnitSetup in(JUnitRuntime other) {
-        return new JUnitSetup(other, release, supplied, libraryClasses);
+        return new JUnitSetup(other, release, supplied, libraryClasses, threads);
+    }
+
+    /** Whether threads are simulated. */
+    public boolean hasThreads() {
+        return runtime == JUnitRuntime.THREADS;
     }
 
     public boolean isStandard() {

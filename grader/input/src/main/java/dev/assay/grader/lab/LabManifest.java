@@ -370,6 +370,12 @@ public record LabManifest(
 
     /** This manifest with its stress tests in place of all others. There are no points in it. */
     public LabManifest withStressTests() {
+        if (setup().hasThreads()) {
+            LabManifest open = withPublicTests();
+            return new LabManifest(
+                    id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest,
+                    open.parts, open.tests, List.of(), guidance, junit.map(settings -> settings.with(setup().threads().forStress())));
+        }
         return new LabManifest(
                 id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest,
                 List.of(Guidance.STRESS), guidance.stress(), List.of(), guidance, junit);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A scorecard for a terminal: the parts with bars, every test that has not passed with rule, sentence, place and hint,
@@ -42,28 +43,29 @@ public final class TerminalCard {
      * @param on the solution of an earlier lab that it ran on, as the reader would write it; empty for the given one
      */
     public record Style(
-            boolean colour, int width, boolean isPlain, String results, String subject, String program, String on) {
+            boolean colour, int width, boolean isPlain, String results, String subject, String program, String on,
+            List<String> packs) {
         /** Without colours, 80 cells, not plain. */
         public static final Style DEFAULT = new Style(false, 80, false);
 
         /** With results in the folder that everything is written to where nobody says otherwise. */
         public Style(boolean colour, int width, boolean isPlain) {
-            this(colour, width, isPlain, "assay-out", HERE, "assay", "");
+            this(colour, width, isPlain, "assay-out", HERE, "assay", "", List.of());
         }
 
         /** The same with results in another folder, or of something that is not the folder of the reader. */
         public Style of(String otherSubject, String otherResults) {
-            return new Style(colour, width, isPlain, otherResults, otherSubject, program, on);
+            return new Style(colour, width, isPlain, otherResults, otherSubject, program, on, packs);
         }
 
         /** The same for who starts Assay in another way than by its name. */
         public Style startedAs(String otherProgram) {
-            return new Style(colour, width, isPlain, results, subject, otherProgram, on);
+            return new Style(colour, width, isPlain, results, subject, otherProgram, on, packs);
         }
 
         /** The same for a run on the reader's own solution of an earlier lab. */
         public Style runOn(String earlier) {
-            return new Style(colour, width, isPlain, results, subject, program, earlier);
+            return new Style(colour, width, isPlain, results, subject, program, earlier, packs);
         }
 
         /** The command that runs a recorded failure again. */
@@ -76,13 +78,23 @@ public final class TerminalCard {
             return runOn("").commandOn("explore", trace);
         }
 
+        /** The same style for commands that need these lab packs. */
+        public Style withPacks(List<String> otherPacks) {
+            return new Style(colour, width, isPlain, results, subject, program, on, List.copyOf(otherPacks));
+        }
+
+        private String options() {
+            return (on.isEmpty() ? "" : " --on " + word(on))
+                    + packs.stream().map(pack -> " --labs " + word(pack)).collect(Collectors.joining());
+        }
+
         private String commandOn(String command, String trace) {
             return "%s %s %s%s%s".formatted(
                     word(program),
                     command,
                     word(results + "/" + trace),
                     subject.equals(HERE) ? "" : " " + word(subject),
-                    on.isEmpty() ? "" : " --on " + word(on));
+                    options());
         }
 
         /** The command that runs one public test again. */
@@ -91,7 +103,7 @@ public final class TerminalCard {
                     word(program),
                     subject.equals(HERE) ? "" : " " + word(subject),
                     word(testId),
-                    on.isEmpty() ? "" : " --on " + word(on));
+                    options());
         }
 
         /** The command that prints a recorded failure step by step. */
@@ -238,7 +250,10 @@ public final class TerminalCard {
             indented("", Sentences.NO_MORE, Colour.DIM);
         }
         test.message().ifPresent(message -> {
-            String first = firstWithMessage.putIfAbsent(test.rule() + message, test.id());
+            // The hidden tests of a JUnit lab share a few general statements, whatever the cause.
+            String first = test.isHidden() && card.lab().runtime().isPresent()
+                    ? null
+                    : firstWithMessage.putIfAbsent(test.rule() + message, test.id());
             indented(card.lab().label(test.rule().orElse("")), first == null ? message : "Same failure as " + first + ".", Colour.RED);
         });
         test.file().ifPresent(file -> indented(

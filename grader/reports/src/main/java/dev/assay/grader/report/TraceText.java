@@ -69,7 +69,7 @@ public final class TraceText {
                 trace.test().id(),
                 PrintableText.line(trace.test().title(), MOST_HEAD_CHARS),
                 PrintableText.line(trace.run().verdict().rule(), MOST_HEAD_CHARS),
-                PrintableText.line(trace.run().verdict().message(), MOST_HEAD_CHARS));
+                PrintableText.lines(trace.run().verdict().message(), MOST_HEAD_CHARS));
     }
 
     /** The steps of a run; ends with a line end. */

@@ -67,6 +67,7 @@ final class AllowList {
     static AllowList of(JUnitRuntime runtime) {
         return switch (runtime) {
             case DETERMINISTIC -> forJUnitLabs();
+            case THREADS -> forJUnitLabs().and("allow-list-threads.txt");
             case STANDARD -> forJUnitLabs().and("allow-list-threads.txt").and("allow-list-standard.txt");
         };
     }

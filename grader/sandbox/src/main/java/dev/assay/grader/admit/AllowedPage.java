@@ -64,6 +64,9 @@ public final class AllowedPage {
         topics.forEach((title, words) -> page.append(row(title, words)));
         page.append("""
 
+                ## In a lab with simulated threads
+                You may also use what the row **Threads** below lists. A data race fails the test, unless your lab says otherwise.
+
                 ## In the standard runtime
                 If your report names the standard runtime, your code runs on an ordinary JVM with real time and randomness. Each test
                 gets about 10 seconds of CPU time, 512 MB of memory and a folder of 256 MB. You may also use:

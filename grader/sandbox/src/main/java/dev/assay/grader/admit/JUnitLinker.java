@@ -69,7 +69,10 @@ public final class JUnitLinker {
         try {
             this.metering = setup.isStandard()
                     ? new StandardRewriting(libraries::classFile)
-                    : new JUnitMetering(ClassPath.of(List.of(installation.simulatorJar())), libraries::classFile);
+                    : new JUnitMetering(
+                            ClassPath.of(List.of(installation.simulatorJar())),
+                            libraries::classFile,
+                            setup.hasThreads());
         } catch (IOException e) {
             throw new UncheckedIOException("the simulator's jar cannot be read; rebuild Assay", e);
         }

@@ -58,6 +58,7 @@ final class Replacements {
         Replacements table = forJUnitLabs();
         String obsolete = switch (runtime) {
             case DETERMINISTIC -> "";
+            case THREADS -> "java\\.(lang\\.Thread|util\\.concurrent).*";
             case STANDARD -> "java\\.(lang\\.Thread|util\\.concurrent|nio|io\\.(?!Object)).*";
         };
         table.exact.keySet().removeIf(name -> name.matches(obsolete));

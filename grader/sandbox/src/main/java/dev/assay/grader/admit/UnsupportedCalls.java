@@ -57,7 +57,7 @@ record UnsupportedCalls(AllowList allowed, JUnitRewriting rewriting) {
                 .filter(rule -> rule.member().matcher(owner + "#" + name).matches())
                 .map(rule -> "tests " + rule.limit())
                 .findFirst();
-        if (limit.isEmpty() && isCopied(owner)) {
+        if ((limit.isEmpty() || owner.equals("java/lang/Thread")) && isCopied(owner)) {
             limit = Optional.of("Assay supports only part of this class");
         }
         return limit.or(() -> parameters.stream()

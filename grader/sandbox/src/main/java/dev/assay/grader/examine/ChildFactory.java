@@ -14,7 +14,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -34,7 +36,7 @@ final class ChildFactory implements ChildProcess.Source {
     private final Consumer<String> announce;
     private final SandboxDetection sandbox = SandboxDetection.around(this::files);
     private boolean sharesCache;
-    private Library library;
+    private final Map<Boolean, Library> libraries = new HashMap<>();
 
     /** @param tuning further flags for the JVM, which may change its speed and nothing else */
     ChildFactory(Installation installation, AotCaches caches, List<String> tuning, Consumer<String> announce) {
@@ -92,8 +94,9 @@ final class ChildFactory implements ChildProcess.Source {
             }
             if (lab.manifest().isJUnit()) {
                 // All JUnit labs share a cache. Student projects share a folder of caches, but not their libraries.
-                String name = "junit-%08x".formatted(installation.home().toString().hashCode());
-                return caches.use(name, start(lab), new JUnitTraining(installation));
+                boolean hasThreads = lab.manifest().setup().hasThreads();
+                String name = "%s-%08x".formatted(hasThreads ? "threads" : "junit", installation.home().toString().hashCode());
+                return caches.use(name, start(lab), new JUnitTraining(installation, hasThreads));
             }
             return caches.use("child-" + lab.manifest().id(), start(lab), new ChildTraining(installation, lab));
         } catch (IOException e) {
@@ -110,7 +113,7 @@ final class ChildFactory implements ChildProcess.Source {
     }
 
     private JvmStart start(Lab lab) throws IOException {
-        Library copies = library();
+        Library copies = library(lab.manifest().setup().hasThreads());
         List<Path> classPath = new ArrayList<>(installation.childJars());
         classPath.add(copies.jar());
         List<String> flags = new ArrayList<>(JvmChildProcess.FLAGS);
@@ -147,7 +150,7 @@ final class ChildFactory implements ChildProcess.Source {
         List<Path> files = new ArrayList<>(installation.childJars());
         files.addAll(installation.testLibraries());
         try {
-            files.add(library().jar());
+            files.add(library(false).jar());
             for (Path labs : installation.allLabs()) {
                 if (Files.isDirectory(labs)) {
                     try (Stream<Path> all = Files.walk(labs, 2)) {
@@ -161,10 +164,10 @@ final class ChildFactory implements ChildProcess.Source {
         return files;
     }
 
-    private synchronized Library library() throws IOException {
-        if (library == null) {
-            library = Library.in(installation.cache(), installation.simulatorJar(), announce);
+    private synchronized Library library(boolean hasThreads) throws IOException {
+        if (!libraries.containsKey(hasThreads)) {
+            libraries.put(hasThreads, Library.in(installation.cache(), installation.simulatorJar(), hasThreads, announce));
         }
-        return library;
+        return libraries.get(hasThreads);
     }
 }

@@ -2,8 +2,10 @@ package dev.assay.grader.examine;
 
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.lab.JUnitSettings;
+import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.ThreadOptions;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -110,6 +112,13 @@ public record ExaminationRequest(
                 test.visibility() == LabManifest.Visibility.HIDDEN,
                 test.needs(),
                 junit.map(settings -> settings.fuel().get(test.id())).orElse(0L),
-                junit.filter(settings -> settings.runWithClass().contains(test.id())).isPresent());
+                junit.filter(settings -> settings.runWithClass().contains(test.id())).isPresent(),
+                junit.map(JUnitSettings::setup).filter(JUnitSetup::hasThreads).map(setup -> threadsOf(test, setup.threads())));
+    }
+
+    private static ExaminationOrder.Threads threadsOf(LabManifest.Test test, ThreadOptions options) {
+        ExaminationOrder.Races races =
+                options.racyTests().contains(test.id()) ? ExaminationOrder.Races.IN_SUBMISSION : ExaminationOrder.Races.ALL;
+        return new ExaminationOrder.Threads(options.schedules(), options.racesAreAdvice() ? ExaminationOrder.Races.NONE : races);
     }
 }

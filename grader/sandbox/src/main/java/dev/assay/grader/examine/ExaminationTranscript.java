@@ -195,7 +195,7 @@ final class ExaminationTranscript {
                 finished.fuelSpent(),
                 "",
                 Optional.empty(),
-                hasPassed ? "" : PrintableText.line(finished.statement(), MOST_MESSAGE_CHARS),
+                PrintableText.line(finished.statement(), MOST_MESSAGE_CHARS),
                 hasPassed ? "" : PrintableText.line(finished.hint(), MOST_MESSAGE_CHARS)));
     }
 

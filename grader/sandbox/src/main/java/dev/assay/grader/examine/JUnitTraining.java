@@ -11,7 +11,9 @@ import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.junit.TestLibraries;
 import dev.assay.grader.junit.TestMethods;
 import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.JUnitSettings;
+import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import java.io.IOException;
@@ -28,7 +30,7 @@ import java.util.stream.Stream;
  * What the test process for JUnit labs does while its start-up cache is made. It runs built-in tests, a few for each
  * library that is installed, so the cache serves every lab and no lab's code runs outside the sandbox.
  */
-record JUnitTraining(Installation installation) implements TrainingRun {
+record JUnitTraining(Installation installation, boolean hasThreads) implements TrainingRun {
     private static final long FUEL = 100_000_000;
 
     @Override
@@ -81,7 +83,12 @@ record JUnitTraining(Installation installation) implements TrainingRun {
                         List.of(),
                         test.method()))
                 .toList();
-        JUnitSettings settings = new JUnitSettings(List.of(), Map.of(), Set.of(), List.of());
+        JUnitSettings settings = new JUnitSettings(
+                List.of(),
+                Map.of(),
+                Set.of(),
+                List.of(),
+                JUnitSetup.DEFAULT.in(hasThreads ? JUnitRuntime.THREADS : JUnitRuntime.DETERMINISTIC));
         return new Lab(
                 LabManifest.ofJUnit("training", "Training", "1", FUEL, List.of(), tests, List.of(), settings),
                 installation.home());

@@ -29,13 +29,14 @@ final class ReusedChildren implements ChildProcess.Source {
         if (lab.manifest().setup().isStandard()) {
             return source.start(lab, isPlain);
         }
+        String key = lab.manifest().id() + " " + lab.manifest().setup().runtime();
         if (!isPlain) {
-            Kept next = next(lab.manifest().id());
+            Kept next = next(key);
             if (next != null) {
                 return next;
             }
         }
-        return new Kept(source.start(lab, isPlain), lab.manifest().id());
+        return new Kept(source.start(lab, isPlain), key);
     }
 
     private synchronized Kept next(String wanted) {

@@ -82,7 +82,9 @@ final class CallPrices {
             }
             owner = type.parent();
         }
-        return ownership.isPlainJdk(owner) ? owner : null;
+        // An atomic operation touches one element, and its descriptor may name copies.
+        boolean isAtomic = ownership.hasThreads() && (owner.equals("java/lang/invoke/VarHandle") || owner.equals("jdk/internal/misc/Unsafe"));
+        return ownership.isPlainJdk(owner) && !isAtomic ? owner : null;
     }
 
     /** The price of a call to a method of a class of the JDK, or null when the call's own weight says it all. */

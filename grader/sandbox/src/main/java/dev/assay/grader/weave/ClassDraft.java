@@ -2,6 +2,7 @@ package dev.assay.grader.weave;
 
 import dev.assay.grader.weave.Lambdas.Lambda;
 import dev.assay.grader.weave.Type.Method;
+import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassBuilder;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
@@ -53,6 +54,11 @@ final class ClassDraft {
     /** Its name as compiled. */
     String name() {
         return name;
+    }
+
+    /** The name of its source file, or empty. */
+    String sourceFile() {
+        return model.findAttribute(Attributes.sourceFile()).map(file -> file.sourceFile().stringValue()).orElse("");
     }
 
     Lambdas lambdas() {

@@ -26,6 +26,10 @@ record ClassOwnership(
         return role == CodeOwner.JUNIT_STUDENT || isTest();
     }
 
+    boolean hasThreads() {
+        return relocation.hasThreads();
+    }
+
     boolean isTest() {
         return role == CodeOwner.JUNIT_TEST;
     }

@@ -20,6 +20,7 @@ public final class JUnitMetering implements JUnitRewriting {
     public static final String RUNTIME = "dev/assay/simulator/fuel/junit/";
 
     private final Hierarchy shared;
+    private final boolean hasThreads;
     private final Substitutes forSubmissions;
     private final Substitutes forTests;
 
@@ -29,12 +30,15 @@ public final class JUnitMetering implements JUnitRewriting {
      * @param runtime the simulator's classes
      * @param libraries the class file of a class of a test library or of the JDK, or null if there is none
      */
-    public JUnitMetering(ClassPath runtime, Function<String, byte[]> libraries) {
+    public JUnitMetering(ClassPath runtime, Function<String, byte[]> libraries, boolean hasThreads) {
+        this.hasThreads = hasThreads;
         ConstantDescs.CD_Object.descriptorString(); // on 25.0.3, MethodTypeDesc fails when it is the first to be used
         shared = new Hierarchy(name -> runtime.bytes(name) != null ? runtime.bytes(name) : libraries.apply(name));
         Substitutes common = LibraryRelocator.substitutes(runtime).with(parse(runtime, "VirtualClock"));
-        forSubmissions = common.with(parse(runtime, "StudentSystem")).with(parse(runtime, "StudentNumberFormats"));
-        forTests = common.with(parse(runtime, "TestReflection"));
+        forSubmissions = common.with(parse(runtime, "StudentSystem"))
+                .with(parse(runtime, "StudentNumberFormats"))
+                .forLab(hasThreads);
+        forTests = common.with(parse(runtime, "TestReflection")).forLab(hasThreads);
     }
 
     private static List<ClassModel> parse(ClassPath runtime, String simpleName) {
@@ -65,7 +69,7 @@ public final class JUnitMetering implements JUnitRewriting {
             Substitutes substitutes,
             CodeOwner owner) {
         Hierarchy hierarchy = shared.with(all);
-        Relocation relocation = new Relocation(hierarchy);
+        Relocation relocation = new Relocation(hierarchy, hasThreads);
         unlisted.forEach(relocation::keepOriginal);
         List<ClassModel> models = new TreeMap<>(classes)
                 .values().stream().map(ClassFile.of()::parse).toList();
@@ -75,7 +79,7 @@ public final class JUnitMetering implements JUnitRewriting {
 
     /** Whether rewritten code uses a metered copy in place of this class, provided that it is on the allow-list. */
     public boolean hasCopy(String name) {
-        return Hierarchy.isJdk(name) && new Relocation(shared).moves(name);
+        return Hierarchy.isJdk(name) && new Relocation(shared, hasThreads).moves(name);
     }
 
     /** Whether a test can pass a copy of this class to code that is not rewritten. */

@@ -1,5 +1,6 @@
 package dev.assay.grader.weave;
 
+import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassBuilder;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
@@ -93,6 +94,7 @@ final class Lambdas {
             for (int i = 0; i < made.parameterCount(); i++) {
                 builder.withField(captured(i), made.parameterType(i), ClassFile.ACC_PRIVATE | ClassFile.ACC_FINAL);
             }
+            host.findAttribute(Attributes.sourceFile()).ifPresent(builder::with);
             withConstruction(builder, self, made);
             for (MethodTypeDesc signature : signatures) {
                 builder.withMethodBody(site.name().stringValue(), signature, ClassFile.ACC_PUBLIC,

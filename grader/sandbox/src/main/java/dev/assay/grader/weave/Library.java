@@ -40,12 +40,17 @@ public record Library(Path jar, List<String> exports) {
      */
     public static Library in(Path cache, Path runtime, Consumer<String> announce)
             throws IOException {
+        return in(cache, runtime, false, announce);
+    }
+
+    /** The same, optionally for a lab with threads. Its copies have the same names, but report to the scheduler. */
+    public static Library in(Path cache, Path runtime, boolean hasThreads, Consumer<String> announce) throws IOException {
         ClassPath classes = ClassPath.of(List.of(runtime));
         Files.createDirectories(cache);
-        Path jar = cache.resolve("library-" + key(classes) + ".jar");
+        Path jar = cache.resolve((hasThreads ? "threads-" : "library-") + key(classes) + ".jar");
         if (!Files.exists(jar)) {
             announce.accept("preparing the JDK's classes for the sandbox (needed only once)");
-            write(jar, new LibraryRelocator(classes).relocate());
+            write(jar, new LibraryRelocator(classes, hasThreads).relocate());
         }
         return open(jar);
     }

@@ -18,6 +18,9 @@ record LibraryCalls(MethodPlan plan) {
             "java/math/BigInteger",
             "java/math/BigDecimal",
             "java/util/regex/Pattern",
+            "java/util/concurrent/atomic/AtomicInteger",
+            "java/util/concurrent/atomic/AtomicLong",
+            "java/util/concurrent/atomic/AtomicBoolean",
             "java/util/concurrent/atomic/AtomicReference");
 
     /** What {@code LibraryValues.copy} converts. */

@@ -64,12 +64,12 @@ final class LibraryRelocator {
     private final List<String> joining;
 
     /** @param runtime where the joining classes are */
-    LibraryRelocator(ClassPath runtime) {
-        joining = runtime.names(Relocation.JOINING);
+    LibraryRelocator(ClassPath runtime, boolean hasThreads) {
+        joining = runtime.names(Relocation.JOINING).stream().filter(name -> !hasThreads || !ThreadClasses.isSingleThreaded(name)).toList();
         hierarchy = new Hierarchy(runtime::bytes);
-        relocation = new Relocation(hierarchy);
+        relocation = new Relocation(hierarchy, hasThreads);
         weaver = new Weaver(
-                new ClassOwnership(hierarchy, relocation, substitutes(runtime), CodeOwner.LIBRARY, Set.of()));
+                new ClassOwnership(hierarchy, relocation, substitutes(runtime).forLab(hasThreads), CodeOwner.LIBRARY, Set.of()));
     }
 
     static Substitutes substitutes(ClassPath runtime) {
@@ -87,6 +87,7 @@ final class LibraryRelocator {
         Deque<String> waiting = new ArrayDeque<>(ROOTS);
         waiting.addAll(new TreeSet<>(Relocation.singles()));
         waiting.addAll(joining);
+        waiting.addAll(relocation.hasThreads() ? ThreadClasses.roots() : List.of());
         while (!waiting.isEmpty()) {
             String name = waiting.remove();
             if (seen.contains(name) || name.contains(Lambdas.SUFFIX) || hierarchy.type(name) == null) {

@@ -51,7 +51,12 @@ record MethodPlan(
     }
 
     boolean isSynchronized() {
-        return ownership().isStudent() && method.has(ClassFile.ACC_SYNCHRONIZED);
+        return hasMonitors() && method.has(ClassFile.ACC_SYNCHRONIZED);
+    }
+
+    /** The copies of java.io have none, because they run inside the real lock of a {@code PrintStream}. */
+    boolean hasMonitors() {
+        return ownership().isStudent() || (ownership().hasThreads() && type.name().startsWith("java/util/"));
     }
 
     /** Whether counting rests while the method runs. */

@@ -26,6 +26,7 @@ import java.lang.classfile.instruction.TypeCheckInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Rewrites the code of one method. What it writes at run time keeps three promises: no block runs unpaid; a handler
@@ -57,20 +58,23 @@ final class MethodWeaver {
     void write(CodeBuilder code) {
         Handlers handlers = new Handlers(plan);
         List<CodeElement> elements = plan.elements();
+        Optional<ThreadHooks> hooks = ownership.hasThreads() ? Optional.of(new ThreadHooks(plan)) : Optional.empty();
+        hooks.ifPresent(present -> present.enter(code));
         Label start = code.newBoundLabel();
         int paid = frame.enter(code);
         monitors.enter(code);
         border.receive(code, plan);
         equality.enter(code);
         for (int i = 0; i < elements.size(); i++) {
+            if (i != paid && elements.get(i) instanceof Instruction) {
+                charge(code, i);
+            }
+            if (hooks.isPresent() && hooks.get().write(code, elements.get(i))) {
+                continue;
+            }
             switch (elements.get(i)) {
                 case ExceptionCatch handler -> handlers.write(code, handler);
-                case Instruction instruction -> {
-                    if (i != paid) {
-                        charge(code, i);
-                    }
-                    write(code, instruction);
-                }
+                case Instruction instruction -> write(code, instruction);
                 case LabelTarget target -> code.labelBinding(target.label());
                 case LineNumber line when ownership.isStudent() -> code.with(line);
                 case PseudoInstruction debug -> {} // names of variables
@@ -80,6 +84,7 @@ final class MethodWeaver {
         Label end = code.newBoundLabel();
         handlers.writeGuards(code);
         monitors.releaseOnThrow(code, start, end);
+        hooks.ifPresent(present -> present.leaveOnThrow(code, start, end));
     }
 
     private void charge(CodeBuilder code, int index) {

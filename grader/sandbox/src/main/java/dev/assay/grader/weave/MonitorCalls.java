@@ -16,7 +16,7 @@ record MonitorCalls(MethodPlan plan) {
             MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object);
 
     void write(CodeBuilder code, MonitorInstruction monitor) {
-        if (plan.ownership().isStudent()) {
+        if (plan.hasMonitors()) {
             code.invokestatic(MONITORS, monitor.opcode() == Opcode.MONITORENTER ? "enter" : "exit", OF_OBJECT);
         } else {
             code.pop();

@@ -61,6 +61,7 @@ final class Relocation {
             "java/util/concurrent/ConcurrentMap");
 
     private final Hierarchy hierarchy;
+    private final boolean hasThreads;
     private final Map<String, Boolean> known = new HashMap<>();
 
     /** Classes that are copied one by one. */
@@ -69,7 +70,17 @@ final class Relocation {
     }
 
     Relocation(Hierarchy hierarchy) {
+        this(hierarchy, false);
+    }
+
+    Relocation(Hierarchy hierarchy, boolean hasThreads) {
         this.hierarchy = hierarchy;
+        this.hasThreads = hasThreads;
+    }
+
+    /** Whether {@link ThreadClasses} applies. */
+    boolean hasThreads() {
+        return hasThreads;
     }
 
     /** From now on, rewritten code names this class itself instead of a copy. */
@@ -89,6 +100,9 @@ final class Relocation {
 
     private boolean decide(String name) {
         if (name.startsWith(JOINING) || REPLACED.containsKey(name)) {
+            return true;
+        }
+        if (hasThreads && (ThreadClasses.SIMULATED.containsKey(name) || ThreadClasses.isCopied(name))) {
             return true;
         }
         int lambda = name.indexOf(Lambdas.SUFFIX);
@@ -134,7 +148,13 @@ final class Relocation {
         if (name.startsWith("[")) {
             return descriptor(name);
         }
-        return moves(name) ? PREFIX + REPLACED.getOrDefault(name, name) : name;
+        if (!moves(name)) {
+            return name;
+        }
+        if (hasThreads && ThreadClasses.SIMULATED.containsKey(name)) {
+            return ThreadClasses.RUNTIME + ThreadClasses.SIMULATED.get(name);
+        }
+        return PREFIX + (hasThreads && ThreadClasses.isCopied(name) ? name : REPLACED.getOrDefault(name, name));
     }
 
     /** The class that holds the copies of an interface's default and static methods. */

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Methods that are called in place of the JDK's: those of the joining classes that say so, and a few whose outcome the
@@ -43,6 +44,16 @@ final class Substitutes {
         ofInstance.forEach((method, byReceiver) ->
                 byReceiver.forEach(all.ofInstance.computeIfAbsent(method, unused -> new TreeMap<>())::putIfAbsent));
         return all;
+    }
+
+    /** These substitutes, in a lab with threads without those that assume a single one. */
+    Substitutes forLab(boolean hasThreads) {
+        Substitutes kept = with(List.of());
+        if (hasThreads) {
+            Stream.concat(Stream.of(kept.ofStatic), kept.ofInstance.values().stream()).forEach(table -> table.entrySet()
+                    .removeIf(one -> one.getKey().startsWith("java/lang/Thread") || ThreadClasses.isSingleThreaded(one.getValue().owner())));
+        }
+        return kept;
     }
 
     private void add(ClassModel model) {

@@ -16,9 +16,11 @@ import java.util.Map;
  * @param parent null for {@code java/lang/Object}
  * @param fieldBytes room that the instance fields declared here take
  * @param methods by name and descriptor, {@code size()I}
+ * @param fields the flags of each declared field, by name
  */
 record Type(
-        String name, String parent, List<String> interfaces, int flags, int fieldBytes, Map<String, Method> methods) {
+        String name, String parent, List<String> interfaces, int flags, int fieldBytes, Map<String, Method> methods,
+        Map<String, Integer> fields) {
     /** A declared method. */
     record Method(String owner, String name, String descriptor, int flags) {
         String key() {
@@ -47,7 +49,9 @@ record Type(
             methods.put(known.key(), known);
         }
         int fieldBytes = 0;
+        Map<String, Integer> fields = new HashMap<>();
         for (FieldModel field : model.fields()) {
+            fields.put(field.fieldName().stringValue(), field.flags().flagsMask());
             if ((field.flags().flagsMask() & ClassFile.ACC_STATIC) == 0) {
                 fieldBytes += bytesOf(field.fieldType().stringValue());
             }
@@ -58,7 +62,8 @@ record Type(
                 model.interfaces().stream().map(ClassEntry::asInternalName).toList(),
                 model.flags().flagsMask(),
                 fieldBytes,
-                methods);
+                methods,
+                fields);
     }
 
     boolean isInterface() {

@@ -143,6 +143,11 @@ final class Weaver {
             if (numbered) {
                 interfaces.add(IdentityNumbers.IDENTIFIED);
             }
+            ShadowFields shadows = new ShadowFields(ownership);
+            if (shadows.appliesTo(type)) {
+                interfaces.add(ShadowFields.SHADOWED);
+                shadows.write(builder, draft.self());
+            }
             builder.withInterfaceSymbols(interfaces);
             model.fields().forEach(field -> field(builder, field));
             for (MethodModel method : model.methods()) {
@@ -221,8 +226,8 @@ final class Weaver {
         Method known = new Method(draft.name(), method.methodName().stringValue(), method.methodType().stringValue(),
                 method.flags().flagsMask());
         MethodTypeDesc type = MethodTypeDesc.ofDescriptor(relocation.descriptor(known.descriptor()));
-        // A JUnit lab has one thread, so the flag does no harm there, and tests may look for it.
-        int dropped = ClassFile.ACC_NATIVE | (ownership.isOfJUnitLab() ? 0 : ClassFile.ACC_SYNCHRONIZED);
+        // The flag does no harm in a JUnit lab with one thread, and tests may look for it.
+        int dropped = ClassFile.ACC_NATIVE | (ownership.isOfJUnitLab() && !ownership.hasThreads() ? 0 : ClassFile.ACC_SYNCHRONIZED);
         int flags = known.flags() & ~dropped;
         if (ofCompanion) {
             type = known.has(ClassFile.ACC_STATIC)

@@ -69,7 +69,8 @@ final class FileFormatsTest {
     @Test
     void labManifestsMatchTheirSchema() throws IOException {
         for (String lab : PapersTest.labs()) {
-            assertEquals(List.of(), problems("lab-v1", Files.readString(manifestFile(lab))), lab);
+            String schema = LabManifest.read(manifestFile(lab)).isJUnit() ? "junit-lab-v1" : "lab-v1";
+            assertEquals(List.of(), problems(schema, Files.readString(manifestFile(lab))), lab);
         }
         LabManifest raft = LabManifest.read(manifestFile("raft-election"));
         LabManifest opened = raft.opening(

@@ -340,7 +340,9 @@ class JUnitLabIT {
                 assay.run("new-lab", "counter", "--from", "counter", "--dir", "pack", "--hidden", "Secret*");
         assertEquals(0, imported.exitCode(), imported.out() + imported.err());
         assertContains(
-                assay.run("new-lab", "counter", "--from", "counter", "--dir", "pack", "--update").out(), "1 hidden test");
+                assay.run("new-lab", "counter", "--from", "counter", "--dir", "pack", "--update")
+                        .out(),
+                "1 hidden test");
 
         Path manifest = folder.resolve("pack/labs/counter/lab.json");
         Files.writeString(manifest, Files.readString(manifest).replace("\"parts\"", "\"closed\": [\"B\"], \"parts\""));

@@ -108,7 +108,9 @@ final class PapersTest {
 
     /** The text of a type's comments as a reader of the API sees it. */
     private static String said(String lab, String type) throws IOException {
-        try (Stream<Path> files = Files.walk(ROOT.resolve("labs").resolve(lab).resolve("src/main/java"))) {
+        // The contract of a JUnit lab is the Javadoc of the classes that students complete.
+        String folder = LabManifest.read(ROOT.resolve("labs/" + lab + "/lab.json")).isJUnit() ? "skeletons" : "labs";
+        try (Stream<Path> files = Files.walk(ROOT.resolve(folder).resolve(lab).resolve("src/main/java"))) {
             Optional<Path> source = files.filter(file -> file.endsWith(type + ".java")).findFirst();
             return source.isEmpty() ? "" : Files.readString(source.get())
                     .replaceAll("(?m)^\\s*(/\\*)?\\*+/?", " ")

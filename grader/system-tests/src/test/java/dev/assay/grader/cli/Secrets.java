@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.ProgramFiles;
 import java.io.IOException;
@@ -112,7 +113,9 @@ final class Secrets {
     static List<String> studentPackages() throws IOException {
         List<String> packages = new ArrayList<>();
         for (Path lab : labs()) {
-            packages.add(manifest(lab).get("studentPackage").getAsString().replace('.', '/'));
+            LabManifest manifest = LabManifest.read(lab.resolve("lab.json"));
+            packages.add(manifest.junit().map(junit -> junit.classes().getFirst().replaceFirst("\\.\\w+$", ""))
+                    .orElse(manifest.studentPackage()).replace('.', '/'));
         }
         return packages;
     }
@@ -137,7 +140,7 @@ final class Secrets {
                         // What other tests have handed in lies below target/, and is not always text.
                         return !path.contains("/target/")
                                 && (path.contains("/src/main/")
-                                        || path.matches("labs/[^/]+/src/(test|run)/java/dev/assay/labs/.*"));
+                                        || path.matches("labs/[^/]+/src/(test|run)/java/(dev/assay/labs|gateway)/.*"));
                     })
                     .toList();
         }
@@ -147,7 +150,7 @@ final class Secrets {
         for (JsonElement element : manifest(lab).getAsJsonArray("tests")) {
             JsonObject test = element.getAsJsonObject();
             if (test.get("visibility").getAsString().equals("hidden")) {
-                for (long seed : seeds(root, test.get("id").getAsString(), test.get("schedules").getAsInt())) {
+                for (long seed : seeds(root, test.get("id").getAsString(), (test.has("schedules") ? test : manifest(lab)).get("schedules").getAsInt())) {
                     seed(seed);
                 }
                 method(test.get("method").getAsString());

@@ -77,12 +77,14 @@ final class Examination {
      * @param finished the verdict
      * @param traced the recording that belongs to it, if there is one
      */
-    private record TestResult(Finished finished, Optional<Traced> traced) {}
+    record TestResult(Finished finished, Optional<Traced> traced) {}
 
     private Function<ExaminationOrder.Test, TestResult> runner() {
         if (order.isJUnit()) {
             JUnitTests plain = new JUnitTests(order, Optional.empty());
-            return test -> new TestResult(plain.run(test), Optional.empty());
+            return test -> test.threads().isPresent()
+                    ? new ThreadedTest(order, test, plain).run()
+                    : new TestResult(plain.run(test), Optional.empty());
         }
         SubmissionClassLoader parent = new SubmissionClassLoader(solutionType());
         return test -> run(test, parent);

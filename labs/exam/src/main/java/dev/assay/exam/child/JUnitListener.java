@@ -17,6 +17,9 @@ import org.junit.platform.launcher.TestPlan;
  * whole class runs for the sake of one test, the results of the other tests are ignored.
  */
 final class JUnitListener implements TestExecutionListener {
+    /** Runs before a failure is explained, which can call student code. */
+    Runnable onDecided = () -> {};
+
     private final boolean runsWithClass;
 
     /** The test as {@code Type#method}. A nested class may have a method of the same name as its outer class. */
@@ -129,6 +132,7 @@ final class JUnitListener implements TestExecutionListener {
             return;
         }
         isDecided = true;
+        onDecided.run();
         fuelSpent = Fuel.spent();
         // A library may have caught the error that stopped the test, so the counter is asked first.
         verdict = Fuel.tripped() ? Optional.of(verdicts.stopped()) : failure.get();

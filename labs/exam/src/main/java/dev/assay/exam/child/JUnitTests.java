@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TimeZone;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.platform.commons.annotation.Testable;
@@ -65,19 +66,44 @@ final class JUnitTests {
     }
 
     Finished run(ExaminationOrder.Test test) {
-        long fuel = folder.isPresent() ? UNMETERED : Math.max(shared.next(), test.minFuel());
-        long bytes =
-                folder.isPresent() ? UNMETERED : Math.max(Fuel.DEFAULT_BYTES, BYTES_PER_INSTRUCTION * test.minFuel());
+        long fuel = budget(test);
+        Finished finished = run(test, fuel, order.rootSeedOf(test), () -> loader(test), () -> {});
+        charge(finished, fuel);
+        return finished;
+    }
+
+    /** The instructions that the next test may spend. */
+    long budget(ExaminationOrder.Test test) {
+        return folder.isPresent() ? UNMETERED : Math.max(shared.next(), test.minFuel());
+    }
+
+    /** Takes a test's instructions from the budget that all tests share. */
+    void charge(Finished finished, long budget) {
+        // Where the heap runs out is not exactly reproducible, and must not change the budgets of later tests.
+        boolean isSpent = finished.status() == Finished.Status.SPENT && finished.line() == 0;
+        shared.spent(isSpent ? budget : finished.fuelSpent());
+    }
+
+    JUnitLoader loader(ExaminationOrder.Test test) {
+        return new JUnitLoader(order.submission(), test.isOwn(), folder);
+    }
+
+    /** Runs a test's whole lifecycle once, and calls {@code onDecided} as soon as its result is certain. */
+    Finished run(ExaminationOrder.Test test, long fuel, long seed, Supplier<JUnitLoader> loader, Runnable onDecided) {
+        // Suspended threads keep their memory until the run is explained, so they must not be able to fill the heap.
+        long ownBytes = test.threads().isPresent() ? 0 : BYTES_PER_INSTRUCTION * test.minFuel();
+        long bytes = folder.isPresent() ? UNMETERED : Math.max(Fuel.DEFAULT_BYTES, ownBytes);
         JUnitListener listener = new JUnitListener(test, new JUnitVerdicts(bytes), () -> {
             Fuel.refill(fuel, bytes);
-            Chance.restart(order.rootSeedOf(test));
+            Chance.restart(seed);
         });
+        listener.onDecided = onDecided;
         PrintStream out = System.out;
         PrintStream err = System.err;
 
         Properties properties = (Properties) System.getProperties().clone();
         try {
-            launch(test, listener);
+            launch(test, listener, loader.get());
         } catch (Throwable thrown) {
             if (thrown instanceof OutOfMemoryError) {
                 releaseClasses();
@@ -93,10 +119,6 @@ final class JUnitTests {
             TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
         }
         Optional<Verdict> verdict = listener.verdict();
-        // Where the heap runs out is not exactly reproducible, and must not change the budgets of later tests.
-        boolean isSpent = verdict.filter(one -> one.kind() == Verdict.Kind.SPENT && one.line() == 0)
-                .isPresent();
-        shared.spent(isSpent ? fuel : listener.fuelSpent());
         return verdict.map(one -> new Finished(
                         test.id(),
                         Examination.status(one.kind()),
@@ -127,9 +149,8 @@ final class JUnitTests {
         RunningTest.end();
     }
 
-    private void launch(ExaminationOrder.Test test, JUnitListener listener)
+    private void launch(ExaminationOrder.Test test, JUnitListener listener, JUnitLoader loader)
             throws ReflectiveOperationException, IOException {
-        JUnitLoader loader = new JUnitLoader(order.submission(), test.isOwn(), folder);
         Thread.currentThread().setContextClassLoader(loader);
         listener.refill();
         RunningTest.begin(loader, order.submission().keySet());

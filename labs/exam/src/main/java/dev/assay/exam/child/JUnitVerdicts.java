@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
 import org.junit.platform.commons.JUnitException;
 
@@ -150,6 +151,7 @@ final class JUnitVerdicts {
 
     private static boolean isWrapper(Throwable thrown) {
         return thrown instanceof InvocationTargetException
+                || (thrown instanceof ExecutionException && thrown.getCause() instanceof AssertionError)
                 || thrown instanceof ExceptionInInitializerError
                 || thrown.getClass() == JUnitException.class;
     }

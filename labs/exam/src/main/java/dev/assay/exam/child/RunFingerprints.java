@@ -28,7 +28,7 @@ final class RunFingerprints {
         for (Recording.Event event : recording.events()) {
             digest = Mix.mix(digest, digest(event, messages));
             if (step++ < MARKED_STEPS) {
-                digits.append(ALPHABET.charAt((int) (digest >>> 6) & 63)).append(ALPHABET.charAt((int) digest & 63));
+                digits.append(mark(digest));
             }
         }
         return digits + ":" + HexFormat.of().toHexDigits(digest);
@@ -64,5 +64,10 @@ final class RunFingerprints {
     /** A text's hash code is the same in every Java. */
     private static long text(long before, String text) {
         return Mix.mix(Mix.mix(before, text.length()), text.hashCode());
+    }
+
+    /** The two characters of a step. */
+    static String mark(long digest) {
+        return "" + ALPHABET.charAt((int) (digest >>> 6) & 63) + ALPHABET.charAt((int) digest & 63);
     }
 }

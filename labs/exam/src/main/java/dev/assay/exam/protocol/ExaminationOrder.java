@@ -142,6 +142,22 @@ public record ExaminationOrder(
                 publicJar, hiddenJar, submission, reference, withTraces, Optional.of(run));
     }
 
+    /** Which data races fail a test. */
+    public enum Races {
+        /** Every race. */
+        ALL,
+        /** All but those between two test lines. */
+        IN_SUBMISSION,
+        /** None; the first is reported as advice. */
+        NONE
+    }
+
+    /** How a test runs with simulated threads: under at most this many schedules, and at least one. */
+    public record Threads(int schedules, Races failingRaces) {
+        /** The rule of a data race. */
+        public static final String DATA_RACE = "DATA_RACE";
+    }
+
     /** What a child can be asked for. */
     public enum Mode {
         /** Run tests on a submission. */
@@ -162,13 +178,15 @@ public record ExaminationOrder(
      * @param needs ids of tests that must have passed, or this one is skipped
      * @param minFuel in a JUnit lab, the instructions that this test may spend whatever earlier tests have spent
      * @param runsWithClass in a JUnit lab, whether it relies on the tests that JUnit runs before it in its class
+     * @param threads present in a lab with simulated threads
      */
     public record Test(
             String id, String title, String method, boolean isHidden, List<String> needs, long minFuel,
-            boolean runsWithClass) {
+            boolean runsWithClass,
+            Optional<Threads> threads) {
         /** A test that is not one of a JUnit lab. */
         public Test(String id, String title, String method, boolean isHidden, List<String> needs) {
-            this(id, title, method, isHidden, needs, 0, false);
+            this(id, title, method, isHidden, needs, 0, false, Optional.empty());
         }
 
         /** Copies the list. */

@@ -107,7 +107,9 @@ public final class FrameCodec {
                         .flag(test.isHidden())
                         .texts(test.needs(), MOST_TESTS, MOST_NAME_CHARS)
                         .number(test.minFuel())
-                        .flag(test.runsWithClass()))
+                        .flag(test.runsWithClass())
+                        .list(test.threads().stream().toList(), 1, "thread options",
+                                (inner, threads) -> inner.count(threads.schedules()).type(threads.failingRaces().ordinal())))
                 .text(order.publicJar(), MOST_PATH_CHARS)
                 .text(order.hiddenJar(), MOST_PATH_CHARS)
                 .classes(order.submission())
@@ -222,7 +224,9 @@ public final class FrameCodec {
                         source.flag(),
                         source.texts(MOST_TESTS, MOST_NAME_CHARS),
                         source.number(),
-                        source.flag())),
+                        source.flag(),
+                        source.list(1, () -> new ExaminationOrder.Threads(source.count(), source.word(ExaminationOrder.Races.values())))
+                                .stream().findFirst())),
                 source.text(MOST_PATH_CHARS),
                 source.text(MOST_PATH_CHARS),
                 source.classes(),

@@ -14,6 +14,11 @@ public final class CountedWork {
         events++;
     }
 
+    /** Trusted code does as much work as this many events take. */
+    public static void events(int count) {
+        events += count;
+    }
+
     /**
      * The work so far, in steps of fuel. Other threads may ask and get an estimate, which can briefly be too high.
      */

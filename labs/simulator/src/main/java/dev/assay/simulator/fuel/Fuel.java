@@ -271,6 +271,15 @@ public final class Fuel {
         throw trip(TRAPPED);
     }
 
+    /** Records that this error has ended a thread of student code, unless a budget was already exceeded. */
+    public static void exhaustedBy(Error error) {
+        if (tripped == null) {
+            spentAtTrip = spent();
+            tripped = error instanceof StackOverflowError ? TOO_DEEP : OUT_OF_MEMORY;
+            left = TRIPPED;
+        }
+    }
+
     /** How deep student code is now; a kernel that leaves one fiber for another keeps it. */
     public static int depth() {
         return depth;

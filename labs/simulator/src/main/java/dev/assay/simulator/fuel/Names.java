@@ -71,7 +71,7 @@ public final class Names {
 
     /** A text in which no copy is called a copy, and no lambda has an address, which differs between runs. */
     public static String plain(String text) {
-        String named = withoutAddresses(text);
+        String named = text == null ? null : withoutAddresses(text).replace("dev.assay.simulator.threads.Simulated", "java.lang.");
         if (named == null || !named.contains(COPIES)) {
             return named;
         }

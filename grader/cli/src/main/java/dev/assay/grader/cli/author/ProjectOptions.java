@@ -92,7 +92,7 @@ final class ProjectOptions {
     @Option(
             names = "--runtime",
             paramLabel = "NAME",
-            description = "`deterministic` or `standard` (default: the first in which the solution passes).")
+            description = "`deterministic`, `threads` or `standard` (default: the first in which the solution passes).")
     private String runtime;
 
     @Option(

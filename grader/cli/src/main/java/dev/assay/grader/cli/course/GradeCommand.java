@@ -224,7 +224,7 @@ public final class GradeCommand extends LabCommand {
                 ReportContent content =
                         new ReportContent(card, sources, traces, audience, sourceRoot(lab), classroom50, later);
                 List<Path> written = write(folder, content);
-                terminal.out().print(TerminalCard.render(card, terminal.style().of(path, out.toString())));
+                terminal.out().print(TerminalCard.render(card, style().of(path, out.toString())));
                 terminal.out().flush();
                 if (card.dependsOnMachine()) {
                     terminal.say((card.lab().canVary()

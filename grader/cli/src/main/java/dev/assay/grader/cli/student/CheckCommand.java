@@ -179,7 +179,7 @@ public final class CheckCommand extends LabCommand {
     }
 
     private TerminalCard.Style style(Subject subject) {
-        return terminal.style()
+        return style()
                 .of(subject.path(), out.toString())
                 .runOn(subject.earlier().map(EarlierSolution::path).orElse(""));
     }

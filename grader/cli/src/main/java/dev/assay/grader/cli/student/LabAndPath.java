@@ -55,7 +55,7 @@ record LabAndPath(Lab lab, String path) {
     void requireSimulation(CommandSpec command) {
         if (lab.manifest().isJUnit()) {
             throw new ParameterException(command.commandLine(), ("`%s` does not apply to %s: its tests are ordinary"
-                    + " JUnit tests, which simulate nothing. Run them with `%s check`, or debug them in your IDE")
+                    + " JUnit tests, which simulate no servers. Run them with `%s check`, or debug them in your IDE")
                     .formatted(command.name(), lab.manifest().id(), Terminal.program()));
         }
     }

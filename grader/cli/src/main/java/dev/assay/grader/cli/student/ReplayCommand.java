@@ -117,6 +117,9 @@ public final class ReplayCommand extends LabCommand {
         }
         Installation program = program();
         Lab lab = course.on(program.labFolders().lab(trace.lab().id()));
+        if (debug && lab.manifest().isJUnit()) {
+            throw usage("--debug is not available for simulated threads; use --all-steps to see what each thread did");
+        }
         return answer(trace, replay(program, lab, trace));
     }
 
@@ -236,7 +239,7 @@ public final class ReplayCommand extends LabCommand {
     }
 
     private void print(FailedRun run) {
-        terminal.out().print(TraceText.render(run, terminal.style(), allSteps));
+        terminal.out().print(TraceText.render(run, style(), allSteps));
     }
 
     private static String inWords(ReplayAnswer answer) {

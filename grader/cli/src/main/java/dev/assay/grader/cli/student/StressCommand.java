@@ -102,7 +102,9 @@ public final class StressCommand extends LabCommand {
         }
         Installation program = program();
         LabAndPath named = LabAndPath.named(first, second, program.labFolders(), spec);
-        named.requireSimulation(spec);
+        if (!named.lab().manifest().setup().hasThreads()) {
+            named.requireSimulation(spec);
+        }
         Lab lab = named.lab().withStressTests();
         if (lab.manifest().tests().isEmpty()) {
             throw usage("this copy of %s has no stress tests; `%s check` runs its public tests"
@@ -116,8 +118,7 @@ public final class StressCommand extends LabCommand {
                 : Examiner.forLongRuns(program, line::announce);
         try (Compiler compiler = new Compiler(caches)) {
             line.show("compiling");
-            SubmittedSources sources =
-                    new Intake().forPackage(lab.manifest().studentPackage()).read(named.path());
+            SubmittedSources sources = new Intake().forLab(lab.manifest()).read(named.path());
             if (admit(sources, program, lab, compiler).orElse(null) instanceof Admission.Admitted fit) {
                 line.show("starting %d runs".formatted(runs));
                 Optional<StressSearch.Stop> stop = new StressSearch(
@@ -146,12 +147,8 @@ public final class StressCommand extends LabCommand {
     /** The result of the allow-list check; empty if the sources do not compile. */
     private static Optional<Admission> admit(
             SubmittedSources sources, Installation program, Lab lab, Compiler compiler) {
-        LabManifest manifest = lab.manifest();
-        List<Path> classPath = List.of(lab.contractJar(), program.kitJar());
-        Compiler.Contract contract =
-                new Compiler.Contract(classPath, manifest.studentPackage(), manifest.entry(), manifest.solution());
-        return compiler.compile(sources, contract) instanceof Compiled.Classes classes
-                ? Optional.of(new AdmissionCheck(classPath, program.simulatorJar(), manifest.entry()).admit(classes))
+        return compiler.compile(sources, Compiler.Contract.of(lab, program)) instanceof Compiled.Classes classes
+                ? Optional.of(AdmissionCheck.of(lab, program, compiler).admit(classes))
                 : Optional.empty();
     }
 
@@ -181,14 +178,13 @@ public final class StressCommand extends LabCommand {
         ExaminationRequest standard = stop.request().withSeed(ExaminationRequest.STANDARD_ROOT_SEED, 1);
         Scorer scorer = new Scorer(lab.manifest(), GradeInputs.of(GradeInputs.graderVersion(program), standard), 1);
         var card = scorer.graded(sources, List.of(), trapped, outcomes);
-        terminal.out().print(TerminalCard.render(card, terminal.style().of(path, out.toString())));
+        terminal.out().print(TerminalCard.render(card, style().of(path, out.toString())));
         terminal.out()
                 .println(("Run %d found this failure. `%s stress%s --seed %d --runs %d` repeats the search up to that"
                                 + " run.")
                         .formatted(stop.run(), Terminal.program(), projectArguments(), seed, stop.run()));
         terminal.out().flush();
-        page.write(
-                card, sources.files(), scorer.traces(outcomes), terminal.style().of(path, out.toString()));
+        page.write(card, sources.files(), scorer.traces(outcomes), style().of(path, out.toString()));
         return ExitCode.DOES_NOT_HOLD;
     }
 
@@ -196,7 +192,7 @@ public final class StressCommand extends LabCommand {
         try (Grader grader = Grader.verdictFirst(program, line::announce)) {
             Graded graded = grader.grade(named.lab(), named.path(), Grader.Watcher.NOBODY);
             if (graded instanceof Graded.Verdict verdict) {
-                terminal.out().print(TerminalCard.render(verdict.card(), terminal.style()));
+                terminal.out().print(TerminalCard.render(verdict.card(), style()));
                 return ExitCode.UNGRADABLE;
             }
             terminal.say("internal error: " + ((Graded.Trouble) graded).message());

@@ -5,6 +5,7 @@ import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.Lab;
+import dev.assay.grader.report.TerminalCard;
 import picocli.CommandLine.Mixin;
 
 /** A command that works with labs, and therefore accepts {@code --labs}. */
@@ -32,5 +33,10 @@ public abstract class LabCommand extends AssayCommand {
                     "%s uses the standard runtime. %s".formatted(lab.manifest().id(), JUnitRuntime.NEEDS_SANDBOX));
         }
         return lab;
+    }
+
+    /** The terminal's style. The commands that it prints name the same packs as this one. */
+    protected final TerminalCard.Style style() {
+        return terminal.style().withPacks(spec.findOption("--labs").originalStringValues());
     }
 }

@@ -2,6 +2,7 @@ package dev.assay.grader.report.html;
 
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.report.TerminalCard;
+import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.trace.TraceFile;
 import java.util.Map;
@@ -18,10 +19,12 @@ final class FailureSections {
     private final Map<String, TraceFile> traces;
     private final Optional<TerminalCard.Style> origin;
     private final Excerpt excerpt;
+    private final boolean canExplore;
     private int chars;
 
     /** @param origin how the command that writes the page was run; empty for a report that is read elsewhere */
-    FailureSections(Map<String, TraceFile> traces, Optional<TerminalCard.Style> origin, Excerpt excerpt) {
+    FailureSections(Map<String, TraceFile> traces, Optional<TerminalCard.Style> origin, Excerpt excerpt, Scorecard card) {
+        this.canExplore = card.lab().runtime().isEmpty();
         this.excerpt = excerpt;
         this.traces = traces;
         this.origin = origin;
@@ -64,7 +67,7 @@ final class FailureSections {
         }
         TerminalCard.Style style = origin.orElse(TerminalCard.Style.DEFAULT.startedAs("./assay"));
         story.add(command("Replay it: ", style.replayOf(file)));
-        if (!isHidden && !test.id().startsWith(ExaminationOrder.OWN_PREFIX)) {
+        if (canExplore && !isHidden && !test.id().startsWith(ExaminationOrder.OWN_PREFIX)) {
             story.add(command("Step through it in the browser and try other schedules: ", style.exploreOf(file)));
         }
     }

@@ -58,7 +58,7 @@ public final class HtmlReport {
      */
     public static byte[] ofCheck(
             Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces, TerminalCard.Style origin) {
-        Tests tests = new Tests(card, new Excerpt(sources), new FailureSections(traces, Optional.of(origin), new Excerpt(sources))::of);
+        Tests tests = new Tests(card, new Excerpt(sources), new FailureSections(traces, Optional.of(origin), new Excerpt(sources), card)::of);
         Element main = Element.of("main");
         tests.toMend().ifPresent(main::add);
         tests.notRun().ifPresent(main::add);
@@ -77,7 +77,7 @@ public final class HtmlReport {
             findings.diagnostics().ifPresent(main::add);
             findings.refusals().ifPresent(main::add);
         } else {
-            Tests tests = new Tests(card, excerpt, new FailureSections(traces, Optional.empty(), excerpt)::of);
+            Tests tests = new Tests(card, excerpt, new FailureSections(traces, Optional.empty(), excerpt, card)::of);
             main.add(masthead.parts());
             tests.toMend().ifPresent(main::add);
             tests.notRun().ifPresent(main::add);

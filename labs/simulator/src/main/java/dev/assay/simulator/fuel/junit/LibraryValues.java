@@ -6,6 +6,9 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Collection;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 
@@ -31,6 +34,12 @@ public final class LibraryValues {
                             value.toString(), (Integer) type.getMethod("flags").invoke(value));
                 case "java.util.concurrent.atomic.AtomicReference" ->
                     new AtomicReference<>(type.getMethod("get").invoke(value));
+                case "java.util.concurrent.atomic.AtomicInteger" ->
+                    new AtomicInteger((Integer) type.getMethod("get").invoke(value));
+                case "java.util.concurrent.atomic.AtomicLong" ->
+                    new AtomicLong((Long) type.getMethod("get").invoke(value));
+                case "java.util.concurrent.atomic.AtomicBoolean" ->
+                    new AtomicBoolean((Boolean) type.getMethod("get").invoke(value));
                 default -> value;
             };
         }

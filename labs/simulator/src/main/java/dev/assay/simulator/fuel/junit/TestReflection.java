@@ -64,13 +64,13 @@ public final class TestReflection {
 
     public static Class<?>[] getInterfaces(Class<?> type) {
         return Arrays.stream(type.getInterfaces())
-                .filter(each -> each != Identified.class)
+                .filter(each -> !isAdded(each))
                 .toArray(Class<?>[]::new);
     }
 
     public static Type[] getGenericInterfaces(Class<?> type) {
         return Arrays.stream(type.getGenericInterfaces())
-                .filter(each -> !Identified.class.equals(each))
+                .filter(each -> !isAdded(each))
                 .toArray(Type[]::new);
     }
 
@@ -132,6 +132,10 @@ public final class TestReflection {
 
     public static InputStream getSystemResourceAsStream(String name) {
         return RunningTest.loader().getResourceAsStream(name);
+    }
+
+    private static boolean isAdded(Type type) {
+        return Identified.class.equals(type) || type.getTypeName().equals("dev.assay.simulator.races.Shadowed");
     }
 
     /** The compiler's own synthetic methods are bridges, lambda bodies, and names that start with a dollar sign. */

@@ -56,6 +56,11 @@ public final class VirtualClock {
 
     public static long nanoTime() {
         skip(READING_NANOS);
+        return elapsedNanos();
+    }
+
+    /** The time since the test began. Unlike a reading by the test, this does not advance it. */
+    public static long elapsedNanos() {
         return Fuel.spentInAll() - instructionsAtStart + skippedNanos + Monitors.nanoTime();
     }
 

@@ -180,7 +180,10 @@ final class TransactionsStress {
             Program program = random.chance(500) ? Programs.get(keys) : Programs.random(random, List.of(keys), "red");
             Execution victim = system.client("victim").begin(program);
             victim.failAt(2 + random.nextInt(4), TransactionSystem.LONG_PAUSE).awaitFault();
-            system.groups().moveTo(system.groups().owners().stream().map(owner -> 1 + owner % 3).toList());
+            system.groups()
+                    .moveTo(system.groups().owners().stream()
+                            .map(owner -> 1 + owner % 3)
+                            .toList());
             system.client("rival").run(update("blue", keys));
             victim.await();
         }));

@@ -1,0 +1,27 @@
+package dev.assay.grader.lab;
+
+import java.util.List;
+
+/**
+ * How a lab with threads is graded.
+ *
+ * @param schedules how often a test that starts threads runs at most, from 1 to {@link #MAX_SCHEDULES}
+ * @param racesAreAdvice whether a data race is only a warning
+ * @param racyTests ids of the tests in which races between two test lines are ignored
+ */
+public record ThreadOptions(int schedules, boolean racesAreAdvice, List<String> racyTests) {
+    public static final int MAX_SCHEDULES = 100_000;
+    public static final ThreadOptions DEFAULT = new ThreadOptions(200, false, List.of());
+
+    /** A stress search has many short runs. */
+    private static final int STRESS_SCHEDULES = 20;
+
+    /** Copies the list. */
+    public ThreadOptions {
+        racyTests = List.copyOf(racyTests);
+    }
+
+    ThreadOptions forStress() {
+        return new ThreadOptions(STRESS_SCHEDULES, racesAreAdvice, racyTests);
+    }
+}

@@ -1,0 +1,290 @@
+package dev.assay.grader.weave;
+
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.Label;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
+import java.lang.classfile.instruction.ArrayLoadInstruction;
+import java.lang.classfile.instruction.ArrayStoreInstruction;
+import java.lang.classfile.instruction.BranchInstruction;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LabelTarget;
+import java.lang.classfile.instruction.LineNumber;
+import java.lang.classfile.instruction.MonitorInstruction;
+import java.lang.classfile.instruction.NewObjectInstruction;
+import java.lang.classfile.instruction.ReturnInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.MethodTypeDesc;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Tells the scheduler and the race detector what one method is about to do. It sees the method's elements once, in order. */
+final class ThreadHooks {
+    private static final ClassDesc HOOKS = ClassDesc.ofInternalName(ThreadClasses.RUNTIME + "Hooks");
+    private static final ClassDesc LOCK_OBJECT = ClassDesc.ofInternalName(ThreadClasses.RUNTIME + "SimulatedObject");
+    private static final String OBJECT = "java/lang/Object";
+    private static final String ATOMIC = "(Ljava/lang/Object;JZZ)V";
+
+    /** The state of the collections that are not thread-safe. Their cached views race harmlessly, and are left out. */
+    private static final Pattern COLLECTION_FIELD = Pattern.compile(
+            "java/util/(ArrayList|LinkedList|ArrayDeque|PriorityQueue|(Linked|Identity)?HashMap|TreeMap|EnumMap|BitSet|RegularEnumSet|StringJoiner)"
+                    + "(\\.(size|table|root|first|last|head|tail|elements|wordsInUse)|\\$(Node|Entry)\\.(value|item))");
+
+    /** These classes order plain accesses with fences. */
+    private static final Pattern FENCED = Pattern.compile(ThreadClasses.CONCURRENT
+            + "(ConcurrentSkipList|ForkJoinPool|DelayScheduler|Exchanger|SubmissionPublisher).*");
+
+    private static final Pattern ATOMIC_OPERATION =
+            Pattern.compile("(jdk/internal/misc/Unsafe|java/lang/invoke/VarHandle)#(get|put|set|compare|weak).*");
+    private static final Pattern TASK_END = Pattern.compile(ThreadClasses.CONCURRENT
+            + "(ThreadPoolExecutor#(afterExecute|getTask)|ForkJoinPool#(deactivate|awaitWork))");
+    private static final Pattern BUILDER_CHANGE =
+            Pattern.compile("(append|insert|delete|set|replace|reverse|repeat).*");
+
+    private final MethodPlan plan;
+    private final ClassOwnership ownership;
+    private final ThreadCalls replacements;
+    private final String className;
+    private final boolean isUser;
+    private final boolean isConcurrentClass;
+    private final boolean isInitializer;
+    private final Set<Label> passed = new HashSet<>();
+    private int line;
+    private int unconstructed;
+
+    /** Before a constructor has called its superclass's, {@code this} cannot be passed to a hook. */
+    private boolean isBeforeSuper;
+
+    ThreadHooks(MethodPlan plan) {
+        this.plan = plan;
+        ownership = plan.ownership();
+        replacements = new ThreadCalls(ownership);
+        className = plan.type().name();
+        isUser = ownership.isStudent();
+        isConcurrentClass = className.startsWith(ThreadClasses.CONCURRENT);
+        isInitializer =
+                plan.method().name().equals(ConstantDescs.CLASS_INIT_NAME) && !className.contains(Lambdas.SUFFIX);
+        isBeforeSuper = plan.method().name().equals(ConstantDescs.INIT_NAME);
+    }
+
+    static void call(CodeBuilder code, String hook, String descriptor) {
+        code.invokestatic(HOOKS, hook, MethodTypeDesc.ofDescriptor(descriptor));
+    }
+
+    void enter(CodeBuilder code) {
+        if (isInitializer) {
+            call(code, "beginInitializer", "()V");
+        }
+        if (isInitializer && isUser) {
+            call(code, "usesStatics", "()V");
+        }
+        if (plan.isSynchronized()) {
+            line = plan.elements().stream()
+                    .filter(LineNumber.class::isInstance)
+                    .mapToInt(first -> ((LineNumber) first).line())
+                    .findFirst()
+                    .orElse(0);
+            site(code, "");
+        }
+    }
+
+    /** After the method's own code. */
+    void leaveOnThrow(CodeBuilder code, Label start, Label end) {
+        if (isInitializer) {
+            code.exceptionCatchAll(start, end, code.newBoundLabel());
+            call(code, "endInitializer", "()V");
+            code.athrow();
+        }
+    }
+
+    /** Writes what precedes an element. Returns true if it has written the element, or its replacement, too. */
+    boolean write(CodeBuilder code, CodeElement element) {
+        switch (element) {
+            case LineNumber number -> line = number.line();
+            case LabelTarget target -> passed.add(target.label());
+            case BranchInstruction jump when isUser && passed.contains(jump.target()) -> call(code, "loop", "()V");
+            case ReturnInstruction _ when isInitializer -> call(code, "endInitializer", "()V");
+            case MonitorInstruction _ -> site(code, "");
+            case ArrayLoadInstruction _ when checksElements() -> element(code, false);
+            case ArrayStoreInstruction store
+            when checksElements() -> {
+                element(code.storeLocal(store.typeKind(), plan.scratchSlot()), true);
+                code.loadLocal(store.typeKind(), plan.scratchSlot());
+            }
+            case FieldInstruction field -> {
+                field(code, field);
+                return replacements.write(code, field) || loadBuilder(code, field);
+            }
+            case NewObjectInstruction made -> {
+                unconstructed++;
+                if (made.className().asInternalName().equals(OBJECT)) {
+                    code.new_(LOCK_OBJECT);
+                    return true;
+                }
+            }
+            case InvokeInstruction call -> {
+                return invocation(code, call);
+            }
+            default -> {}
+        }
+        return false;
+    }
+
+    private void site(CodeBuilder code, String callee) {
+        if (isUser && line > 0) {
+            String method = plan.method()
+                    .name()
+                    .replaceFirst("^lambda\\$(.+)\\$\\d+$", "$1")
+                    .replaceFirst("^(<init>|new)$", "a constructor")
+                    .replace("<clinit>", "a static initializer");
+            String folder = ownership.isTest() ? "" : className.substring(0, className.lastIndexOf('/') + 1);
+            code.loadConstant(String.join(
+                    ";",
+                    ownership.isTest() ? "T" : "S",
+                    Integer.toString(line),
+                    method,
+                    callee,
+                    folder + plan.type().sourceFile()));
+            call(code, "at", "(Ljava/lang/String;)V");
+        }
+    }
+
+    private boolean checksElements() {
+        return isUser
+                ? !isInitializer
+                : className.equals("java/util/ArrayList")
+                        && Set.of("set", "elementData").contains(plan.method().name());
+    }
+
+    private void element(CodeBuilder code, boolean isWrite) {
+        site(code, "");
+        call(code.dup2().loadConstant(bit(isWrite)), "element", "(Ljava/lang/Object;IZ)V");
+    }
+
+    private void field(CodeBuilder code, FieldInstruction field) {
+        String name = field.name().stringValue();
+        Type owner = ownership.hierarchy().type(field.owner().asInternalName());
+        while (owner != null && !owner.fields().containsKey(name)) {
+            owner = owner.parent() == null ? null : ownership.hierarchy().type(owner.parent());
+        }
+        boolean isStatic = field.opcode() == Opcode.GETSTATIC || field.opcode() == Opcode.PUTSTATIC;
+        boolean isWrite = field.opcode() == Opcode.PUTFIELD || field.opcode() == Opcode.PUTSTATIC;
+        if (owner == null
+                || (owner.fields().get(name) & ClassFile.ACC_FINAL) != 0
+                || !ownership.isRewritten(owner.name())
+                || (isStatic ? !isUser : isWrite && isBeforeSuper)) {
+            return;
+        }
+        boolean isVolatile = (owner.fields().get(name) & ClassFile.ACC_VOLATILE) != 0;
+        String variable = owner.name() + "." + name;
+        if (!isUser
+                && !(isConcurrentClass
+                        ? isVolatile || FENCED.matcher(className).matches()
+                        : COLLECTION_FIELD.matcher(variable).matches())) {
+            return;
+        }
+        site(code, "");
+        TypeKind kind = TypeKind.from(field.typeSymbol());
+        if (isWrite) {
+            code.storeLocal(kind, plan.scratchSlot());
+        }
+        if (isStatic) {
+            call(code.aconst_null(), "usesStatics", "()V");
+        } else {
+            code.dup();
+        }
+        if (isConcurrentClass) {
+            call(
+                    code.lconst_0().loadConstant(bit(!isWrite)).loadConstant(bit(isWrite)),
+                    isVolatile ? "atomic" : "ordered",
+                    ATOMIC);
+        } else {
+            call(
+                    code.loadConstant(variable).loadConstant(bit(isWrite)),
+                    isVolatile ? "volatileField" : "field",
+                    "(Ljava/lang/Object;Ljava/lang/String;Z)V");
+        }
+        if (isWrite) {
+            code.loadLocal(kind, plan.scratchSlot());
+        }
+    }
+
+    private boolean loadBuilder(CodeBuilder code, FieldInstruction field) {
+        boolean loads = isUser
+                && field.type().stringValue().matches("Ljava/lang/StringBu(ilder|ffer);")
+                && (field.opcode() == Opcode.GETFIELD || field.opcode() == Opcode.GETSTATIC);
+        if (loads) {
+            call(code.with(field).dup(), "watch", "(Ljava/lang/Object;)V");
+        }
+        return loads;
+    }
+
+    private boolean invocation(CodeBuilder code, InvokeInstruction call) {
+        String owner = call.owner().asInternalName();
+        String name = call.name().stringValue();
+        String simpleName = owner.replaceFirst(".*[/$]", "").replace(";", "");
+        boolean constructs = name.equals(ConstantDescs.INIT_NAME);
+        site(code, constructs ? "new " + simpleName : simpleName + "." + name);
+        if (constructs) {
+            isBeforeSuper &= unconstructed > 0;
+            boolean isLockObject = unconstructed > 0 && owner.equals(OBJECT);
+            unconstructed = Math.max(0, unconstructed - 1);
+            if (isLockObject) {
+                code.invokespecial(LOCK_OBJECT, name, call.typeSymbol());
+            }
+            return isLockObject;
+        }
+        if (isUser) {
+            ArrayRanges.write(code, call, plan.scratchSlot());
+        }
+        if (isUser && owner.matches("java/lang/StringBu(ilder|ffer)")) {
+            SavedArguments arguments = SavedArguments.save(code, call.typeSymbol(), plan.scratchSlot());
+            call(
+                    code.dup().loadConstant(bit(BUILDER_CHANGE.matcher(name).matches())),
+                    "call",
+                    "(Ljava/lang/Object;Z)V");
+            arguments.restore(code);
+        } else if (isUser && owner.equals(ThreadClasses.CONCURRENT + "locks/StampedLock")) {
+            call(code.loadConstant(bit(name.contains("Optimistic"))), "optimistic", "(Z)V");
+        } else if (name.equals("setExclusiveOwnerThread")
+                && className.startsWith(ThreadClasses.CONCURRENT + "locks/")) {
+            call(code.dup2(), "owner", "(Ljava/lang/Object;Ljava/lang/Object;)V");
+        } else if (isConcurrentClass && TASK_END.matcher(owner + "#" + name).matches()) {
+            call(code, "idle", "()V");
+        } else if (isConcurrentClass
+                && ATOMIC_OPERATION.matcher(owner + "#" + name).matches()) {
+            atomic(code, call.typeSymbol(), name);
+        }
+        return replacements.write(code, call);
+    }
+
+    private void atomic(CodeBuilder code, MethodTypeDesc type, String name) {
+        if (type.parameterCount() == 0 || type.parameterType(0).isPrimitive()) {
+            return;
+        }
+        SavedArguments arguments = SavedArguments.save(code, type, plan.scratchSlot());
+        code.aload(arguments.slot(0));
+        if (type.parameterType(0).isArray()) {
+            // Negative, so that an index is never mistaken for an offset.
+            code.iload(arguments.slot(1)).ineg().i2l();
+        } else if (type.parameterCount() > 1 && type.parameterType(1).equals(ConstantDescs.CD_long)) {
+            code.lload(arguments.slot(1));
+        } else {
+            code.lconst_0();
+        }
+        call(
+                code.loadConstant(bit(!name.matches("(put|set).*"))).loadConstant(bit(!name.matches("get(?!And).*"))),
+                "atomic",
+                ATOMIC);
+        arguments.restore(code);
+    }
+
+    private static int bit(boolean value) {
+        return value ? 1 : 0;
+    }
+}

@@ -1,0 +1,238 @@
+package dev.assay.grader.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Correct, buggy and hostile programs with threads. The import compares the correct ones with a plain JVM. */
+class ThreadsIT {
+    @TempDir
+    static Path folder;
+
+    private static final List<Case> CASES = new ArrayList<>();
+    private static final Map<String, JsonObject> RESULTS = new HashMap<>();
+    private static Program assay;
+    private static Program.Result imported;
+
+    record Case(String name, String rule, String body) {
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    @BeforeAll
+    static void importAndGrade() throws Exception {
+        try (InputStream in = ThreadsIT.class.getResourceAsStream("thread-programs.txt")) {
+            new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.startsWith("#"))
+                    .map(line -> line.split(" ", 3))
+                    .forEach(parts -> CASES.add(new Case(parts[0], parts[1], parts[2])));
+        }
+        CASES.addAll(generated());
+        write("project", one -> one.rule().equals("-"));
+        write("student", _ -> true);
+        write("buggy", one -> Set.of("DATA_RACE", "DEADLOCK", "assertion").contains(one.rule()));
+        JUnitProject.write(
+                folder.resolve("project"),
+                Map.of(
+                        "test/ProgramsTest.java",
+                        tests("ProgramsTest", CASES.stream().map(Case::name)),
+                        "test/SecretTest.java",
+                        tests("SecretTest", Stream.of("unlocked")).replace("void unlocked", "void secret")));
+        assay = new Program(folder);
+        // A first import of one test makes it possible to lower the number of schedules.
+        write("first", one -> one.name().equals("monitor"));
+        JUnitProject.write(
+                folder.resolve("first"), Map.of("test/ProgramsTest.java", tests("ProgramsTest", Stream.of("monitor"))));
+        assertContains(
+                assay.run("new-lab", "demo", "--from", "first", "--dir", "pack").out(), "needs the threads runtime");
+        Path manifest = folder.resolve("pack/labs/demo/lab.json");
+        Files.writeString(
+                manifest,
+                Files.readString(manifest)
+                        .replace("\"schedules\": 200", "\"schedules\": 30")
+                        .replace("1000000000", "400000000"));
+        imported =
+                assay.run("new-lab", "demo", "--from", "project", "--dir", "pack", "--hidden", "Secret*", "--update");
+        assertEquals(0, imported.exitCode(), imported.out() + imported.err());
+        Program.Result graded = assay.run("grade", "demo", "student", "--labs", "pack", "--out", "out");
+        assertEquals(0, graded.exitCode(), graded.out() + graded.err());
+        JsonParser.parseString(Files.readString(folder.resolve("out/score.json")))
+                .getAsJsonObject()
+                .getAsJsonArray("tests")
+                .forEach(
+                        test -> RESULTS.put(test.getAsJsonObject().get("title").getAsString(), test.getAsJsonObject()));
+    }
+
+    /** Random programs that pass plain data through nested synchronizers, so every schedule has the same result. */
+    private static List<Case> generated() {
+        List<String> wrappers = List.of(
+                "both(() -> { BODY }, () -> v++);",
+                "try (var e# = Executors.newFixedThreadPool(2)) { e#.submit(() -> { BODY return 0; }).get(); }",
+                "{ var l# = new CountDownLatch(1); both(() -> { BODY l#.countDown(); }, () -> { l#.await(); n *= 1; }); }",
+                "{ var f# = new FutureTask<>(() -> { BODY return 0; }); Thread.startVirtualThread(f#); f#.get(); }",
+                "{ var q# = new SynchronousQueue<Integer>(); both(() -> { n *= 1; q#.put(1); }, () -> { q#.take(); BODY }); }",
+                "synchronized (new Object()) { Thread.sleep(1); BODY }",
+                "ForkJoinPool.commonPool().submit(() -> { BODY return 0; }).get();");
+        Random random = new Random(Long.getLong("assay.fuzz.seed", 1));
+        List<Case> cases = new ArrayList<>();
+        for (int number = 0; number < Integer.getInteger("assay.fuzz.cases", 4); number++) {
+            String body = "n++;";
+            for (int depth = 0; depth < 3; depth++) {
+                body = wrappers.get(random.nextInt(wrappers.size()))
+                        .replace("#", "" + depth)
+                        .replace("BODY", body);
+            }
+            cases.add(new Case("random" + number, "-", "n++; " + body + " return n;"));
+        }
+        return cases;
+    }
+
+    private static String tests(String type, Stream<String> names) {
+        return names.map(name ->
+                        "@Test @DisplayName(\"%s\") void %s() throws Exception { Assertions.assertEquals(2, new Programs().%2$s()); }"
+                                .formatted(type.equals("SecretTest") ? "secret" : name, name))
+                .collect(Collectors.joining("\n", "import org.junit.jupiter.api.*; class " + type + " {\n", "}"));
+    }
+
+    private static void write(String project, Predicate<Case> included) throws IOException {
+        String methods = CASES.stream()
+                .map(one -> "int %s() throws Exception { %s }"
+                        .formatted(one.name(), included.test(one) ? one.body() : "return 2;"))
+                .collect(Collectors.joining("\n"));
+        JUnitProject.write(folder.resolve(project), Map.of("src/Programs.java", """
+                import java.util.*; import java.util.concurrent.*; import java.util.concurrent.atomic.*;
+                import java.util.concurrent.locks.*; import java.util.stream.*;
+                class Programs {
+                    interface Task { void run() throws Exception; }
+                    static int shared; int n; volatile int v;
+                    synchronized void add() { n++; }
+                    static Thread start(Task task) {
+                        return Thread.ofPlatform().start(() -> { try { task.run(); } catch (Exception e) { throw new IllegalStateException(e); } });
+                    }
+                    static void both(Task a, Task b) throws Exception { Thread x = start(a); Thread y = start(b); x.join(); y.join(); }
+                """ + methods + "}"));
+    }
+
+    static List<Case> cases() {
+        return CASES;
+    }
+
+    private static String field(String test, String name) {
+        return RESULTS.get(test).get(name).getAsString();
+    }
+
+    private static void assertContains(String text, String... parts) {
+        for (String part : parts) {
+            assertTrue(text.contains(part), "no \"" + part + "\" in:\n" + text);
+        }
+    }
+
+    @Test
+    void theImportChoosesThreadsAndFindsNoRace() {
+        assertContains(imported.out(), "Threads are simulated");
+        assertFalse(imported.out().contains("Warning"), imported.out());
+    }
+
+    @ParameterizedTest
+    @MethodSource("cases")
+    void eachProgramGetsItsOwnVerdict(Case one) {
+        assertEquals(
+                one.rule(),
+                field(one.name(), "status").equals("passed") ? "-" : field(one.name(), "rule"),
+                RESULTS.get(one.name()).toString());
+    }
+
+    @Test
+    void failuresNameThreadsLinesAndLocksUnlessTheTestIsHidden() {
+        assertContains(
+                field("unlocked", "message"),
+                "Programs.n",
+                "in add (Programs.java:6), holding lock 1 (Programs)",
+                "holding no exclusive lock");
+        assertContains(
+                field("lockOrder", "message"),
+                "(ReentrantLock)",
+                "Thread-0 waits for lock",
+                "Thread-1 took it in lockOrder");
+        assertEquals("DATA_RACE", field("secret", "rule"));
+        assertFalse(
+                RESULTS.get("secret").toString().matches(".*(Thread-|Programs\\.n).*"),
+                RESULTS.get("secret").toString());
+    }
+
+    @Test
+    void failuresReplayAloneAndStressFindsThem() throws Exception {
+        for (String name : List.of("lostUpdate", "streamRace", "lockOrder")) {
+            assertContains(
+                    assay.run("replay", "out/" + field(name, "trace"), "student", "--labs", "pack", "--steps")
+                            .out(),
+                    "REPRODUCED",
+                    "[Programs.java:");
+        }
+        assertContains(
+                assay.run("replay", "out/" + field("lostUpdate", "trace"), "project", "--labs", "pack")
+                        .out(),
+                "FIXED");
+        assertContains(
+                assay.run("stress", "demo", "buggy", "--labs", "pack", "--runs", "1")
+                        .out(),
+                "Run 1 found this failure");
+    }
+
+    @Test
+    void scoresDoNotDependOnTheCompilerOrCollector() throws Exception {
+        assay.run("grade", "demo", "buggy", "--labs", "pack", "--out", "one");
+        assay.runIn(
+                List.of("-Dassay.child.flags=-XX:TieredStopAtLevel=4 -XX:-UseSerialGC -XX:+UseParallelGC"),
+                "grade",
+                "demo",
+                "buggy",
+                "--labs",
+                "pack",
+                "--out",
+                "two");
+        assertEquals(
+                Files.readString(folder.resolve("one/score.json")), Files.readString(folder.resolve("two/score.json")));
+    }
+
+    @Test
+    void aSolutionWithARaceTurnsRacesIntoAdvice() throws Exception {
+        write("racy", one -> one.name().equals("unlocked"));
+        JUnitProject.write(
+                folder.resolve("racy"), Map.of("test/OneTest.java", tests("OneTest", Stream.of("unlocked"))));
+        assertContains(
+                assay.run("new-lab", "racy", "--from", "racy", "--dir", "racy-pack")
+                        .out(),
+                "races cost students no points");
+        assertContains(
+                assay.run("grade", "racy", "racy", "--labs", "racy-pack").out(),
+                "100 / 100",
+                "has a data race",
+                "Programs.n");
+    }
+}

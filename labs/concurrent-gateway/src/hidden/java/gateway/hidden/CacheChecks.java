@@ -1,0 +1,107 @@
+package gateway.hidden;
+
+import static gateway.open.Time.assertTakes;
+import static gateway.open.Time.pause;
+import static gateway.open.Time.settle;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import gateway.LoadingCache;
+import gateway.open.Call;
+import gateway.open.Origin;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.Test;
+
+/** Part B. */
+final class CacheChecks {
+    private final Origin origin = new Origin();
+    private final LoadingCache<String, String> cache = new LoadingCache<>(2, origin);
+
+    @Test
+    void evictionOrder() throws Exception {
+        for (String expected : List.of("p1", "q1", "p1", "r1", "p1", "q2")) {
+            assertEquals(expected, cache.get(expected.substring(0, 1)));
+        }
+        assertEquals(2, cache.size());
+        cache.invalidate("p");
+        assertEquals(1, cache.size());
+        assertEquals("p2", cache.get("p"));
+    }
+
+    @Test
+    void oneLoadPerKey() throws Exception {
+        Callable<String> get = () -> cache.get("p");
+        assertEquals(List.of("p1", "p1", "p1"), Call.together(get, get, get));
+        assertEquals(1, origin.loads("p"));
+    }
+
+    @Test
+    void loadsOverlap() throws Exception {
+        cache.get("p");
+        // These keys have the same hash code.
+        Call<List<String>> slow = Call.start(() -> assertTakes(
+                1_000,
+                () -> Call.together(
+                        () -> cache.get("slowAaAa"), () -> cache.get("slowBBBB"), () -> cache.get("slowAaBB"))));
+        settle();
+        assertEquals("p1", assertTakes(0, () -> cache.get("p")));
+        assertEquals(1, assertTakes(0, cache::size));
+        assertEquals("slowAaAa1", cache.get("slowAaAa"));
+        slow.result();
+    }
+
+    @Test
+    void failedLoad() throws Exception {
+        Callable<Throwable> twice = () -> {
+            assertThrows(ExecutionException.class, () -> cache.get("slow bad"));
+            return assertTakes(1_000, () -> assertThrows(ExecutionException.class, () -> cache.get("slow bad")))
+                    .getCause();
+        };
+        for (Throwable cause : Call.together(twice, twice, twice)) {
+            assertInstanceOf(IllegalStateException.class, cause);
+        }
+        assertEquals(2, origin.loads("slow bad"));
+        assertEquals(0, cache.size());
+    }
+
+    @Test
+    void invalidationDuringLoad() throws Exception {
+        Call<List<String>> old = Call.start(() -> Call.together(() -> cache.get("slow"), () -> cache.get("slow")));
+        pause(400);
+        assertTakes(0, Call.run(() -> cache.invalidate("slow"))::result);
+        Call<String> fresh = Call.start(() -> cache.get("slow"));
+        assertEquals(List.of("slow1", "slow1"), old.result());
+        assertEquals("slow2", cache.get("slow"));
+        assertEquals("slow2", fresh.result());
+        assertEquals("slow2", cache.get("slow"));
+    }
+
+    @Test
+    void boundUnderContention() throws Exception {
+        cache.get("p");
+        cache.get("q");
+        Call<Boolean> forget = Call.run(() -> cache.invalidate("r"));
+        assertEquals(
+                List.of(true, true, true),
+                Call.together(
+                        () -> cache.get("p").startsWith("p") && cache.size() <= 2,
+                        () -> cache.get("q").startsWith("q") && cache.size() <= 2,
+                        () -> cache.get("r").startsWith("r") && cache.size() <= 2));
+        forget.result();
+    }
+
+    @Test
+    void interruptedWaiter() throws Exception {
+        Call<String> loading = Call.start(() -> cache.get("slow"));
+        settle();
+        Call<String> waiter = Call.start(() -> cache.get("slow"));
+        settle();
+        waiter.interrupt();
+        assertTakes(0, () -> assertThrows(InterruptedException.class, waiter::result));
+        assertEquals("slow1", cache.get("slow"));
+        assertEquals("slow1", loading.result());
+    }
+}

@@ -1,0 +1,146 @@
+package gateway.hidden;
+
+import static gateway.open.Time.assertTakes;
+import static gateway.open.Time.pause;
+import static gateway.open.Time.settle;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import gateway.WorkerPool;
+import gateway.open.Call;
+import gateway.open.Workers;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.RejectedExecutionException;
+import org.junit.jupiter.api.Test;
+
+/** Part C. */
+final class PoolChecks {
+    private final Workers workers = new Workers();
+    private final List<String> done = new CopyOnWriteArrayList<>();
+
+    @Test
+    void orderAndFailures() throws Exception {
+        WorkerPool pool = workers.busyPool(3);
+        assertTrue(pool.tryExecute(() -> done.add("first")));
+        assertTrue(pool.tryExecute(() -> {
+            throw new IllegalStateException("planned");
+        }));
+        assertTrue(pool.tryExecute(() -> done.add("last")));
+        assertFalse(pool.tryExecute(() -> done.add("excess")));
+        pool.close();
+        assertEquals(List.of("first", "last"), done);
+    }
+
+    @Test
+    void allWorkersInParallel() throws Exception {
+        WorkerPool pool = new WorkerPool(3, 4, workers);
+        settle();
+        for (int i = 0; i < 4; i++) {
+            pool.execute(() -> {
+                done.add("begun");
+                pause(1_000);
+            });
+        }
+        settle();
+        assertEquals(3, done.size());
+        pool.close();
+        assertEquals(4, done.size());
+    }
+
+    @Test
+    void manyProducers() throws Exception {
+        WorkerPool pool = new WorkerPool(2, 1, workers);
+        CountDownLatch finished = new CountDownLatch(6);
+        Callable<Boolean> producer = () -> {
+            for (int i = 0; i < 2; i++) {
+                pool.execute(() -> {
+                    done.add("ran");
+                    finished.countDown();
+                });
+            }
+            return true;
+        };
+        Call.together(producer, producer, producer);
+        finished.await();
+        pool.execute(() -> pause(1_000));
+        pool.execute(() -> pause(1_000));
+        assertTakes(1_000, Call.run(pool::close)::result);
+        assertEquals(6, done.size());
+    }
+
+    @Test
+    void backPressure() throws Exception {
+        WorkerPool pool = workers.busyPool(1);
+        Runnable queued = () -> done.add("canceled");
+        pool.execute(queued);
+        Call<Boolean> one = Call.run(() -> pool.execute(() -> done.add("admitted")));
+        Call<Boolean> two = Call.run(() -> pool.execute(() -> done.add("admitted")));
+        settle();
+        assertFalse(one.isDone() || two.isDone());
+        assertTrue(pool.cancel(queued));
+        assertFalse(pool.cancel(queued));
+        settle();
+        assertTrue(one.isDone() != two.isDone());
+        Call<Boolean> blocked = one.isDone() ? two : one;
+        blocked.interrupt();
+        assertTakes(0, () -> assertThrows(InterruptedException.class, blocked::result));
+        pool.close();
+        assertEquals(List.of("admitted"), done);
+    }
+
+    @Test
+    void cancelAgainstWorker() throws Exception {
+        WorkerPool pool = new WorkerPool(1, 1, workers);
+        Runnable task = () -> done.add("ran");
+        pool.execute(task);
+        List<Boolean> canceled = Call.together(() -> pool.cancel(task), () -> pool.cancel(task));
+        pool.execute(() -> pause(1_000));
+        pause(200);
+        assertEquals(1, done.size() + Collections.frequency(canceled, true));
+        Callable<Boolean> offer = () -> pool.tryExecute(task);
+        assertEquals(1, Collections.frequency(Call.together(offer, offer), true));
+        pool.close();
+    }
+
+    @Test
+    void closeAgainstProducers() throws Exception {
+        WorkerPool pool = new WorkerPool(2, 2, workers);
+        pool.execute(() -> {});
+        Callable<Boolean> close = () -> {
+            pool.close();
+            workers.assertAllEnded();
+            return false;
+        };
+        Callable<Boolean> blocking = () -> {
+            try {
+                pool.execute(() -> done.add("ran"));
+                return true;
+            } catch (RejectedExecutionException closed) {
+                return false;
+            }
+        };
+        List<Boolean> accepted = Call.together(() -> pool.tryExecute(() -> done.add("ran")), close, blocking, close);
+        assertEquals(Collections.frequency(accepted, true), done.size());
+        assertFalse(blocking.call());
+    }
+
+    @Test
+    void closeReleasesProducers() throws Exception {
+        WorkerPool pool = workers.busyPool(1);
+        pool.execute(() -> done.add("queued"));
+        Callable<Object> late =
+                () -> assertThrows(RejectedExecutionException.class, () -> pool.execute(() -> done.add("late")));
+        Call<List<Object>> producers = Call.start(() -> Call.together(late, late));
+        settle();
+        Call<Boolean> closing = Call.run(pool::close);
+        assertTakes(0, producers::result);
+        closing.result();
+        assertEquals(List.of("queued"), done);
+    }
+}

@@ -1,0 +1,92 @@
+package gateway.hidden;
+
+import static gateway.open.Time.assertTakes;
+import static gateway.open.Time.settle;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import gateway.Gateway;
+import gateway.Gateway.Response;
+import gateway.LoadingCache;
+import gateway.RateLimiter;
+import gateway.WorkerPool;
+import gateway.open.Call;
+import gateway.open.Origin;
+import gateway.open.Workers;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Test;
+
+/** Part D. */
+final class RequestChecks {
+    private final Origin origin = new Origin();
+    private final Workers workers = new Workers();
+
+    private Gateway gateway(int tokens, int threads, int queueCapacity) {
+        return new Gateway(
+                new RateLimiter(tokens, 100, () -> 0),
+                new LoadingCache<>(8, origin),
+                new WorkerPool(threads, queueCapacity, workers));
+    }
+
+    @Test
+    void statusesAndCounts() throws Exception {
+        Gateway gateway = gateway(2, 2, 4);
+        Callable<Integer> request = () -> gateway.handle("u", "p", 500).status();
+        assertEquals(2, Collections.frequency(Call.together(request, request, request, request), 200));
+        assertEquals(new Response(429, ""), gateway.handle("u", "q", 500));
+        assertEquals(new Response(502, ""), gateway.handle("w", "bad", 500));
+        gateway.close();
+        assertEquals(0, origin.loads("q"));
+        assertEquals(
+                List.of(2L, 3L, 1L, 0L),
+                List.of(gateway.count(200), gateway.count(429), gateway.count(502), gateway.count(504)));
+    }
+
+    @Test
+    void requestsOverlap() throws Exception {
+        Gateway gateway = gateway(3, 3, 3);
+        assertEquals(
+                List.of("slow x1", "slow y1", "slow x1"),
+                assertTakes(
+                        1_000,
+                        () -> Call.together(
+                                () -> gateway.handle("u", "slow x", 5_000).body(),
+                                () -> gateway.handle("u", "slow y", 5_000).body(),
+                                () -> gateway.handle("w", "slow x", 5_000).body())));
+        gateway.close();
+    }
+
+    @Test
+    void deadlinesUnderOverload() throws Exception {
+        Gateway gateway = gateway(9, 1, 1);
+        assertEquals(
+                504, assertTakes(200, () -> gateway.handle("u", "slow", 200)).status());
+        Call<Response> queued = Call.start(() -> assertTakes(200, () -> gateway.handle("u", "p", 200)));
+        settle();
+        assertEquals(503, assertTakes(0, () -> gateway.handle("u", "p", 200)).status());
+        assertEquals(504, queued.result().status());
+        Call<Response> abandoned = Call.start(() -> gateway.handle("u", "p", 5_000));
+        settle();
+        abandoned.interrupt();
+        assertThrows(InterruptedException.class, abandoned::result);
+        assertEquals(new Response(200, "slow1"), gateway.handle("u", "slow", 5_000));
+        gateway.close();
+        assertEquals(0, origin.loads("p"));
+        assertEquals(List.of(1L, 1L, 2L), List.of(gateway.count(200), gateway.count(503), gateway.count(504)));
+    }
+
+    @Test
+    void shutdownWithRequests() throws Exception {
+        Gateway gateway = gateway(9, 1, 2);
+        Call<Response> running = Call.start(() -> gateway.handle("u", "slow", 5_000));
+        settle();
+        Call<Response> racing = Call.start(() -> gateway.handle("u", "p", 5_000));
+        gateway.close();
+        workers.assertAllEnded();
+        assertEquals(200, running.result().status());
+        assertEquals(origin.loads("p") == 1 ? 200 : 503, racing.result().status());
+        assertEquals(503, gateway.handle("u", "q", 5_000).status());
+    }
+}

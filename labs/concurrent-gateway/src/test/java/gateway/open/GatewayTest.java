@@ -1,0 +1,39 @@
+package gateway.open;
+
+import static gateway.open.Time.assertTakes;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import gateway.Gateway;
+import gateway.Gateway.Response;
+import gateway.LoadingCache;
+import gateway.RateLimiter;
+import gateway.WorkerPool;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Test;
+
+/** Examples for part D. */
+final class GatewayTest {
+    private final Origin origin = new Origin();
+    private final Workers workers = new Workers();
+
+    private Gateway gateway(int tokens, int threads, int queueCapacity) {
+        return new Gateway(
+                new RateLimiter(tokens, 100, () -> 0),
+                new LoadingCache<>(8, origin),
+                new WorkerPool(threads, queueCapacity, workers));
+    }
+
+    @Test
+    void serves() throws Exception {
+        Gateway gateway = gateway(3, 2, 3);
+        Callable<Response> fast = () -> gateway.handle("ann", "a", 300);
+        assertEquals(
+                List.of(new Response(504, ""), new Response(200, "a1"), new Response(200, "a1")),
+                assertTakes(300, () -> Call.together(() -> gateway.handle("ann", "slow", 300), fast, fast)));
+        assertEquals(429, fast.call().status());
+        assertEquals(2, gateway.count(200));
+        gateway.close();
+        workers.assertAllEnded();
+    }
+}

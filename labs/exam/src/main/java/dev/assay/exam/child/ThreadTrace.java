@@ -1,0 +1,113 @@
+package dev.assay.exam.child;
+
+import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.exam.protocol.Finished;
+import dev.assay.exam.protocol.FrameCodec;
+import dev.assay.exam.protocol.ReplayOrder;
+import dev.assay.exam.protocol.Traced;
+import dev.assay.simulator.Mix;
+import dev.assay.simulator.fuel.CountedWork;
+import dev.assay.simulator.threads.ThreadStep;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Records a run with a lane per thread. An event is what one thread does in one method without being preempted. */
+final class ThreadTrace implements Consumer<ThreadStep> {
+    private static final int MAX_SHOWN = 40;
+    private static final int MAX_LINES = 8;
+    private static final int MAX_EVENTS = 10_000_000;
+
+    private final Deque<List<ThreadStep>> latest = new ArrayDeque<>();
+    private final StringBuilder marks = new StringBuilder();
+    private int count;
+    private long digest;
+
+    @Override
+    public void accept(ThreadStep step) {
+        CountedWork.event();
+        if (step.site().line() == 0) {
+            return;
+        }
+        ThreadStep last = latest.isEmpty() ? null : latest.getLast().getLast();
+        boolean continues =
+                last != null && last.thread() == step.thread() && method(last).equals(method(step));
+        if (continues
+                && last.action().equals(step.action())
+                && last.site().line() == step.site().line()) {
+            return;
+        }
+        digest = Mix.mix(Mix.mix(digest, step.thread()), step.action().hashCode());
+        if (!continues || latest.getLast().size() == MAX_LINES) {
+            latest.add(new ArrayList<>());
+            marks.append(count++ < Traced.MARKED_STEPS ? RunFingerprints.mark(digest) : "");
+        }
+        latest.getLast().add(step);
+        if (latest.size() > Traced.MAX_FOLDED) {
+            latest.removeFirst();
+        }
+    }
+
+    /** Draws the last events and folds earlier ones. Empty if nothing was recorded, or too much. */
+    Optional<Traced> frame(Finished result, ReplayOrder replay) {
+        for (int shown = Math.min(MAX_SHOWN, count); shown > 0 && count < MAX_EVENTS; shown /= 2) {
+            Map<Integer, Traced.Lane> lanes = new TreeMap<>();
+            List<Traced.Event> events = new ArrayList<>();
+            List<Traced.Folded> folded = new ArrayList<>();
+            int id = count - latest.size();
+            for (List<ThreadStep> steps : latest) {
+                ThreadStep first = steps.getFirst();
+                List<String> lines = steps.stream().map(ThreadTrace::line).toList();
+                if (id < count - shown) {
+                    folded.add(new Traced.Folded(id++, first.name() + " " + String.join(", ", lines)));
+                } else {
+                    lanes.put(first.thread(), new Traced.Lane(first.thread(), first.name(), Traced.LaneKind.NODE));
+                    events.add(new Traced.Event(
+                            id++,
+                            first.nanos(),
+                            first.thread(),
+                            Traced.EventKind.TIMER,
+                            "in " + method(first),
+                            -1,
+                            lines,
+                            List.of(),
+                            List.of(),
+                            false));
+                }
+            }
+            int failedAt = result.rule().equals(ExaminationOrder.Threads.DATA_RACE) ? count - 1 : -1;
+            Traced traced = new Traced(
+                    result.testId(),
+                    result.rule(),
+                    result.message(),
+                    result.schedule(),
+                    failedAt,
+                    List.copyOf(lanes.values()),
+                    List.of(),
+                    events,
+                    count - shown,
+                    replay,
+                    count,
+                    marks + ":" + HexFormat.of().toHexDigits(digest));
+            if (FrameCodec.size(traced) <= Traced.MOST_BYTES) {
+                return Optional.of(traced.folding(folded));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static String method(ThreadStep step) {
+        return step.site().isTest() ? "the test" : step.site().method();
+    }
+
+    private static String line(ThreadStep step) {
+        String place = step.site().file() + ":" + step.site().line();
+        return step.action() + (step.site().isTest() ? " (" + place + ")" : " [" + place + "]");
+    }
+}

@@ -1,0 +1,113 @@
+package dev.assay.exam.child;
+
+import dev.assay.exam.Verdict;
+import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.exam.protocol.Finished;
+import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.races.Race;
+import dev.assay.simulator.races.Site;
+import dev.assay.simulator.threads.Scheduler;
+import dev.assay.simulator.threads.ThreadFailure;
+import java.util.Optional;
+
+/** Adds the scheduler's findings to JUnit's result. Statements have no names of threads or fields, which students choose. */
+final class ThreadVerdicts {
+    private static final String RACE =
+            "Two threads used the same variable without synchronization, and at least one of them wrote it.";
+
+    private ThreadVerdicts() {}
+
+    /** A passing result has a statement only if it carries advice. */
+    static Finished of(Finished result, Scheduler run, boolean isHidden) {
+        Optional<ThreadFailure> failure =
+                run.failure().or(() -> result.status() == Finished.Status.PASSED ? Optional.empty() : run.lockCycle());
+        Finished decided = failure.map(one -> with(result, verdict(one))).orElse(result);
+        if (decided.status() == Finished.Status.PASSED) {
+            return run.toleratedRace()
+                    .map(race -> new Finished(
+                            result.testId(),
+                            result.status(),
+                            "",
+                            "",
+                            "",
+                            0,
+                            -1,
+                            result.schedulesRun(),
+                            result.fuelSpent(),
+                            isHidden
+                                    ? RACE
+                                    : race.message().replaceFirst("\n ", "").replace("\n ", ";") + ".",
+                            ""))
+                    .orElse(result);
+        }
+        return decided.saying(decided.message()
+                + run.waits()
+                        .filter(_ -> decided.message().contains("TimeoutException"))
+                        .map("\nThese threads were still waiting:\n"::concat)
+                        .orElse("")
+                + run.uncaught()
+                        .map(thrown -> "\nAn exception had ended another thread. "
+                                + explained(thrown).message())
+                        .orElse("")
+                + run.toleratedRace().map(race -> "\n" + race.message()).orElse(""));
+    }
+
+    private static Verdict verdict(ThreadFailure failure) {
+        return switch (failure) {
+            case ThreadFailure.DataRace(Race race) ->
+                at(race.site(), ExaminationOrder.Threads.DATA_RACE, race.message())
+                        .stating(
+                                RACE,
+                                race.isBetweenTestLines()
+                                        ? "The variable belongs to the test, which relies on your code to keep these two accesses apart or to order them."
+                                        : "Hold the same lock for every read and write of the variable, or make it volatile or atomic.");
+            case ThreadFailure.Deadlock(String waits, Site site) ->
+                at(site, "DEADLOCK", "These threads wait forever:\n" + waits)
+                        .stating(
+                                "Threads waited forever, because no other thread could wake them.",
+                                "Check that every wait is ended by a signal on every path, and that locks are always released and taken in one order.");
+            case ThreadFailure.Assertion(AssertionError error) -> explained(error);
+            case ThreadFailure.TooManyThreads(Site site) -> {
+                String text = "More than " + Scheduler.MAX_THREADS
+                        + " threads were alive at once. Use a pool, or let threads end.";
+                yield new Verdict(
+                        Verdict.Kind.SPENT,
+                        "MEMORY",
+                        text,
+                        site.isTest() ? "" : site.file(),
+                        site.isTest() ? 0 : site.line(),
+                        text,
+                        "");
+            }
+            case ThreadFailure.WaitInInitializer(Site site) -> {
+                String text =
+                        "A static initializer waited for another thread, which Assay cannot simulate. Move that code into a method.";
+                yield at(site, "FORBIDDEN", text).stating(text, "");
+            }
+        };
+    }
+
+    private static Verdict explained(Throwable thrown) {
+        return new JUnitVerdicts(Fuel.DEFAULT_BYTES).of(thrown, "");
+    }
+
+    private static Verdict at(Site site, String rule, String message) {
+        return new Verdict(
+                Verdict.Kind.FAILED, rule, message, site.isTest() ? "" : site.file(), site.isTest() ? 0 : site.line());
+    }
+
+    private static Finished with(Finished result, Verdict one) {
+        return new Finished(
+                result.testId(),
+                Examination.status(one.kind()),
+                one.rule(),
+                one.message(),
+                one.file(),
+                one.line(),
+                -1,
+                1,
+                result.fuelSpent(),
+                one.statement(),
+                one.hint());
+    }
+}

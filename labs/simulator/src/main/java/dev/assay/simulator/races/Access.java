@@ -1,0 +1,15 @@
+package dev.assay.simulator.races;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** A read or write, with the slot and time of its thread's clock. For the site, see {@link Site#parse}. */
+public record Access(String thread, int slot, int time, boolean isWrite, String site, List<HeldLock> held) {
+    String text() {
+        String locks = held.isEmpty()
+                ? "no exclusive lock"
+                : held.stream().limit(4).map(HeldLock::name).collect(Collectors.joining(" and "));
+        return thread + (isWrite ? " wrote it " : " read it ")
+                + Site.parse(site).text() + ", holding " + locks;
+    }
+}

@@ -1,0 +1,166 @@
+package dev.assay.simulator.threads;
+
+import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.Monitors;
+import dev.assay.simulator.races.HeldLock;
+import dev.assay.simulator.races.Shadow;
+import dev.assay.simulator.races.Site;
+import dev.assay.simulator.races.ThreadClock;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The monitor of an object. For the library's exclusive locks, it only records the owner. */
+final class Monitor {
+    private static final int BYTES = 100;
+
+    ScheduledThread owner;
+    HeldLock held;
+
+    private final Shadow shadow;
+    private final Class<?> type;
+    private final int number;
+    private final List<ScheduledThread> entrants = new ArrayList<>();
+    private final List<ScheduledThread> waiters = new ArrayList<>();
+    private int holds;
+
+    /** What {@code synchronized} calls. */
+    static final class Locks implements Monitors.Locks {
+        @Override
+        public void enter(Object object) {
+            Scheduler run = Scheduler.active;
+            Monitor monitor = of(object);
+            if (monitor.owner != run.current) {
+                run.current.isNewCall = false;
+                run.point(false);
+                monitor.acquire(run);
+            }
+            monitor.holds++;
+        }
+
+        @Override
+        public void exit(Object object) {
+            if (Fuel.tripped()) {
+                return;
+            }
+            Monitor monitor = of(object);
+            if (monitor.owner == Scheduler.active.current && --monitor.holds == 0) {
+                monitor.release(Scheduler.active);
+            }
+        }
+
+        @Override
+        public void wake(Object object, boolean all) {
+            Scheduler run = Scheduler.active;
+            List<ScheduledThread> waiters = owned(object).waiters;
+            run.record(all ? "calls notifyAll" : "calls notify");
+            if (all) {
+                waiters.forEach(run::wake);
+                waiters.clear();
+            } else {
+                wakeOne(run, waiters);
+            }
+        }
+
+        @Override
+        public long nanoTime() {
+            return Scheduler.active.skippedNanos;
+        }
+    }
+
+    private Monitor(Shadow shadow, Class<?> type, int number) {
+        this.shadow = shadow;
+        this.type = type;
+        this.number = number;
+    }
+
+    static Monitor of(Object object) {
+        Scheduler run = Scheduler.active;
+        Shadow shadow = run.races.shadows.of(object);
+        if (shadow.monitor == null) {
+            Fuel.allocate(BYTES);
+            // A class of the library is initialized in only one run, which must not change that run's numbers.
+            boolean counts = run.initializers == 0;
+            shadow.monitor = new Monitor(
+                    shadow, object instanceof Class<?> named ? named : object.getClass(), counts ? ++run.locks : 0);
+        }
+        return (Monitor) shadow.monitor;
+    }
+
+    static Monitor owned(Object object) {
+        Monitor monitor = of(object);
+        if (monitor.owner != Scheduler.active.current) {
+            throw new IllegalMonitorStateException("current thread is not owner");
+        }
+        return monitor;
+    }
+
+    void await(long nanos) throws InterruptedException {
+        Scheduler run = Scheduler.active;
+        ScheduledThread self = run.current;
+        boolean isOfSubmission = self.isNewCall && !Site.isTest(self.site);
+        self.isNewCall = false;
+        SimulatedThread.checkInterrupt();
+        int savedHolds = holds;
+        release(run);
+        boolean isNotified = false;
+        if (isOfSubmission && nanos == Scheduler.FOREVER && run.choices.wakesSpuriously(self)) {
+            run.record("returns from wait without notify (a spurious wake-up)");
+        } else {
+            waiters.add(self);
+            run.block(ScheduledThread.Wait.NOTIFY, nanos);
+            isNotified = !waiters.remove(self);
+        }
+        acquire(run);
+        holds = savedHolds;
+        if (!isNotified) {
+            SimulatedThread.checkInterrupt();
+        }
+    }
+
+    private void acquire(Scheduler run) {
+        ScheduledThread self = run.current;
+        while (owner != null) {
+            entrants.add(self);
+            self.wanted = this;
+            run.block(ScheduledThread.Wait.MONITOR, Scheduler.FOREVER);
+        }
+        self.clock.acquire(shadow);
+        setOwner(self);
+    }
+
+    private void release(Scheduler run) {
+        owner.clock.release(shadow);
+        holds = 0;
+        setOwner(null);
+        wakeOne(run, entrants);
+    }
+
+    /** Null frees the lock. */
+    void setOwner(ScheduledThread next) {
+        if (owner == next) {
+            return;
+        }
+        ThreadClock thread = (next == null ? owner : next).clock;
+        Fuel.charge(30 + 4 * thread.held.size());
+        List<HeldLock> locks = new ArrayList<>(thread.held);
+        if (next == null) {
+            locks.removeIf(one -> one.number() == number);
+        } else {
+            held = new HeldLock(number, type, next.site);
+            locks.add(held);
+        }
+        thread.held = locks;
+        owner = next;
+        if (Scheduler.active.isRecording()) {
+            Scheduler.active.record((next == null ? "releases " : "takes ") + held.name());
+        }
+    }
+
+    private static void wakeOne(Scheduler run, List<ScheduledThread> threads) {
+        if (!threads.isEmpty()) {
+            ScheduledThread chosen = run.choices.waiter(run.current, threads);
+            threads.remove(chosen);
+            run.wake(chosen);
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package dev.assay.simulator.threads;
+
+import dev.assay.simulator.fiber.Fiber;
+import dev.assay.simulator.races.Site;
+import dev.assay.simulator.races.ThreadClock;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The scheduler's record of a started thread. Student code can subclass {@link SimulatedThread}, but cannot reach this. */
+final class ScheduledThread {
+    /** What a thread can wait for. */
+    enum Wait {
+        MONITOR("waits for a lock"),
+        NOTIFY("waits for notify"),
+        JOIN("waits for a thread to end"),
+        PARK("waits"),
+        SLEEP("sleeps");
+
+        final String text;
+
+        Wait(String text) {
+            this.text = text;
+        }
+    }
+
+    /** In the order of starting; 0 for the test's own thread. */
+    final int number;
+
+    final ThreadClock clock;
+    final List<ScheduledThread> joiners = new ArrayList<>();
+    SimulatedThread object;
+    Fiber fiber;
+
+    /** Null while it can run. */
+    Wait wait;
+
+    /** The lock or the thread that it waits for, if any. */
+    Monitor wanted;
+
+    ScheduledThread joined;
+    long deadlineNanos = Scheduler.FOREVER;
+    boolean hasEnded;
+    boolean hasPermit;
+
+    /** Its latest place in the submission or a test. */
+    String site = Site.LIBRARY;
+
+    /** Whether the call at that place has yet to reach a scheduling point. */
+    boolean isNewCall;
+
+    boolean readsOptimistically;
+    int choices;
+    int pollsUntilChoice;
+    int chargedDepth;
+    int probe;
+
+    /** Not a number until a strategy has seen the thread. */
+    double priority = Double.NaN;
+
+    ScheduledThread(int number, ThreadClock clock) {
+        this.number = number;
+        this.clock = clock;
+    }
+}

@@ -1,0 +1,362 @@
+package dev.assay.simulator.threads;
+
+import dev.assay.simulator.fiber.Fibers;
+import dev.assay.simulator.fuel.Exhausted;
+import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.Monitors;
+import dev.assay.simulator.fuel.junit.VirtualClock;
+import dev.assay.simulator.races.Race;
+import dev.assay.simulator.races.RaceDetector;
+import dev.assay.simulator.races.Site;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/** One run of a test. The test's own thread stays on the JVM thread that JUnit uses, and resumes the fibers of all others. */
+public final class Scheduler {
+    /** How many threads may be alive at once. */
+    public static final int MAX_THREADS = 4_000;
+
+    static final long FOREVER = Long.MAX_VALUE;
+
+    /** About 70 years. A later deadline never comes. */
+    private static final long MAX_NANOS = Long.MAX_VALUE / 4;
+
+    /** Deadlines are rounded up to this, so that threads which sleep equally long compete when they wake up. */
+    private static final long TICK_NANOS = 1_000_000;
+
+    private static final int TURN_POINTS = 200;
+
+    /** After this many points without a timeout, time runs faster, so that a loop can wait for a sleeping thread. */
+    private static final int BUSY_POINTS = 2_000;
+
+    private static final long BUSY_POINT_NANOS = 2_000;
+    private static final long POLL_NANOS = 200_000;
+
+    /** A thread is polling if it has yielded within this many of its choices. */
+    private static final int POLL_CHOICES = 16;
+
+    private static final int POINT_STEPS = 40;
+    private static final int SWITCH_STEPS = 600;
+    private static final int THREAD_STEPS = 5_000;
+    private static final int THREAD_BYTES = 1_500;
+    private static final int FRAME_BYTES = 200;
+
+    /** Static, because rewritten code has to reach it. Between runs it is a stopped one. */
+    static Scheduler active = stopped();
+
+    final Choices choices;
+    final RacePolicy policy;
+    final RaceDetector races = new RaceDetector(this::found);
+    final LibraryState library = new LibraryState();
+    ScheduledThread current = new ScheduledThread(0, RaceDetector.first());
+
+    /** How many class initializers are running. They are neither preempted nor checked for races. */
+    int initializers;
+
+    boolean usedStatics;
+    int loops;
+    int locks;
+    long skippedNanos;
+
+    private final ScheduledThread main = current;
+    private final Optional<Consumer<ThreadStep>> recorder;
+    private final Fibers fibers = Fibers.probed();
+    private final List<ScheduledThread> alive = new ArrayList<>(List.of(main));
+    private final List<ScheduledThread> runnable = new ArrayList<>(List.of(main));
+    private final NavigableSet<ScheduledThread> timed = new TreeSet<>(
+            Comparator.comparingLong((ScheduledThread one) -> one.deadlineNanos).thenComparingInt(one -> one.number));
+    private int started;
+    private int turnPoints;
+    private long busyPoints;
+    private boolean isStopped;
+    private ThreadFailure failure;
+    private Race toleratedRace;
+    private Throwable uncaught;
+
+    private Scheduler(Choices choices, RacePolicy policy, Optional<Consumer<ThreadStep>> recorder) {
+        this.choices = choices;
+        this.policy = policy;
+        this.recorder = recorder;
+        main.object = new SimulatedThread(main);
+    }
+
+    private static Scheduler stopped() {
+        long[] kept = Fuel.pause();
+        Scheduler none = new Scheduler(Choices.replaying(List.of()), RacePolicy.FAIL, Optional.empty());
+        Fuel.resume(kept);
+        none.isStopped = true;
+        return none;
+    }
+
+    /** Starts a run on the calling thread. A recorder has no effect on the run. */
+    public static Scheduler begin(Choices choices, RacePolicy policy, Optional<Consumer<ThreadStep>> recorder) {
+        long[] kept = Fuel.pause();
+        active = new Scheduler(choices, policy, recorder);
+        Fuel.resume(kept);
+        Monitors.use(new Monitor.Locks());
+        return active;
+    }
+
+    /** Drops the active run with its threads. */
+    public static void end() {
+        active = null; // its threads may hold the whole heap
+        Monitors.use(null);
+        active = stopped();
+    }
+
+    /** No other thread runs after this. */
+    public void stop() {
+        isStopped = true;
+    }
+
+    public Optional<ThreadFailure> failure() {
+        return Optional.ofNullable(failure);
+    }
+
+    /** The first race under {@link RacePolicy#ADVICE}. */
+    public Optional<Race> toleratedRace() {
+        return Optional.ofNullable(toleratedRace);
+    }
+
+    /** The first exception that ended a thread. */
+    public Optional<Throwable> uncaught() {
+        return Optional.ofNullable(uncaught);
+    }
+
+    /** Threads that wait for each other's locks, which explains a test that has given up waiting for them. */
+    public Optional<ThreadFailure> lockCycle() {
+        return Deadlocks.cycle(alive);
+    }
+
+    /** A line for each thread that waits in the submission without a timeout; empty if none does. */
+    public Optional<String> waits() {
+        return Optional.of(alive.stream()
+                        .filter(one -> one.wait != null && one.deadlineNanos == FOREVER && !Site.isTest(one.site))
+                        .toList())
+                .filter(waiting -> !waiting.isEmpty())
+                .map(waiting -> Deadlocks.of(waiting).waits());
+    }
+
+    public boolean hasStartedThreads() {
+        return started > 0;
+    }
+
+    /** Whether the next run needs freshly loaded classes. */
+    public boolean hasUsedStatics() {
+        return usedStatics;
+    }
+
+    /** Whether accesses and scheduling points matter now. */
+    boolean isConcurrent() {
+        return started > 0 && initializers == 0 && !isStopped;
+    }
+
+    boolean isRecording() {
+        return recorder.isPresent() && isConcurrent();
+    }
+
+    void record(String action) {
+        if (isRecording()) {
+            recorder.orElseThrow()
+                    .accept(new ThreadStep(
+                            current.number,
+                            current.clock.name,
+                            VirtualClock.elapsedNanos(),
+                            action,
+                            Site.parse(current.site)));
+        }
+    }
+
+    ScheduledThread start(SimulatedThread object) {
+        if (alive.size() >= MAX_THREADS || isStopped) {
+            throw fail(new ThreadFailure.TooManyThreads(Site.parse(current.site)));
+        }
+        Fuel.charge(THREAD_STEPS + alive.size(), THREAD_BYTES);
+        ScheduledThread thread = new ScheduledThread(++started, races.start(current.clock));
+        thread.object = object;
+        thread.clock.name = object.shownName();
+        thread.fiber = fibers.fiber(() -> run(thread));
+        alive.add(thread);
+        runnable.add(thread);
+        record("starts " + thread.clock.name);
+        return thread;
+    }
+
+    private void run(ScheduledThread thread) {
+        try {
+            Fuel.restore(0);
+            SimulatedThread.execute(thread.object);
+            thread.hasEnded = true;
+            alive.remove(thread);
+            runnable.remove(thread);
+            races.end(thread.clock);
+            thread.joiners.forEach(this::wake);
+            current = successor();
+            turnPoints = 0;
+        } catch (Exhausted | VirtualMachineError stop) {
+            // The test's own thread finds the cause in the fuel counter.
+            Fuel.exhaustedBy(stop);
+            isStopped = true;
+            current = main;
+        }
+    }
+
+    void ended(Throwable thrown) {
+        if (thrown instanceof AssertionError error) {
+            throw fail(new ThreadFailure.Assertion(error));
+        }
+        record("ends with an exception");
+        uncaught = uncaught == null ? thrown : uncaught;
+    }
+
+    /** Another thread may run here. At a minor point, that is less likely. */
+    void point(boolean isMinor) {
+        if (!isConcurrent()) {
+            return;
+        }
+        Fuel.charge(POINT_STEPS);
+        skippedNanos += ++busyPoints > BUSY_POINTS && !isMinor ? BUSY_POINT_NANOS : 0;
+        if (++turnPoints > TURN_POINTS) {
+            endTurn();
+        } else {
+            wakeDue();
+            switchTo(choices.atPoint(current, runnable, isMinor));
+        }
+    }
+
+    /** A point in the library. Only the first of each call is a major one. */
+    void libraryPoint() {
+        if (isConcurrent()) {
+            boolean isFirst = current.isNewCall;
+            current.isNewCall = false;
+            point(!isFirst);
+            if (isFirst && isRecording()) {
+                record("calls " + Site.parse(current.site).callee());
+            }
+        }
+    }
+
+    /** The current thread says that it has nothing to do. */
+    void poll() {
+        if (isConcurrent() && current.isNewCall) {
+            current.pollsUntilChoice = current.choices + POLL_CHOICES;
+            if (++busyPoints > TURN_POINTS && runnable.stream().allMatch(one -> one.choices < one.pollsUntilChoice)) {
+                skippedNanos += POLL_NANOS;
+            }
+        }
+        endTurn();
+    }
+
+    /** Lets another thread run, if one can. */
+    void endTurn() {
+        if (!isConcurrent()) {
+            return;
+        }
+        Fuel.charge(POINT_STEPS);
+        turnPoints = 0;
+        wakeDue();
+        if (runnable.size() > 1) {
+            choices.demote(current);
+            runnable.remove(current);
+            ScheduledThread next = choices.successor(current, runnable);
+            runnable.add(current);
+            switchTo(next);
+        }
+    }
+
+    /** Suspends the current thread until it is woken, or for a positive number of nanoseconds. */
+    void block(ScheduledThread.Wait reason, long nanos) {
+        long now = VirtualClock.elapsedNanos();
+        long deadline = nanos > MAX_NANOS - now ? FOREVER : ((now + nanos) / TICK_NANOS + 1) * TICK_NANOS;
+        if (initializers > 0 && reason == ScheduledThread.Wait.SLEEP && deadline != FOREVER) {
+            skippedNanos += deadline - now;
+            return;
+        }
+        if (initializers > 0 || isStopped) {
+            throw fail(new ThreadFailure.WaitInInitializer(Site.parse(current.site)));
+        }
+        Fuel.charge(SWITCH_STEPS);
+        current.wait = reason;
+        if (isRecording()) {
+            record(Deadlocks.waitOf(current));
+        }
+        runnable.remove(current);
+        current.deadlineNanos = deadline;
+        if (deadline != FOREVER) {
+            timed.add(current);
+        }
+        switchTo(successor());
+    }
+
+    void wake(ScheduledThread thread) {
+        if (thread.wait != null && !isStopped) {
+            timed.remove(thread);
+            thread.wait = null;
+            thread.wanted = null;
+            runnable.add(thread);
+        }
+    }
+
+    private void wakeDue() {
+        while (!timed.isEmpty() && timed.first().deadlineNanos <= VirtualClock.elapsedNanos()) {
+            busyPoints = 0;
+            wake(timed.pollFirst());
+        }
+    }
+
+    private ScheduledThread successor() {
+        if (runnable.isEmpty()) {
+            if (timed.isEmpty()) {
+                throw fail(lockCycle().orElseGet(() -> Deadlocks.of(alive)));
+            }
+            skippedNanos += Math.max(0, timed.first().deadlineNanos - VirtualClock.elapsedNanos());
+        }
+        wakeDue();
+        return choices.successor(current, runnable);
+    }
+
+    private void switchTo(ScheduledThread next) {
+        ScheduledThread self = current;
+        if (next == self) {
+            return;
+        }
+        int depth = Fuel.depth();
+        // The stack of a suspended fiber is on the heap.
+        Fuel.charge(SWITCH_STEPS + depth, FRAME_BYTES * Math.max(0, depth - self.chargedDepth));
+        self.chargedDepth = Math.max(depth, self.chargedDepth);
+        turnPoints = 0;
+        current = next;
+        if (self != main) {
+            fibers.park();
+        }
+        while (self == main && current != main) {
+            current.fiber.resume();
+        }
+        Fuel.restore(depth);
+        Fuel.check();
+    }
+
+    private void found(Race race) {
+        if (policy != RacePolicy.FAIL && race.isBetweenTestLines()) {
+            return;
+        }
+        if (policy != RacePolicy.ADVICE) {
+            throw fail(new ThreadFailure.DataRace(race));
+        }
+        toleratedRace = toleratedRace == null ? race : toleratedRace;
+    }
+
+    /** Never returns. Student code cannot catch what is thrown. */
+    private Exhausted fail(ThreadFailure cause) {
+        if (!isStopped && !Fuel.tripped()) {
+            failure = cause;
+        }
+        isStopped = true;
+        throw Fuel.deadlock();
+    }
+}

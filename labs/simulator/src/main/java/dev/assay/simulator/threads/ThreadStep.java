@@ -1,0 +1,11 @@
+package dev.assay.simulator.threads;
+
+import dev.assay.simulator.races.Site;
+
+/**
+ * Something that a thread did in a recorded run.
+ *
+ * @param thread the thread's number; 0 for the test's own
+ * @param nanos virtual time since the test began
+ */
+public record ThreadStep(int thread, String name, long nanos, String action, Site site) {}
