@@ -108,12 +108,19 @@ public record StandardRewriting(Function<String, byte[]> libraries) implements J
         switch (part) {
             case RuntimeVisibleAnnotationsAttribute all -> method.with(enabled(all));
             case CodeAttribute body
-            when body.elementStream().anyMatch(StandardRewriting::setsTimeout) ->
+            when body.elementStream().anyMatch(element -> setsTimeout(element) || usesSystemLoader(element)) ->
                 method.transformCode(body, (code, element) -> {
                     if (setsTimeout(element)) {
                         replaceTimeout(code, ((InvokeInstruction) element).typeSymbol(), body.maxLocals());
                     }
-                    code.with(element);
+                    if (element instanceof InvokeInstruction call && usesSystemLoader(call)) {
+                        code.invokestatic(
+                                ClassDesc.ofInternalName(JUnitMetering.RUNTIME + "TestReflection"),
+                                call.name().stringValue(),
+                                call.typeSymbol());
+                    } else {
+                        code.with(element);
+                    }
                 });
             default -> method.with(part);
         }
@@ -135,6 +142,13 @@ public record StandardRewriting(Function<String, byte[]> libraries) implements J
             elements.add(AnnotationElement.ofString("seed", "1"));
         }
         return Annotation.of(annotation.className(), elements);
+    }
+
+    /** Under Maven, the system class loader has the project's classes and resources. Here the test's own loader has them. */
+    private static boolean usesSystemLoader(CodeElement element) {
+        return element instanceof InvokeInstruction call
+                && call.owner().asInternalName().equals("java/lang/ClassLoader")
+                && call.name().stringValue().matches("getSystem(ClassLoader|Resource|ResourceAsStream)");
     }
 
     private static boolean setsTimeout(CodeElement element) {

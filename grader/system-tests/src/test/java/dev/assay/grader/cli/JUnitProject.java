@@ -52,6 +52,8 @@ record JUnitProject(Path project, Path pack, String output) {
                         "pack",
                         "--runtime",
                         runtime,
+                        // One test sleeps for an hour, which needs the virtual clock.
+                        "--skip-failing=" + runtime.equals("standard"),
                         "--hidden",
                         "Grading*",
                         "--lib",
