@@ -61,6 +61,11 @@ final class ClassDraft {
         return model.findAttribute(Attributes.sourceFile()).map(file -> file.sourceFile().stringValue()).orElse("");
     }
 
+    /** The class as compiled. */
+    ClassModel model() {
+        return model;
+    }
+
     Lambdas lambdas() {
         return lambdas;
     }

@@ -90,12 +90,27 @@ record LibraryCalls(MethodPlan plan) {
                 }
             }
         }
+        // The limit is the first of the saved arguments, all of which are references.
+        boolean isTimed = isTimeoutAssertion && ownership.hasThreads();
+        int startSlot = plan.scratchSlot() + type.parameterCount();
+        if (isTimed) {
+            code.invokestatic(DeclaredTimeouts.TIMEOUTS, "now", MethodTypeDesc.of(ConstantDescs.CD_long))
+                    .lstore(startSlot);
+        }
         code.invoke(
                 call.opcode(),
                 call.owner().asSymbol(),
                 isTimeoutAssertion ? "assertTimeout" : name,
                 type,
                 call.isInterface());
+        if (isTimed) {
+            code.lload(startSlot)
+                    .aload(plan.scratchSlot())
+                    .invokestatic(
+                            DeclaredTimeouts.TIMEOUTS,
+                            "check",
+                            MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_long, DURATION));
+        }
         if (isCopied(type.returnType())) {
             ClassDesc copy = copyOf(type.returnType());
             code.loadConstant(copy)

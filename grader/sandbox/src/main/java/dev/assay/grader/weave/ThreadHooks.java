@@ -20,6 +20,7 @@ import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -54,6 +55,7 @@ final class ThreadHooks {
     private final boolean isConcurrentClass;
     private final boolean isInitializer;
     private final Set<Label> passed = new HashSet<>();
+    private final Optional<Long> timeoutNanos;
     private int line;
     private int unconstructed;
 
@@ -66,6 +68,9 @@ final class ThreadHooks {
         replacements = new ThreadCalls(ownership);
         className = plan.type().name();
         isUser = ownership.isStudent();
+        timeoutNanos = ownership.isTest()
+                ? DeclaredTimeouts.of(plan.type().model(), plan.method().key())
+                : Optional.empty();
         isConcurrentClass = className.startsWith(ThreadClasses.CONCURRENT);
         isInitializer =
                 plan.method().name().equals(ConstantDescs.CLASS_INIT_NAME) && !className.contains(Lambdas.SUFFIX);
@@ -77,6 +82,9 @@ final class ThreadHooks {
     }
 
     void enter(CodeBuilder code) {
+        if (timeoutNanos.isPresent()) {
+            code.invokestatic(DeclaredTimeouts.TIMEOUTS, "beginMethod", ConstantDescs.MTD_void);
+        }
         if (isInitializer) {
             call(code, "beginInitializer", "()V");
         }
@@ -109,6 +117,10 @@ final class ThreadHooks {
             case LabelTarget target -> passed.add(target.label());
             case BranchInstruction jump when isUser && passed.contains(jump.target()) -> call(code, "loop", "()V");
             case ReturnInstruction _ when isInitializer -> call(code, "endInitializer", "()V");
+            case ReturnInstruction _
+            when timeoutNanos.isPresent() ->
+                code.loadConstant(timeoutNanos.get())
+                        .invokestatic(DeclaredTimeouts.TIMEOUTS, "endMethod", MethodTypeDesc.ofDescriptor("(J)V"));
             case MonitorInstruction _ -> site(code, "");
             case ArrayLoadInstruction _ when checksElements() -> element(code, false);
             case ArrayStoreInstruction store

@@ -114,7 +114,7 @@ class ThreadsIT {
 
     private static String tests(String type, Stream<String> names) {
         return names.map(name ->
-                        "@Test @DisplayName(\"%s\") void %s() throws Exception { Assertions.assertEquals(2, new Programs().%2$s()); }"
+                        "@Test @DisplayName(\"%s\") @Timeout(20) void %s() { Assertions.assertEquals(2, Assertions.assertTimeoutPreemptively(java.time.Duration.ofSeconds(40), new Programs()::%2$s)); }"
                                 .formatted(type.equals("SecretTest") ? "secret" : name, name))
                 .collect(Collectors.joining("\n", "import org.junit.jupiter.api.*; class " + type + " {\n", "}"));
     }
@@ -183,6 +183,12 @@ class ThreadsIT {
         assertFalse(
                 RESULTS.get("secret").toString().matches(".*(Thread-|Programs\\.n).*"),
                 RESULTS.get("secret").toString());
+    }
+
+    @Test
+    void timeoutsApplyToVirtualTime() {
+        assertContains(field("slow", "message"), "allows 20000 ms");
+        assertContains(field("slower", "message"), "allows 40000 ms");
     }
 
     @Test

@@ -151,7 +151,8 @@ final class JUnitVerdicts {
 
     private static boolean isWrapper(Throwable thrown) {
         return thrown instanceof InvocationTargetException
-                || (thrown instanceof ExecutionException && thrown.getCause() instanceof AssertionError)
+                || (thrown instanceof ExecutionException
+                        && FaultAttribution.studentFrame(thrown).isEmpty())
                 || thrown instanceof ExceptionInInitializerError
                 || thrown.getClass() == JUnitException.class;
     }

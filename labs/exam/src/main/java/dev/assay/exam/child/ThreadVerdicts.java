@@ -41,6 +41,7 @@ final class ThreadVerdicts {
                     .orElse(result);
         }
         return decided.saying(decided.message()
+                + (run.hadSpuriousWakeup() ? "\nIn this run, wait returned without a notify, as Java allows." : "")
                 + run.waits()
                         .filter(_ -> decided.message().contains("TimeoutException"))
                         .map("\nThese threads were still waiting:\n"::concat)
@@ -60,7 +61,7 @@ final class ThreadVerdicts {
                                 RACE,
                                 race.isBetweenTestLines()
                                         ? "The variable belongs to the test, which relies on your code to keep these two accesses apart or to order them."
-                                        : "Hold the same lock for every read and write of the variable, or make it volatile or atomic.");
+                                        : "Hold the same lock for every read and write of the variable, or make it volatile or atomic. A read lock does not protect a write.");
             case ThreadFailure.Deadlock(String waits, Site site) ->
                 at(site, "DEADLOCK", "These threads wait forever:\n" + waits)
                         .stating(

@@ -22,6 +22,9 @@ public final class Choices {
     /** One in this many minor points is treated as a scheduling point. */
     private static final int MINOR_RARITY = 16;
 
+    /** Keeping threads in step forever would turn a correct retry loop into a livelock. */
+    private static final int MAX_FORCED_SWITCHES = 8;
+
     private enum Strategy {
         REPLAY,
         RANDOM_WALK,
@@ -45,11 +48,11 @@ public final class Choices {
             Strategy.LOCK_HOLDERS_LAST);
 
     private final SplittableRandom random;
-    private final Strategy strategy;
     private final int rarity;
     private final boolean hasSpuriousWakeups;
     private final Map<Long, Integer> planned = new HashMap<>();
     private final List<Long> deviations = new ArrayList<>();
+    private Strategy strategy;
     private int demotions;
 
     private Choices(long seed, boolean replays) {
@@ -85,7 +88,10 @@ public final class Choices {
                 case LOCK_HOLDERS_LAST -> !isMinor && !current.clock.held.isEmpty();
                 default -> random.nextInt(rarity) == 0;
             };
-            if (strategy == Strategy.NEW_PRIORITY_EACH_STEP) {
+            boolean isForced = changes && (strategy == Strategy.LOCKSTEP || strategy == Strategy.LOCK_HOLDERS_LAST);
+            if (isForced && ++current.forcedSwitches > MAX_FORCED_SWITCHES) {
+                strategy = Strategy.RANDOM_WALK;
+            } else if (strategy == Strategy.NEW_PRIORITY_EACH_STEP) {
                 current.priority = random.nextDouble();
             } else if (changes) {
                 demote(current);

@@ -147,7 +147,9 @@ public final class Hooks {
     }
 
     private static void record(Scheduler run, String name, boolean isWrite) {
-        if (run.isRecording()) {
+        // A test's own lists and arrays would only lengthen the trace.
+        if (run.isRecording()
+                && !(Site.isTest(run.current.site) && (name.startsWith("java/") || !name.contains(".")))) {
             String callee = Site.parse(run.current.site).callee();
             run.record(
                     callee.isEmpty()

@@ -104,6 +104,7 @@ final class Monitor {
         release(run);
         boolean isNotified = false;
         if (isOfSubmission && nanos == Scheduler.FOREVER && run.choices.wakesSpuriously(self)) {
+            run.wokeSpuriously = true;
             run.record("returns from wait without notify (a spurious wake-up)");
         } else {
             waiters.add(self);

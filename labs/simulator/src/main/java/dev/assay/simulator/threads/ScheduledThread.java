@@ -50,6 +50,7 @@ final class ScheduledThread {
 
     boolean readsOptimistically;
     int choices;
+    int forcedSwitches;
     int pollsUntilChoice;
     int chargedDepth;
     int probe;

@@ -27,7 +27,7 @@ public final class Scheduler {
     private static final long MAX_NANOS = Long.MAX_VALUE / 4;
 
     /** Deadlines are rounded up to this, so that threads which sleep equally long compete when they wake up. */
-    private static final long TICK_NANOS = 1_000_000;
+    private static final long TICK_NANOS = 100_000;
 
     private static final int TURN_POINTS = 200;
 
@@ -62,6 +62,12 @@ public final class Scheduler {
     int loops;
     int locks;
     long skippedNanos;
+
+    /** The time during which every thread waited, and its value when the running test method began. */
+    long idleNanos;
+
+    long idleNanosAtStart;
+    boolean wokeSpuriously;
 
     private final ScheduledThread main = current;
     private final Optional<Consumer<ThreadStep>> recorder;
@@ -140,6 +146,10 @@ public final class Scheduler {
                         .toList())
                 .filter(waiting -> !waiting.isEmpty())
                 .map(waiting -> Deadlocks.of(waiting).waits());
+    }
+
+    public boolean hadSpuriousWakeup() {
+        return wokeSpuriously;
     }
 
     public boolean hasStartedThreads() {
@@ -225,7 +235,11 @@ public final class Scheduler {
             endTurn();
         } else {
             wakeDue();
-            switchTo(choices.atPoint(current, runnable, isMinor));
+            ScheduledThread next = choices.atPoint(current, runnable, isMinor);
+            if (next != current) {
+                record(isMinor ? "is preempted before its call has finished" : "is preempted");
+            }
+            switchTo(next);
         }
     }
 
@@ -314,7 +328,9 @@ public final class Scheduler {
             if (timed.isEmpty()) {
                 throw fail(lockCycle().orElseGet(() -> Deadlocks.of(alive)));
             }
-            skippedNanos += Math.max(0, timed.first().deadlineNanos - VirtualClock.elapsedNanos());
+            long jump = Math.max(0, timed.first().deadlineNanos - VirtualClock.elapsedNanos());
+            skippedNanos += jump;
+            idleNanos += jump;
         }
         wakeDue();
         return choices.successor(current, runnable);
@@ -346,6 +362,7 @@ public final class Scheduler {
             return;
         }
         if (policy != RacePolicy.ADVICE) {
+            record("races with " + race.earlier().thread());
             throw fail(new ThreadFailure.DataRace(race));
         }
         toleratedRace = toleratedRace == null ? race : toleratedRace;
