@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** report.html of a real failed submission, in a real browser. Needs a Chromium on the path, and is skipped without. */
 @DisplayName("In a browser, the report")
 class ReportPageIT {
-    private static final String FIRST_CLOSED = "document.querySelector('details:not([open])')";
+    private static final String FIRST_CLOSED = "document.querySelector('details.story:not([open])')";
 
     @TempDir
     static Path folder;
@@ -108,10 +108,10 @@ class ReportPageIT {
         }
         assertNotEquals(
                 "none", browser.value("getComputedStyle(document.activeElement).outlineStyle"), "focus is seen");
-        assertEquals("false", browser.value("story.querySelector('svg').checkVisibility()"));
+        assertEquals("false", browser.value("story.querySelector('svg:not(.names)').checkVisibility()"));
         browser.press("Enter", "Enter", 13, "\r");
         assertEquals("true", browser.value("story.open"));
-        assertEquals("true", browser.value("story.querySelector('svg').checkVisibility()"));
+        assertEquals("true", browser.value("story.querySelector('svg:not(.names)').checkVisibility()"));
         assertEquals("true", browser.value("story.querySelectorAll('.steps > li').length > 2"));
     }
 
@@ -155,7 +155,7 @@ class ReportPageIT {
         browser.screen(800, 1000, "dark", "print");
         assertNotEquals(dark, browser.value("getComputedStyle(document.body).backgroundColor"));
         assertEquals("rgb(255, 255, 255)", browser.value("getComputedStyle(document.body).backgroundColor"));
-        for (String shown : List.of("svg", ".steps")) {
+        for (String shown : List.of("svg:not(.names)", ".steps")) {
             String part = FIRST_CLOSED + ".querySelector('" + shown + "')";
             assertEquals("true", browser.value(part + ".checkVisibility({contentVisibilityAuto: true})"), shown);
             assertEquals("true", browser.value(part + ".getBoundingClientRect().height > 0"), shown);

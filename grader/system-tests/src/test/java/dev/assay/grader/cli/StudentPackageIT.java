@@ -84,7 +84,7 @@ class StudentPackageIT {
         Run check = assay("check");
         assertEquals(1, check.exitCode(), check.output());
         assertTrue(check.output().contains("0 of 8 tests passed."), check.output());
-        assertTrue(check.output().contains("hint  Read your term from the disk"), check.output());
+        assertTrue(check.output().contains("hint  Answer every request"), check.output());
         Matcher again = Pattern.compile("rerun \\./assay (replay \\S+)").matcher(check.output());
         assertTrue(again.find(), check.output());
         Run replay = assay(again.group(1).split(" "));
