@@ -83,11 +83,11 @@ public final class InstallableProgram {
     private static void addLab(Bundle bundle, Path project, String id) throws IOException {
         String lab = "labs/" + id + "/";
         bundle.add(SHARE + lab + "lab.json", Files.readAllBytes(project.resolve(lab + "lab.json")));
-        for (String sources : List.of("src/main/java", "src/test/java")) {
-            bundle.addAll(SHARE + lab + sources + "/", project.resolve(lab + sources));
-        }
-        if (Files.isDirectory(project.resolve(lab + "src/run/java"))) {
-            bundle.addAll(SHARE + lab + "src/run/java/", project.resolve(lab + "src/run/java"));
+        // A JUnit lab has no contract, and most labs cannot be run.
+        for (String sources : List.of("src/main/java", "src/test/java", "src/run/java")) {
+            if (Files.isDirectory(project.resolve(lab + sources))) {
+                bundle.addAll(SHARE + lab + sources + "/", project.resolve(lab + sources));
+            }
         }
         String skeleton = "skeletons/%s/src/main/java".formatted(id);
         bundle.addAll(SHARE + skeleton + "/", project.resolve(skeleton));
