@@ -342,7 +342,7 @@ class JUnitLabIT {
         assertContains(
                 assay.run("new-lab", "counter", "--from", "counter", "--dir", "pack", "--update")
                         .out(),
-                "1 hidden test");
+                "3 hidden tests");
 
         Path manifest = folder.resolve("pack/labs/counter/lab.json");
         Files.writeString(manifest, Files.readString(manifest).replace("\"parts\"", "\"closed\": [\"B\"], \"parts\""));
