@@ -14,9 +14,10 @@ import java.util.stream.Stream;
 
 /** Redis commands in terms of a clerk's {@code get} and conditional {@code put}. Shared by all connections. */
 final class KeyValueCommands {
-    private static final Resp.Status OK = new Resp.Status("OK");
     private static final int LOCKS = 1_024;
-    private static final String COMMANDS = "GET key, SET key value, INCR key, VGET key, VSET key value version, PING";
+    private static final String COMMANDS =
+            "GET key, SET key value, INCR key, INCRBY key n, DECR key, DECRBY key n, VGET key, VSET key value version, PING";
+    private static final String NO_INTEGER = "value is not an integer or out of range";
 
     /** Writers of one key take turns. Otherwise all but one would be refused, read again and retry. */
     private final List<Lock> locks =
@@ -36,9 +37,7 @@ final class KeyValueCommands {
             return switch (name) {
                 case "PING" -> command.size() == 1 ? new Resp.Status("PONG") : argument(command, 1, 1);
                 case "ECHO" -> argument(command, 1, 1);
-                case "QUIT" -> OK;
-                // redis-benchmark asks for two settings, and warns if it gets no answer.
-                case "CONFIG" -> setting(command);
+                case "QUIT" -> Resp.OK;
                 case "GET" -> {
                     Versioned<String> found = get(clerk, argument(command, 1, 1));
                     yield found.version() == 0 ? null : found.value();
@@ -54,13 +53,14 @@ final class KeyValueCommands {
                 }
                 case "SET" -> {
                     String value = argument(command, 2, 2);
-                    yield update(clerk, command.get(1), _ -> value) == null ? maybe() : OK;
+                    yield update(clerk, command.get(1), _ -> value) == null ? maybe() : Resp.OK;
                 }
-                case "INCR" -> {
-                    String sum = update(clerk, argument(command, 1, 1), KeyValueCommands::increment);
-                    yield sum == null ? maybe() : Long.valueOf(sum);
-                }
-                default -> throw new BadCommand("unknown command; this server has " + COMMANDS);
+                case "INCR", "DECR" -> add(clerk, argument(command, 1, 1), 1, name.equals("DECR"));
+                case "INCRBY", "DECRBY" ->
+                    add(clerk, argument(command, 1, 2), integer(command.get(2), NO_INTEGER), name.equals("DECRBY"));
+                default ->
+                    throw new BadCommand(
+                            "unknown command " + Resp.quote(command.getFirst()) + "; this server has " + COMMANDS);
             };
         } catch (BadCommand bad) {
             return new Resp.Failure("ERR " + bad.getMessage());
@@ -69,16 +69,10 @@ final class KeyValueCommands {
 
     private static String argument(List<String> command, int index, int count) {
         if (command.size() != count + 1) {
-            throw new BadCommand("wrong number of arguments; this server has " + COMMANDS);
+            throw new BadCommand("wrong number of arguments for " + Resp.quote(command.getFirst())
+                    + "; this server has " + COMMANDS);
         }
         return command.get(index);
-    }
-
-    private static List<String> setting(List<String> command) {
-        if (command.size() != 3 || !command.get(1).equalsIgnoreCase("GET")) {
-            throw new BadCommand("this server has no settings");
-        }
-        return List.of(command.get(2), command.get(2).equals("appendonly") ? "yes" : "");
     }
 
     private static long integer(String text, String otherwise) {
@@ -89,12 +83,16 @@ final class KeyValueCommands {
         }
     }
 
-    private static String increment(Versioned<String> old) {
-        long number = old.version() == 0 ? 0 : integer(old.value(), "value is not an integer or out of range");
-        if (number == Long.MAX_VALUE) {
-            throw new BadCommand("increment would overflow");
-        }
-        return Long.toString(number + 1);
+    private Object add(KeyValues clerk, String key, long amount, boolean subtracts) {
+        String sum = update(clerk, key, old -> {
+            long number = old.version() == 0 ? 0 : integer(old.value(), NO_INTEGER);
+            try {
+                return Long.toString(subtracts ? Math.subtractExact(number, amount) : Math.addExact(number, amount));
+            } catch (ArithmeticException e) {
+                throw new BadCommand("increment or decrement would overflow");
+            }
+        });
+        return sum == null ? maybe() : Long.valueOf(sum);
     }
 
     private static Resp.Failure maybe() {

@@ -7,17 +7,25 @@ import java.io.OutputStream;
 import java.net.ProtocolException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 /**
- * The server's side of version 2 of the Redis serialization protocol. Each byte becomes one character (ISO 8859-1), so
+ * The server's side of the Redis serialization protocol. Each byte becomes one character (ISO 8859-1), so
  * any binary value comes back unchanged.
  */
 final class Resp {
     static final int MAX_COMMAND_BYTES = 1024 * 1024;
     private static final int MAX_LINE_BYTES = 64 * 1024;
     private static final int MAX_ARGUMENTS = 64;
+    private static final int MAX_QUOTED_CHARS = 64;
+    static final Status OK = new Status("OK");
+
+    /** Among the replies of this server, the versions differ only in null and in maps. */
+    enum Version {
+        RESP2,
+        RESP3
+    }
 
     /** A reply that is a line of text, such as {@code OK}. */
     record Status(String text) {}
@@ -36,7 +44,7 @@ final class Resp {
     static List<String> readCommand(InputStream in) throws IOException {
         String first = readLine(in);
         if (!first.startsWith("*")) {
-            return first.isBlank() ? List.of() : Arrays.asList(first.strip().split("\\s+", -1));
+            return InlineCommand.split(first);
         }
         int count = length(first, '*', MAX_ARGUMENTS, "a command has at most " + MAX_ARGUMENTS + " arguments");
         List<String> arguments = new ArrayList<>(count);
@@ -80,10 +88,16 @@ final class Resp {
         return line.substring(0, line.length() - (hasReturn ? 1 : 0));
     }
 
-    /** Writes null, a string, a long, a {@link Status}, a {@link Failure}, or a list of these. */
-    static void write(OutputStream out, Object reply) throws IOException {
+    /** A client's word, shortened for an error reply. */
+    static String quote(String word) {
+        return "'" + word.substring(0, Math.min(word.length(), MAX_QUOTED_CHARS)) + "'";
+    }
+
+    /** Writes null, a string, a long, a {@link Status}, a {@link Failure}, or a list or map of these. */
+    static void write(OutputStream out, Object reply, Version version) throws IOException {
         String text = switch (reply) {
-            case null -> "$-1";
+            case null -> version == Version.RESP3 ? "_" : "$-1";
+            case Map<?, ?> map -> version == Version.RESP3 ? "%" + map.size() : "*" + 2 * map.size();
             case String string -> "$" + string.length() + "\r\n" + string;
             case Long number -> ":" + number;
             case Status status -> "+" + status.text();
@@ -94,7 +108,12 @@ final class Resp {
         out.write((text + "\r\n").getBytes(StandardCharsets.ISO_8859_1));
         if (reply instanceof List<?> list) {
             for (Object element : list) {
-                write(out, element);
+                write(out, element, version);
+            }
+        } else if (reply instanceof Map<?, ?> map) {
+            for (Map.Entry<?, ?> entry : map.entrySet()) {
+                write(out, entry.getKey(), version);
+                write(out, entry.getValue(), version);
             }
         }
     }

@@ -70,6 +70,7 @@ public final class RespServer {
         InputStream in = new BufferedInputStream(socket.getInputStream());
         OutputStream out = new BufferedOutputStream(socket.getOutputStream());
         Session session = new Session();
+        ConnectionCommands connection = new ConnectionCommands();
         try {
             while (true) {
                 List<String> command = Resp.readCommand(in);
@@ -83,7 +84,8 @@ public final class RespServer {
                                 && command.get(1).startsWith("/"))) {
                     throw new ProtocolException("this port speaks the Redis protocol, not HTTP; use redis-cli");
                 }
-                Resp.write(out, session.execute(command));
+                Object reply = connection.execute(command).orElseGet(() -> session.execute(command));
+                Resp.write(out, reply, connection.version());
                 out.flush();
                 host.countRequest();
                 if (command.getFirst().equalsIgnoreCase("QUIT")) {
@@ -91,7 +93,7 @@ public final class RespServer {
                 }
             }
         } catch (ProtocolException e) {
-            Resp.write(out, new Resp.Failure("ERR Protocol error: " + e.getMessage()));
+            Resp.write(out, new Resp.Failure("ERR Protocol error: " + e.getMessage()), connection.version());
             out.flush();
             // Closing a socket with unread input resets the connection, and the client might miss the error.
             socket.shutdownOutput();

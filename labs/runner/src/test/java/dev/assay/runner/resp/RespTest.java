@@ -28,6 +28,7 @@ class RespTest {
     private final Deque<PutResult> injected = new ArrayDeque<>();
 
     private final KeyValueCommands commands = new KeyValueCommands();
+    private final ConnectionCommands connection = new ConnectionCommands();
     private final KeyValues clerk = new KeyValues() {
         @Override
         public Versioned<String> get(String key) {
@@ -50,7 +51,11 @@ class RespTest {
 
     private String reply(String request) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Resp.write(out, commands.execute(clerk, parse(request + "\r\n")));
+        List<String> command = parse(request + "\r\n");
+        Resp.write(
+                out,
+                connection.execute(command).orElseGet(() -> commands.execute(clerk, command)),
+                connection.version());
         return out.toString(StandardCharsets.ISO_8859_1);
     }
 
@@ -94,5 +99,33 @@ class RespTest {
     void anEndlessLineIsRefusedAndACutCommandIsNotExecuted() {
         assertThrows(ProtocolException.class, () -> parse("x".repeat(100_000)));
         assertThrows(EOFException.class, () -> parse("*1\r\n$5\r\nPIN"));
+    }
+
+    @Test
+    void helloSwitchesTheProtocol() throws IOException {
+        assertTrue(reply("HELLO 3").startsWith("%7\r\n"));
+        assertTrue(reply("HELLO 4").startsWith("-NOPROTO"));
+        assertEquals("_\r\n", reply("GET k"));
+        assertEquals("+OK\r\n", reply("client setinfo lib-name x"));
+        assertTrue(reply("INFO").contains("loading:0"));
+        assertTrue(reply("HELLO 2").startsWith("*14\r\n"));
+        assertEquals("$-1\r\n", reply("GET k"));
+    }
+
+    @Test
+    void countersMoveInBothDirectionsAndDoNotOverflow() throws IOException {
+        assertEquals(":5\r\n", reply("INCRBY n 5"));
+        assertEquals(":-2\r\n", reply("DECRBY n 7"));
+        assertTrue(reply("DECRBY n " + Long.MAX_VALUE).contains("overflow"));
+        assertEquals(":-3\r\n", reply("DECR n"));
+        assertTrue(reply("DEL n").contains("unknown command 'DEL'"));
+    }
+
+    @Test
+    void inlineCommandsAreUnquoted() throws IOException {
+        assertEquals(List.of("SET", "a b\n$", "it's", ""), parse(" SET \"a b\\n\\x24\"  'it\\'s' \"\" \n"));
+        assertEquals(60_000, parse("'" + "x".repeat(60_000) + "'\n").getFirst().length());
+        assertThrows(ProtocolException.class, () -> parse("SET \"a\n"));
+        assertThrows(ProtocolException.class, () -> parse("SET \"a\"b\n"));
     }
 }
