@@ -135,7 +135,7 @@ class RunIT {
     }
 
     @Test
-    @DisplayName("in a browser, a win reaches the top ten, and a button kills a process")
+    @DisplayName("in a browser, a win reaches the top ten and a button kills a process; a server fault ends the run")
     void pages() throws Exception {
         assumeTrue(Browser.find().isPresent(), "there is no browser");
         start(List.of(), "leaderboard", reference("leaderboard"));
@@ -149,10 +149,20 @@ class RunIT {
             browser.open(URI.create(page()));
             await(() ->
                     browser.value("document.querySelectorAll('button').length").equals("2"));
+            assertTrue(browser.value("document.title").contains("(leaderboard)"));
+            await(() -> browser.value("document.getElementById('period').textContent")
+                    .contains("cover seconds"));
             browser.value("document.querySelector('button').click()");
             await(() -> browser.value("document.getElementById('events').textContent")
                     .contains("killed a"));
         }
+
+        // The solution catches the port's exception, and the run must still name the server.
+        shell(find("Redis: (redis-cli -p \\d+)") + " ACL SETUSER default -@all");
+        shell(example("/win"));
+        await(() -> !running.isAlive());
+        assertEquals(4, running.exitValue());
+        assertTrue(program.errSoFar(running).contains("says nothing about your code"), program.errSoFar(running));
     }
 
     @Test

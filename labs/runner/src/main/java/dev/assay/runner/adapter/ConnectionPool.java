@@ -3,6 +3,7 @@ package dev.assay.runner.adapter;
 import dev.assay.kit.port.Unavailable;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.apache.commons.pool2.BasePooledObjectFactory;
 import org.apache.commons.pool2.PooledObject;
 import org.apache.commons.pool2.impl.DefaultPooledObject;
@@ -18,7 +19,8 @@ final class ConnectionPool<C extends AutoCloseable> implements AutoCloseable {
 
     private final GenericObjectPool<C> pool;
 
-    ConnectionPool(Callable<C> connect) {
+    /** {@code onRefused} is told if a connection cannot be opened, but not if the solution holds all of them. */
+    ConnectionPool(Callable<C> connect, Consumer<Exception> onRefused) {
         GenericObjectPoolConfig<C> config = new GenericObjectPoolConfig<>();
         config.setMaxTotal(MAX_CONNECTIONS);
         config.setMaxIdle(MAX_CONNECTIONS);
@@ -27,7 +29,12 @@ final class ConnectionPool<C extends AutoCloseable> implements AutoCloseable {
         BasePooledObjectFactory<C> factory = new BasePooledObjectFactory<>() {
             @Override
             public C create() throws Exception {
-                return connect.call();
+                try {
+                    return connect.call();
+                } catch (Exception e) {
+                    onRefused.accept(e);
+                    throw e;
+                }
             }
 
             @Override

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.UserPrincipalLookupService;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.util.ArrayList;
@@ -55,6 +56,11 @@ public final class LocalServer implements AutoCloseable {
     private final Path log;
     private volatile Process process;
 
+    /** A server that {@code pg_ctl} has started, which is not a child of this JVM; null otherwise. */
+    private volatile ProcessHandle detached;
+
+    private volatile List<String> stopDetached;
+
     /** Creates the folder. The server's output will go to {@code log}. */
     public LocalServer(Path log) throws IOException {
         this.folder = Files.createTempDirectory("assay-server");
@@ -103,6 +109,11 @@ public final class LocalServer implements AutoCloseable {
 
     /** Starts PostgreSQL with a random password, and waits until it accepts connections. */
     public ServerUrl startPostgres(Path bin, int port) throws IOException, InterruptedException {
+        // On Windows, the server refuses to run with an administrator's rights, and only pg_ctl drops them.
+        return startPostgres(bin, port, IS_WINDOWS);
+    }
+
+    ServerUrl startPostgres(Path bin, int port, boolean usesPgCtl) throws IOException, InterruptedException {
         // Without a password, any user of this machine could run commands as the server's user.
         String password = UUID.randomUUID().toString();
         Path passwordFile = Files.writeString(folder.resolve("password"), password);
@@ -110,16 +121,26 @@ public final class LocalServer implements AutoCloseable {
         String data = folder.resolve("data").toString();
         List<String> initdb = command(user, program(bin, "initdb").toString(), "-D", data, "--pwfile=" + passwordFile);
         initdb.addAll(List.of("-U", "assay", "-A", "password", "-E", "UTF8", "--locale=C", "--no-sync"));
-        process = launch(initdb);
-        if (!process.waitFor(START_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
-            throw failure("initdb failed");
-        }
-        List<String> postgres = command(user, program(bin, "postgres").toString(), "-D", data, "-p", "" + port);
-        postgres.addAll(List.of("-h", Environment.LOOPBACK, "-c", "unix_socket_directories="));
-        // SIGQUIT is an immediate shutdown, which does not wait for clients.
-        process = launch(guarded("QUIT", postgres));
+        runToEnd(initdb, "initdb failed");
+        Files.writeString(
+                Path.of(data, "postgresql.conf"),
+                "\nport = %d\nlisten_addresses = '%s'\nunix_socket_directories = ''\n"
+                        .formatted(port, Environment.LOOPBACK),
+                StandardOpenOption.APPEND);
         ServerUrl url = new ServerUrl(
                 "postgresql", Environment.LOOPBACK, port, "postgres", Map.of("user", "assay", "password", password));
+        if (usesPgCtl) {
+            List<String> pgCtl = command(user, program(bin, "pg_ctl").toString(), "-D", data, "-w");
+            stopDetached = command(pgCtl, "-m", "immediate", "stop");
+            runToEnd(command(pgCtl, "start"), "pg_ctl failed");
+            String pid = Files.readAllLines(Path.of(data, "postmaster.pid"), StandardCharsets.ISO_8859_1)
+                    .getFirst();
+            detached = ProcessHandle.of(Long.parseLong(pid.strip()))
+                    .orElseThrow(() -> new IOException("it has stopped; see " + log));
+            return url;
+        }
+        // SIGQUIT is an immediate shutdown, which does not wait for clients.
+        process = launch(guarded("QUIT", command(user, program(bin, "postgres").toString(), "-D", data)));
         try (Postgres client = new Postgres(url, "probe", () -> {})) {
             awaitAnswer(() -> {
                 client.connect().close();
@@ -145,8 +166,8 @@ public final class LocalServer implements AutoCloseable {
     }
 
     /** Completes when the server has ended, for whatever reason. */
-    public CompletableFuture<Process> onExit() {
-        return process.onExit();
+    public CompletableFuture<?> onExit() {
+        return detached == null ? process.onExit() : detached.onExit();
     }
 
     /** PostgreSQL refuses to run as root. Returns the start of a command that runs as another user in that case. */
@@ -180,11 +201,20 @@ public final class LocalServer implements AutoCloseable {
     }
 
     private Process launch(List<String> command) throws IOException {
-        return new ProcessBuilder(command)
+        ProcessBuilder server = new ProcessBuilder(command)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                .start();
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        // PostgreSQL on macOS does not start without a locale, and Redis does not start with one that is not installed.
+        server.environment().put("LC_ALL", "C");
+        return server.start();
+    }
+
+    private void runToEnd(List<String> command, String otherwise) throws IOException, InterruptedException {
+        process = launch(command);
+        if (!process.waitFor(START_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
+            throw failure(otherwise);
+        }
     }
 
     private void awaitAnswer(Callable<?> probe) throws IOException, InterruptedException {
@@ -212,6 +242,11 @@ public final class LocalServer implements AutoCloseable {
     /** Stops the server and deletes its folder. */
     @Override
     public void close() throws IOException {
+        if (stopDetached != null
+                && Files.exists(folder.resolve("data/postmaster.pid"))
+                && !hasEnded(launch(stopDetached))) {
+            throw failure("pg_ctl could not stop it");
+        }
         Process running = process;
         if (running != null) {
             running.getOutputStream().close();

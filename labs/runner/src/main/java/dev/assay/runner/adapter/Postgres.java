@@ -5,6 +5,7 @@ import dev.assay.kit.port.OutcomeUnknown;
 import dev.assay.kit.port.SerializationFailure;
 import dev.assay.kit.port.Table;
 import dev.assay.kit.port.Unavailable;
+import java.net.SocketTimeoutException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -16,15 +17,18 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /** One schema on a PostgreSQL server: its connections, its tables, and what the server's errors mean to a port. */
 public final class Postgres implements AutoCloseable {
     private static final int MAX_NAME_BYTES = 63;
+    private static final int HEALTH_SECONDS = 3;
 
     private final ServerUrl url;
     private final String schema;
     private final Runnable onDeadlock;
-    private final ConnectionPool<Connection> pool = new ConnectionPool<>(this::connect);
+    private final Consumer<ServerFault> onFault;
+    private final ConnectionPool<Connection> pool = new ConnectionPool<>(this::connectForSolution, this::noAnswer);
     private final Map<String, String> tables = new ConcurrentHashMap<>();
 
     /**
@@ -34,6 +38,12 @@ public final class Postgres implements AutoCloseable {
      * @param onDeadlock called when the server aborts a transaction because of a deadlock
      */
     public Postgres(ServerUrl url, String schema, Runnable onDeadlock) {
+        this(url, schema, onDeadlock, _ -> {});
+    }
+
+    /** A client for a solution. It also reports the server's failures to {@code onFault}. */
+    public Postgres(ServerUrl url, String schema, Runnable onDeadlock, Consumer<ServerFault> onFault) {
+        this.onFault = onFault;
         this.url = url;
         this.schema = schema;
         this.onDeadlock = onDeadlock;
@@ -49,6 +59,37 @@ public final class Postgres implements AutoCloseable {
         String database = URLEncoder.encode(url.database(), StandardCharsets.UTF_8);
         return DriverManager.getConnection(
                 "jdbc:postgresql://" + url.host() + ":" + url.port() + "/" + database, properties);
+    }
+
+    /** The server's default isolation level may be stricter than the port's. */
+    private Connection connectForSolution() throws SQLException {
+        Connection connection = connect();
+        try {
+            connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+            return connection;
+        } catch (SQLException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    /** Reports a fault unless the server answers within three seconds. The check takes no locks, so no solution can delay it. */
+    public void checkHealth() {
+        try {
+            Connection connection = borrow();
+            boolean isHealthy = connection.isValid(HEALTH_SECONDS);
+            pool.release(connection, !isHealthy);
+            if (!isHealthy) {
+                onFault.accept(new ServerFault("PostgreSQL did not answer a health check", false));
+            }
+        } catch (SQLException | Unavailable e) {
+            noAnswer(e);
+        }
+    }
+
+    private void noAnswer(Exception cause) {
+        onFault.accept(new ServerFault(
+                "PostgreSQL is not available: " + url.redact(String.valueOf(cause.getMessage())), false));
     }
 
     /** Creates the schema. It fails if the schema exists, so a run never adopts other people's data. */
@@ -120,9 +161,15 @@ public final class Postgres implements AutoCloseable {
         }
         // The classes are: connection exception, insufficient resources, lock not available, operator intervention.
         if (state.matches("(08|53|55P|57).*")) {
+            // A read also times out if the solution waits for a lock that it never releases.
+            if (!(e.getCause() instanceof SocketTimeoutException)) {
+                noAnswer(e);
+            }
             return isCommit ? new OutcomeUnknown(message) : new Unavailable(message);
         }
-        return new IllegalStateException("PostgreSQL reports error " + state + ": " + message);
+        String error = "PostgreSQL reports error " + state + ": " + message;
+        onFault.accept(new ServerFault(error, true));
+        return new IllegalStateException(error);
     }
 
     @Override

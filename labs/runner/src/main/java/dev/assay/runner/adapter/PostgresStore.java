@@ -12,8 +12,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** A {@link Store} on PostgreSQL. Every method is a {@link PostgresTx} of its own. */
 public final class PostgresStore implements Store {
@@ -67,8 +69,10 @@ public final class PostgresStore implements Store {
 
     @Override
     public boolean transact(List<Check> checks, List<Write> writes) {
-        if (checks == null || writes == null) {
-            throw new IllegalArgumentException("the list of checks or of writes is null");
+        if (checks == null
+                || writes == null
+                || Stream.concat(checks.stream(), writes.stream()).anyMatch(Objects::isNull)) {
+            throw new IllegalArgumentException("the list of checks or of writes is null, or contains null");
         }
         // Rows are locked in one order, so that two calls never deadlock.
         Map<RowId, Table<?>> rows =

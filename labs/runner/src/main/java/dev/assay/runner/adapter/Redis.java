@@ -1,6 +1,8 @@
 package dev.assay.runner.adapter;
 
 import dev.assay.kit.port.OutcomeUnknown;
+import dev.assay.kit.port.PortException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import redis.clients.jedis.ClientSetInfoConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -15,10 +17,12 @@ import redis.clients.jedis.resps.ScanResult;
 /** One key prefix on a Redis server: its connections, and what the server's errors mean to a port. */
 public final class Redis implements AutoCloseable {
     static final int TIMEOUT_MILLIS = 5_000;
+    private static final String MARKER = "assay-run-marker";
 
     private final ServerUrl url;
     private final String prefix;
-    private final ConnectionPool<Jedis> pool = new ConnectionPool<>(this::connect);
+    private final Consumer<ServerFault> onFault;
+    private final ConnectionPool<Jedis> pool = new ConnectionPool<>(this::connect, this::noAnswer);
 
     /**
      * Does not connect yet.
@@ -26,6 +30,12 @@ public final class Redis implements AutoCloseable {
      * @param prefix the start of every key; it must contain none of the wildcards of {@code SCAN}
      */
     public Redis(ServerUrl url, String prefix) {
+        this(url, prefix, _ -> {});
+    }
+
+    /** A client for a solution. It also reports the server's failures to {@code onFault}. */
+    public Redis(ServerUrl url, String prefix, Consumer<ServerFault> onFault) {
+        this.onFault = onFault;
         this.url = url;
         this.prefix = prefix;
     }
@@ -49,6 +59,28 @@ public final class Redis implements AutoCloseable {
     /** Throws a {@link RuntimeException} unless the server accepts a script that reads a key with the prefix. */
     public void probe() {
         call(jedis -> jedis.eval("return redis.call('EXISTS', KEYS[1])", 1, key("probe")));
+    }
+
+    /** Writes a key by which {@link #checkHealth} notices that the server has lost the run's data. */
+    public void writeMarker() {
+        call(jedis -> jedis.set(key(MARKER), "1"));
+    }
+
+    /** Reports a fault if the server does not answer, or has lost the key of {@link #writeMarker}. */
+    public void checkHealth() {
+        try {
+            if (!call(jedis -> jedis.exists(key(MARKER)))) {
+                onFault.accept(new ServerFault(
+                        "Redis has lost the run's keys; it was restarted or flushed, or it evicts keys", true));
+            }
+        } catch (PortException alreadyReported) {
+            // Every failure of a call goes to onFault.
+        }
+    }
+
+    private void noAnswer(Exception cause) {
+        onFault.accept(
+                new ServerFault("Redis did not answer: " + url.redact(String.valueOf(cause.getMessage())), false));
     }
 
     /** Deletes the keys with the prefix, and no others. */
@@ -85,6 +117,7 @@ public final class Redis implements AutoCloseable {
         try {
             return commands.apply(jedis);
         } catch (JedisConnectionException e) {
+            noAnswer(e);
             throw new OutcomeUnknown(url.redact(String.valueOf(e.getMessage())));
         } catch (JedisDataException e) {
             String message = url.redact(String.valueOf(e.getMessage()));
@@ -94,6 +127,8 @@ public final class Redis implements AutoCloseable {
             if (message.startsWith("WRONGTYPE") || message.contains("float") || message.contains("not a number")) {
                 throw new IllegalArgumentException(message);
             }
+            boolean isTemporary = message.matches("(?s)(LOADING|BUSY|TRYAGAIN|MASTERDOWN|UNBLOCKED) .*");
+            onFault.accept(new ServerFault("Redis rejected a command of Assay's adapter: " + message, !isTemporary));
             throw new OutcomeUnknown(message);
         } finally {
             pool.release(jedis, jedis.isBroken());

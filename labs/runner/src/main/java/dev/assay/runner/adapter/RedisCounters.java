@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.params.SetParams;
 
 /**
@@ -99,6 +100,8 @@ public final class RedisCounters implements Counters {
                 }
             } catch (RedisSnapshot.MissingKey missing) {
                 // The snapshot has added the key to the set, so the next one has it.
+            } catch (JedisException failedCommit) {
+                throw failedCommit;
             } catch (RuntimeException thrown) {
                 // What a script has changed before it throws remains.
                 if (snapshot.commit()) {

@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Transaction;
+import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * One attempt of a script: a copy of some keys and of the server's clock, taken atomically under {@code WATCH}. Reading
@@ -103,7 +104,16 @@ final class RedisSnapshot implements Counters.Script {
                     write(multi, key, value);
                 }
             });
-            return multi.exec() != null;
+            List<Object> replies = multi.exec();
+            if (replies == null) {
+                return false;
+            }
+            for (Object reply : replies) {
+                if (reply instanceof JedisDataException rejected) {
+                    throw rejected;
+                }
+            }
+            return true;
         }
     }
 

@@ -4,7 +4,6 @@ import static dev.assay.runner.adapter.Redis.required;
 
 import dev.assay.kit.port.SortedSets;
 import java.util.List;
-import redis.clients.jedis.params.ZRangeParams;
 
 /** {@link SortedSets} on Redis, one command for each method. */
 public final class RedisSortedSets implements SortedSets {
@@ -47,11 +46,9 @@ public final class RedisSortedSets implements SortedSets {
     }
 
     @Override
+    @SuppressWarnings("deprecation") // its replacement, ZRANGE with REV, needs Redis 6.2
     public List<Scored> zrevrange(String key, long start, long stop) {
-        return redis
-                .call(jedis -> jedis.zrangeWithScores(
-                        key(key), ZRangeParams.zrangeParams(start, stop).rev()))
-                .stream()
+        return redis.call(jedis -> jedis.zrevrangeWithScores(key(key), start, stop)).stream()
                 .map(tuple -> new Scored(tuple.getElement(), tuple.getScore()))
                 .toList();
     }

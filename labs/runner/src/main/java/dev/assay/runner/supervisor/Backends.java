@@ -81,6 +81,9 @@ final class Backends {
             connectRedis();
         } else if (needsRedis) {
             redis = start("Redis", "--redis", server -> server.startRedis(redisServer.orElseThrow(), ports.next()));
+            try (Redis client = new Redis(redis, name + ":")) {
+                client.writeMarker();
+            }
             descriptions.add("Redis: redis-cli -p " + redis.port() + " --scan");
         }
         if (needsPostgres && postgres == null) {
@@ -120,7 +123,9 @@ final class Backends {
         throw new RunFailure(RunFailure.USAGE, """
                 this lab needs %s, which Assay did not find on this machine. To install it, run one of:
                   sudo apt install %s
+                  sudo dnf install %s
                   brew install %s
+                  scoop install %s  (Windows)
                 Or save this as compose.yaml:
 
                 services:
@@ -129,7 +134,9 @@ final class Backends {
                   %s""".formatted(
                 ofMissing.apply(List.of("PostgreSQL", " and ", "Redis")),
                 ofMissing.apply(List.of("postgresql", " ", "redis-server")),
+                ofMissing.apply(List.of("postgresql-server", " ", "valkey")),
                 ofMissing.apply(List.of("postgresql@17", " ", "redis")),
+                ofMissing.apply(List.of("postgresql", " ", "redis")),
                 ofMissing.apply(List.of(POSTGRES_SERVICE, "", REDIS_SERVICE)),
                 ofMissing.apply(List.of(
                         "--postgres postgresql://assay@127.0.0.1:5432/assay", " ", "--redis redis://127.0.0.1:6379"))));
@@ -174,8 +181,12 @@ final class Backends {
         Redis client = new Redis(redis, name + ":");
         try {
             client.probe();
+            client.writeMarker();
         } catch (RuntimeException e) {
-            throw unusable(redis, e, "Check that the server is running, and check the URL's port and password");
+            throw unusable(
+                    redis,
+                    e,
+                    "Check that the server is running and accepts writes and scripts, and check the URL's port and password");
         }
         cleanup.add("delete the keys " + name + ":* at " + redis, client::deleteKeys);
         descriptions.add("Redis: " + redis + ", keys " + name + ":*");

@@ -1,6 +1,7 @@
 package dev.assay.runner.supervisor;
 
 import dev.assay.runner.PlainJson;
+import dev.assay.runner.adapter.ServerFault;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -184,6 +185,8 @@ final class Child implements AutoCloseable {
                 wasKilled = true;
                 progress.fail(RunFailure.INTERNAL_ERROR, name() + " " + report.text());
             }
+            case TEMPORARY_FAULT, PERMANENT_FAULT ->
+                progress.serverFault(new ServerFault(report.text(), report.kind() == Report.Kind.PERMANENT_FAULT));
             case REQUESTS -> progress.served().addAndGet(Long.parseLong(report.text()));
         }
     }

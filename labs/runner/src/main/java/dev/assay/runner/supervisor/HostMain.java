@@ -38,7 +38,7 @@ public final class HostMain {
                 clock.set(codec.read(line, RunClock.Speed.class));
             }
         } catch (RuntimeException | Error e) {
-            reports.println(codec.write(new Report(Report.Kind.CRASH, "could not start: " + e), Report.class));
+            reports.println(codec.write(new Report(Report.Kind.FATAL, "could not start: " + e), Report.class));
         } finally {
             Runtime.getRuntime().halt(ProcessHost.CRASH_EXIT_CODE);
         }

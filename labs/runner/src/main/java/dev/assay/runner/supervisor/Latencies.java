@@ -19,6 +19,14 @@ final class Latencies {
         failed++;
     }
 
+    synchronized int answeredCount() {
+        return answered;
+    }
+
+    synchronized int endedCount() {
+        return answered + failed;
+    }
+
     /** Summarizes what was recorded since the last call. */
     synchronized Progress.Sample take(int second) {
         Arrays.sort(nanos, 0, answered);

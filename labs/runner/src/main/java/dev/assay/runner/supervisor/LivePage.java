@@ -11,12 +11,14 @@ import java.util.UUID;
 
 /** Serves the page that shows a run's processes, throughput and events, and that can kill a process. */
 final class LivePage {
-    private record State(List<Child.View> processes, List<Progress.Sample> samples, List<String> events) {}
+    private record State(String lab, List<Child.View> processes, List<Progress.Sample> samples, List<String> events) {}
 
+    private final String lab;
     private final List<Child> children;
     private final Progress progress;
 
-    LivePage(List<Child> children, Progress progress) {
+    LivePage(String lab, List<Child> children, Progress progress) {
+        this.lab = lab;
         this.children = children;
         this.progress = progress;
     }
@@ -39,7 +41,7 @@ final class LivePage {
 
     private HttpReply state() {
         return HttpReply.json(
-                new State(children.stream().map(Child::view).toList(), progress.samples(), progress.events()));
+                new State(lab, children.stream().map(Child::view).toList(), progress.samples(), progress.events()));
     }
 
     private HttpReply kill(HttpCall call) {

@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
 /**
  * Sends a workload's requests at a fixed rate, kills processes, lets the system settle, and checks it. Latency counts
@@ -77,8 +78,12 @@ final class LoadTest {
         if (sent < planned) {
             progress.print("%d requests were not sent, because the system did not keep up.".formatted(planned - sent));
         }
+        progress.throwIfFailed();
         if (total.answered() == 0) {
             throw noAnswers("no request was answered");
+        }
+        if (total.failed() > total.answered()) {
+            throw noAnswers("most requests failed: %d of %d".formatted(total.failed(), sent));
         }
         settle();
         checker.join();
@@ -101,6 +106,7 @@ final class LoadTest {
             long burst = (long) number * BURSTS_PER_SECOND / rate;
             long due = start + burst * TimeUnit.SECONDS.toNanos(1) / BURSTS_PER_SECOND;
             TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
+            limitLosses(number, () -> !children.stream().allMatch(Child::isReady));
             do {
                 requireProgress();
             } while (!window.tryEnter(POLL_MILLIS));
@@ -112,11 +118,25 @@ final class LoadTest {
             Thread.startVirtualThread(() -> send(request, due));
             long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
             long position = options.requests() > 0 ? number : elapsedMillis * rate / 1_000;
+            if (position >= nextKill) {
+                limitLosses(number + 1, () -> overall.endedCount() <= request);
+            }
             if (position >= nextKill && killOne()) {
                 nextKill = position + (long) KILL_EVERY_SECONDS * rate;
             }
         }
         return planned;
+    }
+
+    /**
+     * Waits while a kill puts requests at risk and more than a third of those sent have no answer. Assay's own kills
+     * therefore cannot make most requests fail, however short the run or slow the restart.
+     */
+    private void limitLosses(int sent, BooleanSupplier isAtRisk) throws RunFailure, InterruptedException {
+        while (3L * (sent - overall.answeredCount()) > sent && isAtRisk.getAsBoolean()) {
+            requireProgress();
+            Thread.sleep(1);
+        }
     }
 
     private void requireProgress() throws RunFailure {

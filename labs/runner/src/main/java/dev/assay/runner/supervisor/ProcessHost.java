@@ -4,6 +4,7 @@ import dev.assay.kit.port.PortException;
 import dev.assay.kit.port.Service;
 import dev.assay.kit.port.TxAborted;
 import dev.assay.runner.Host;
+import dev.assay.runner.adapter.ServerFault;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
@@ -33,7 +34,13 @@ final class ProcessHost extends RunEnvironment implements Host {
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
 
     ProcessHost(RunPlan plan, int self, RunClock clock, Consumer<Report> supervisor) {
-        super(plan, clock, text -> supervisor.accept(new Report(Report.Kind.NOTICE, text)));
+        super(
+                plan,
+                clock,
+                text -> supervisor.accept(new Report(Report.Kind.NOTICE, text)),
+                fault -> supervisor.accept(new Report(
+                        fault.isPermanent() ? Report.Kind.PERMANENT_FAULT : Report.Kind.TEMPORARY_FAULT,
+                        fault.description())));
         this.plan = plan;
         this.self = self;
         this.supervisor = supervisor;
@@ -110,8 +117,15 @@ final class ProcessHost extends RunEnvironment implements Host {
         };
     }
 
+    private void log(Throwable thrown) {
+        thrown.printStackTrace();
+        if (ServerFault.isAdapterBug(thrown)) {
+            supervisor.accept(new Report(Report.Kind.PERMANENT_FAULT, "Assay's adapter threw " + thrown));
+        }
+    }
+
     private void crash(String why, Throwable cause) {
-        cause.printStackTrace();
+        log(cause);
         boolean isExternal = cause instanceof IOException || cause instanceof UncheckedIOException;
         supervisor.accept(new Report(isExternal ? Report.Kind.FATAL : Report.Kind.CRASH, why));
         Runtime.getRuntime().halt(CRASH_EXIT_CODE);
@@ -213,7 +227,7 @@ final class ProcessHost extends RunEnvironment implements Host {
 
     @Override
     public void reportError(Throwable thrown) {
-        thrown.printStackTrace();
+        log(thrown);
         supervisor.accept(new Report(Report.Kind.ERROR, describe(thrown)));
     }
 

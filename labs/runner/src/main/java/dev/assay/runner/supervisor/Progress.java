@@ -1,11 +1,13 @@
 package dev.assay.runner.supervisor;
 
+import dev.assay.runner.adapter.ServerFault;
 import java.io.PrintStream;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -26,6 +28,7 @@ final class Progress {
     private final AtomicLong served = new AtomicLong();
     private final CompletableFuture<RunFailure> failure = new CompletableFuture<>();
     private volatile boolean isClosed;
+    private Optional<ServerFault> firstServerFault = Optional.empty();
 
     Progress(PrintStream out) {
         this.out = out;
@@ -79,6 +82,20 @@ final class Progress {
     /** Ends the run. Only the first failure counts. */
     void fail(int exitCode, String message) {
         failure.complete(new RunFailure(exitCode, message));
+    }
+
+    /** Records a fault. A permanent one ends the run. */
+    synchronized void serverFault(ServerFault fault) {
+        firstServerFault = firstServerFault.or(() -> Optional.of(fault));
+        if (fault.isPermanent()) {
+            failure.complete(RunFailure.of(fault));
+        } else {
+            frequentEvent(fault.description());
+        }
+    }
+
+    synchronized Optional<ServerFault> firstServerFault() {
+        return firstServerFault;
     }
 
     boolean hasFailed() {

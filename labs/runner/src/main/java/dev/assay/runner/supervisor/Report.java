@@ -17,6 +17,10 @@ record Report(Kind kind, String text) {
         CRASH,
         /** The process is about to exit because of a port, a file or a limit. That is not the solution's fault. */
         FATAL,
+        /** A server has failed, and may recover. */
+        TEMPORARY_FAULT,
+        /** A server or its adapter has failed in a way that a retry cannot fix. */
+        PERMANENT_FAULT,
         /** The number of requests that it has answered since its last such report. */
         REQUESTS
     }

@@ -18,6 +18,7 @@ import dev.assay.runner.adapter.Redis;
 import dev.assay.runner.adapter.RedisCounters;
 import dev.assay.runner.adapter.RedisLog;
 import dev.assay.runner.adapter.RedisSortedSets;
+import dev.assay.runner.adapter.ServerFault;
 import dev.assay.runner.http.HttpCaller;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -38,15 +39,15 @@ class RunEnvironment implements Environment {
     private final Counters counters;
     private final HttpPsp psp;
 
-    RunEnvironment(RunPlan plan, RunClock clock, Consumer<String> notices) {
+    RunEnvironment(RunPlan plan, RunClock clock, Consumer<String> notices, Consumer<ServerFault> onFault) {
         this.plan = plan;
         this.clock = clock;
         this.codec = new PlainJson(plan.options().packages());
         Runnable onDeadlock = () -> notices.accept("PostgreSQL aborted a transaction to end a deadlock");
         this.store = plan.postgres() == null
                 ? null
-                : new PostgresStore(new Postgres(plan.postgres(), plan.name(), onDeadlock), codec);
-        this.redis = plan.redis() == null ? null : new Redis(plan.redis(), plan.name() + ":");
+                : new PostgresStore(new Postgres(plan.postgres(), plan.name(), onDeadlock, onFault), codec);
+        this.redis = plan.redis() == null ? null : new Redis(plan.redis(), plan.name() + ":", onFault);
         this.counters = redis == null ? null : new RedisCounters(redis);
         this.psp = plan.payments() == null ? null : new HttpPsp(HttpCaller.newClient(), plan.payments(), PSP_TIMEOUT);
     }

@@ -4,6 +4,7 @@ import dev.assay.runner.Backend;
 import dev.assay.runner.Deployment;
 import dev.assay.runner.Environment;
 import dev.assay.runner.adapter.FreePorts;
+import dev.assay.runner.adapter.ServerFault;
 import dev.assay.runner.adapter.StubPspServer;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -48,10 +49,26 @@ final class Supervisor {
                 backends.postgres(),
                 backends.redis(),
                 deployment.backends().contains(Backend.PAYMENTS) ? startPayments() : null);
-        Environment environment = new RunEnvironment(plan, clock, progress::frequentEvent);
+        ServerHealth health = new ServerHealth(plan, progress);
+        if (options.hasLoad()) {
+            health.watch();
+        }
+        try {
+            serve(deployment, plan, backends);
+        } catch (RunFailure failure) {
+            throw health.attribute(failure);
+        } catch (RuntimeException e) {
+            // The lab's own calls, for its initial data and its checks, fail with the server too.
+            throw RunFailure.of(progress.firstServerFault().orElseThrow(() -> e));
+        }
+    }
+
+    private void serve(Deployment<Object> deployment, RunPlan plan, Backends backends)
+            throws RunFailure, IOException, InterruptedException {
+        Environment environment = new RunEnvironment(plan, clock, progress::frequentEvent, progress::serverFault);
         deployment.prepare(environment);
         startProcesses(plan);
-        describe(backends, new LivePage(children, progress).start());
+        describe(backends, new LivePage(options.lab(), children, progress).start());
         if (options.hasLoad()) {
             new LoadTest(options, deployment.workload(environment), children, clock, progress).run();
             return;
@@ -84,7 +101,7 @@ final class Supervisor {
         StubPspServer provider = new StubPspServer(
                 clock::now,
                 StubPspServer.Timing.IMMEDIATE,
-                error -> progress.frequentEvent("the payment provider failed: " + error));
+                error -> progress.serverFault(new ServerFault("the payment provider failed: " + error, true)));
         return provider.address();
     }
 

@@ -58,6 +58,10 @@ function draw(state) {
   const last = samples.at(-1) ?? { answered: 0, failed: 0, p50: -1, p99: -1 };
   const hasLoad = samples.some(sample => sample.p50 >= 0 || sample.failed > 0);
   const millis = value => value < 0 ? 'unknown' : `${value.toFixed(1)} ms`;
+  document.title = `${state.lab} - assay run`;
+  byId('lab').textContent = state.lab;
+  byId('period').textContent = samples.length === 0 ? 'There are no figures yet.'
+    : `The charts cover seconds ${samples[0].second} to ${last.second} of the run. The numbers are for second ${last.second} alone.`;
   state.processes.forEach(drawProcess);
   byId('requests-now').textContent = `Answered (solid): ${last.answered}.`
     + (hasLoad ? ` Failed (dashed): ${last.failed}.` : ' Run with --load to measure failures and latency too.');

@@ -160,6 +160,12 @@ public final class RunCommand extends LabCommand {
             List<LabManifest> manifests = solutions.stream()
                     .map(solution -> solution.lab().manifest())
                     .toList();
+            options.put(
+                    "lab",
+                    "%s (%s)"
+                            .formatted(
+                                    manifests.getFirst().title(),
+                                    manifests.getFirst().id()));
             options.put("deployment", subject.lab().manifest().contract() + ".testbed.RealRun");
             options.put("entries", manifests.stream().map(LabManifest::entry).toList());
             options.put(
