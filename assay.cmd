@@ -106,7 +106,6 @@ for %%D in (
     "%ProgramFiles%\RedHat"
     "%ProgramFiles%\SapMachine"
     "%ProgramFiles%\SapMachine\JDK"
-    "%ProgramFiles%\Semeru"
     "%SystemDrive%\Java"
     "%USERPROFILE%\.jdks"
     "%USERPROFILE%\.gradle\jdks"
@@ -155,6 +154,7 @@ if "%~1" == "" exit /b 0
 if not exist "%~1\release" exit /b 0
 for /f "usebackq tokens=1,2 delims==" %%K in ("%~1\release") do if "%%K" == "JAVA_VERSION" set "ASSAY_RELEASE=%%~L"
 for /f "delims=.-+ " %%V in ("%ASSAY_RELEASE%") do set "ASSAY_RELEASE=%%V"
+for /f "usebackq tokens=2 delims==" %%L in ("%~1\release") do if /i "%%~L" == "Openj9" set "ASSAY_RELEASE=%ASSAY_RELEASE% on OpenJ9, but Assay needs HotSpot"
 exit /b 0
 rem BEGIN CHECKOUT
 

@@ -56,6 +56,12 @@ public final class Assay {
     public static void main(String[] arguments) {
         FixedDefaults.set();
         Terminal terminal = Terminal.ofThisProcess();
+        // OpenJ9 silently ignores the options that make a test process deterministic.
+        if (System.getProperty("java.vm.name").contains("J9")) {
+            terminal.say("results are not reproducible on OpenJ9; set ASSAY_JAVA_HOME to a JDK 25 with HotSpot, such as"
+                    + " Temurin");
+            System.exit(ExitCode.TROUBLE);
+        }
         // A person who presses Ctrl-C, and a supervisor that ends us, end what we have started too.
         Runtime.getRuntime()
                 .addShutdownHook(Thread.ofPlatform().unstarted(

@@ -102,6 +102,14 @@ class LauncherTest {
     }
 
     @Test
+    void refusesOpenJ9() throws Exception {
+        Files.writeString(jdk25.resolve("release"), "JVM_VARIANT=\"Openj9\"\nJAVA_VERSION=\"25\"\n");
+        Run run = start(checkout.resolve("assay"), Map.of("ASSAY_JAVA_HOME", jdk25.toString()));
+        assertEquals(4, run.exitCode());
+        assertTrue(run.output().contains("Java 25 on OpenJ9, but Assay needs HotSpot"), run.output());
+    }
+
+    @Test
     void passesTheExitCodeOn() throws Exception {
         Run run = start(checkout.resolve("assay"), Map.of("ASSAY_JAVA_HOME", jdk25.toString(), "EXIT", "3"));
         assertEquals(3, run.exitCode());

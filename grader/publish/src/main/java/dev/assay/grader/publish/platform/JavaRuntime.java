@@ -1,5 +1,6 @@
 package dev.assay.grader.publish.platform;
 
+import dev.assay.grader.UserFacingException;
 import dev.assay.grader.publish.Bundle;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -43,6 +44,10 @@ public final class JavaRuntime {
         String system = plain(release, "OS_NAME");
         if (!version.matches("25([.+-].*)?")) {
             throw new IllegalArgumentException("%s is Java %s; a JDK 25 is needed".formatted(jdk, version));
+        }
+        if (plain(release, "JVM_VARIANT").equalsIgnoreCase("openj9")) {
+            throw new IllegalArgumentException(
+                    "%s is OpenJ9; give --jdk a JDK with HotSpot, such as Temurin".formatted(jdk));
         }
         if (!system.equals("Linux")) {
             throw new IllegalArgumentException(
@@ -92,13 +97,23 @@ public final class JavaRuntime {
                 .start();
         try {
             if (jlink.waitFor() != 0) {
-                throw new IOException("%s/bin/jlink failed: %s".formatted(
-                        jdk, Files.readString(log, StandardCharsets.UTF_8).strip()));
+                String error = Files.readString(log, StandardCharsets.UTF_8).strip();
+                throw new UserFacingException("%s/bin/jlink failed: %s\n%s".formatted(jdk, error, remedy(error)), null);
             }
         } catch (InterruptedException e) {
             jlink.destroyForcibly();
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while linking the Java runtime", e);
         }
+    }
+
+    private static String remedy(String error) {
+        if (error.contains("objcopy")) {
+            return "Install the package binutils.";
+        }
+        return error.contains("No space left")
+                ? "Free some space in the temporary folder."
+                : "jlink needs a JDK with jmods or with a linkable runtime. Install your JDK's jmods package, or unpack"
+                        + " Temurin 25 from https://adoptium.net and give its folder with --jdk.";
     }
 }

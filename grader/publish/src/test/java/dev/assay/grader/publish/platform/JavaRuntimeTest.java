@@ -3,11 +3,15 @@ package dev.assay.grader.publish.platform;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.UserFacingException;
+import dev.assay.grader.publish.Bundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("A Java runtime for a platform")
@@ -25,6 +29,17 @@ class JavaRuntimeTest {
         assertTrue(refusal().contains("is a JDK for Darwin"), refusal());
         release("25.0.3", "Linux");
         assertTrue(refusal().contains("no bin/jlink"), refusal());
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aJdkWithoutJmodsGetsAdvice() throws IOException {
+        release("25.0.3", "Linux");
+        Path jlink = Files.createDirectory(jdk.resolve("bin")).resolve("jlink");
+        assertTrue(Files.writeString(jlink, "#!/bin/sh\necho no module path\nexit 1\n").toFile().setExecutable(true));
+        String message = assertThrows(
+                UserFacingException.class, () -> new JavaRuntime(jdk).addTo(new Bundle(), "", false)).getMessage();
+        assertTrue(message.contains("no module path") && message.contains("jmods package"), message);
     }
 
     private String refusal() {
