@@ -1,19 +1,12 @@
 package dev.assay.grader;
 
 import dev.assay.grader.admit.Admission;
-import dev.assay.grader.admit.AdmissionCheck;
 import dev.assay.grader.admit.Refusal;
-import dev.assay.grader.compile.Compiled;
-import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.intake.Diagnostic;
-import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
-import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
-import dev.assay.grader.lab.LabManifest;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,21 +66,12 @@ public record EarlierSolution(Lab lab, String path) {
         }
     }
 
-    /** Reads, compiles and admits it; throws as {@link Intake#read} does. */
-    Built build(Compiler compiler, Installation program) throws Rejected {
-        LabManifest manifest = lab.manifest();
-        List<Path> jars = List.of(lab.contractJar(), program.kitJar());
-        Compiled compiled = compiler.compile(
-                new Intake().forPackage(manifest.studentPackage()).read(path),
-                new Compiler.Contract(jars, manifest.studentPackage(), manifest.entry(), manifest.solution()));
-        return switch (compiled) {
-            case Compiled.Diagnostics errors -> Built.failed(errors.diagnostics(), List.of());
-            case Compiled.Classes classes ->
-                switch (new AdmissionCheck(jars, program.simulatorJar(), manifest.entry()).admit(classes)) {
-                    case Admission.Refused refused -> Built.failed(List.of(), refused.refusals());
-                    case Admission.Admitted admitted ->
-                        new Built(admitted.unmetered(), admitted.classes(), List.of(), admitted.trapped());
-                };
+    /** Reads, compiles and admits it; throws as {@link SubmissionBuilder#build(Lab, String)} does. */
+    Built build(SubmissionBuilder builder) throws Rejected {
+        return switch (builder.build(lab, path)) {
+            case SubmissionBuild.Failed failed -> Built.failed(failed.diagnostics(), failed.refusals());
+            case SubmissionBuild.Ready(_, _, Admission.Admitted admitted) ->
+                new Built(admitted.unmetered(), admitted.classes(), List.of(), admitted.trapped());
         };
     }
 }

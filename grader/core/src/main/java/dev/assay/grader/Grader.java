@@ -55,7 +55,7 @@ public final class Grader implements AutoCloseable {
     private final AotCaches caches;
     private final Compiler compiler;
     private final Examiner examiner;
-    private final Map<String, AdmissionCheck> admissionChecks = new ConcurrentHashMap<>();
+    private final SubmissionBuilder builder;
     private final Map<String, SortedMap<String, byte[]>> references = new ConcurrentHashMap<>();
     private final List<Thread> preparations = new ArrayList<>();
     private final Object versionLock = new Object();
@@ -81,6 +81,7 @@ public final class Grader implements AutoCloseable {
         this.caches = caches;
         this.compiler = compiler;
         this.examiner = examiner;
+        this.builder = new SubmissionBuilder(installation, compiler);
     }
 
     /** A grader that uses existing start-up caches, but does not delay a verdict to build missing ones. */
@@ -162,19 +163,10 @@ public final class Grader implements AutoCloseable {
     }
 
     /**
-     * Runs a lab's public tests, which give no points, on the student's own solution of an earlier lab.
-     *
-     * @throws Rejected as {@link #grade(Lab, String, Watcher)} does, for either of the two
-     */
-    public Graded checkOn(EarlierSolution earlier, Lab lab, String path, Watcher watcher) throws Rejected {
-        return grade(new Walk(lab.withPublicTests(), watcher), path, Optional.of(earlier));
-    }
-
-    /**
      * Runs chosen tests of those that a student has, for practice.
      *
      * @param earlier the student's own solution of an earlier lab, in place of the given one
-     * @throws Rejected as {@link #checkOn} does
+     * @throws Rejected as {@link #grade(Lab, String, Watcher)} does, for either solution
      */
     public Graded check(Lab lab, String path, TestChoice choice, Optional<EarlierSolution> earlier, Watcher watcher)
             throws Rejected {
@@ -190,7 +182,7 @@ public final class Grader implements AutoCloseable {
         try {
             submission = walk.intake(path);
             if (earlier.isPresent()) {
-                walk.earlier = earlier.get().build(compiler, installation);
+                walk.earlier = earlier.get().build(builder);
             }
         } catch (Rejected rejected) {
             if (rejected.kind() == Rejected.Kind.USAGE) {
@@ -257,18 +249,13 @@ public final class Grader implements AutoCloseable {
         return List.of(lab.contractJar(), installation.kitJar());
     }
 
-    private AdmissionCheck admissionCheck(Lab lab) {
-        return admissionChecks.computeIfAbsent(
-                lab.manifest().id(), unused -> AdmissionCheck.of(lab, installation, compiler));
-    }
-
     private SortedMap<String, byte[]> reference(Lab lab) {
         return references.computeIfAbsent(lab.manifest().id(), unused ->
-                ReferenceSolution.of(lab, admissionCheck(lab)));
+                ReferenceSolution.of(lab, builder.admissionCheck(lab)));
     }
 
     /** One submission's way through the steps. */
-    private final class Walk {
+    private final class Walk implements SubmissionBuilder.Steps {
         private final Lab lab;
         private final LabManifest manifest;
         private final Watcher watcher;
@@ -285,7 +272,8 @@ public final class Grader implements AutoCloseable {
             getReady(lab);
         }
 
-        private <T> T in(String step, Supplier<T> work) {
+        @Override
+        public <T> T in(String step, Supplier<T> work) {
             watcher.enters(step);
             long start = System.nanoTime();
             T result = work.get();
@@ -321,12 +309,7 @@ public final class Grader implements AutoCloseable {
                                 .formatted(missing.get(), manifest.id()),
                         run(Optional.of(submission), Optional.empty()));
             }
-            Compiler.Contract contract = Compiler.Contract.of(lab, installation);
-            return switch (in("compile", () -> compiler.compile(submission, contract))) {
-                case Compiled.Diagnostics(List<Diagnostic> errors) ->
-                    ungradable(Optional.of(submission), errors, List.of());
-                case Compiled.Classes classes -> admit(submission, classes);
-            };
+            return build(submission);
         }
 
         private boolean isUnconfined() {
@@ -341,17 +324,16 @@ public final class Grader implements AutoCloseable {
                     .findFirst();
         }
 
-        private Graded admit(SubmittedSources submission, Compiled.Classes classes) {
-            Admission admission;
+        private Graded build(SubmittedSources submission) {
+            SubmissionBuild build;
             try {
-                admission = in("admit", () -> admissionCheck(lab).admit(classes));
+                build = builder.build(lab, submission, this);
             } catch (AdmissionCheck.Failure failure) {
                 return new Graded.Trouble(failure.getMessage(), run(Optional.of(submission), Optional.empty()));
             }
-            return switch (admission) {
-                case Admission.Refused(List<Refusal> refusals) ->
-                    ungradable(Optional.of(submission), classes.warnings(), refusals);
-                case Admission.Admitted admitted ->
+            return switch (build) {
+                case SubmissionBuild.Failed failed -> ungradable(failed.sources(), failed.diagnostics(), failed.refusals());
+                case SubmissionBuild.Ready(_, Compiled.Classes classes, Admission.Admitted admitted) ->
                     examine(
                             submission,
                             classes,

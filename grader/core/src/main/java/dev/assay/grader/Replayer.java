@@ -4,7 +4,6 @@ import dev.assay.grader.admit.Admission;
 import dev.assay.grader.admit.AdmissionCheck;
 import dev.assay.grader.admit.ReferenceSolution;
 import dev.assay.grader.aot.AotCaches;
-import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.DebugSession;
 import dev.assay.grader.examine.ExaminationRequest;
@@ -12,9 +11,7 @@ import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.Diagnostic;
-import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
-import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
@@ -154,49 +151,31 @@ public final class Replayer implements AutoCloseable {
     }
 
     private ReplayResult replay(Lab lab, LabManifest.Test test, TraceFile trace, String path, Way way) throws Rejected {
-        SubmittedSources submission;
-        EarlierSolution.Built beneath;
-        try {
-            submission = new Intake().forLab(lab.manifest()).read(path);
-            beneath = earlier.isPresent() ? earlier.get().build(compiler, installation) : EarlierSolution.Built.NOTHING;
-        } catch (Rejected rejected) {
-            if (rejected.kind() == Rejected.Kind.USAGE) {
-                throw rejected;
-            }
-            return new ReplayResult.Ungradable(rejected.diagnostics(), List.of());
-        }
+        SubmissionBuilder builder = new SubmissionBuilder(installation, compiler);
+        SubmissionBuild build = builder.build(lab, path);
+        EarlierSolution.Built beneath = earlier.isPresent() ? earlier.get().build(builder) : EarlierSolution.Built.NOTHING;
         if (!beneath.canRun()) {
             return new ReplayResult.Ungradable(beneath.errors(), beneath.refusals());
         }
-        Compiled compiled = compiler.compile(submission, Compiler.Contract.of(lab, installation));
-        return switch (compiled) {
-            case Compiled.Diagnostics errors -> new ReplayResult.Ungradable(errors.diagnostics(), List.of());
-            case Compiled.Classes classes -> {
-                AdmissionCheck admissionCheck =
-                        AdmissionCheck.of(lab, installation, compiler);
-                yield switch (admissionCheck.admit(classes)) {
-                    case Admission.Refused refused -> new ReplayResult.Ungradable(List.of(), refused.refusals());
-                    case Admission.Admitted admitted -> {
-                        // What else the test needs to have passed is not asked here.
-                        ExaminationRequest request =
-                                ExaminationRequest.of(lab, way.submission(admitted, beneath))
-                                .withReference(way.reference(lab, admissionCheck))
-                                .withTests(List.of(test.withoutNeeds()));
-                        if (OwnTests.isOwn(test.id())) {
-                            TestChoice.Chosen chosen = new TestChoice(own, List.of(test.id()))
-                                    .apply(request.withTests(List.of()), classes, compiler, installation);
-                            request = chosen.request();
-                            if (request.tests().isEmpty()) {
-                                List<Diagnostic> why = new ArrayList<>(chosen.warnings());
-                                why.add(Diagnostic.error("", "src/test/java has no test %s".formatted(test.id())));
-                                yield new ReplayResult.Ungradable(why, List.of());
-                            }
-                        }
-                        yield answer(trace, way.run(request, trace.run().replay().orElseThrow()));
-                    }
-                };
+        if (build instanceof SubmissionBuild.Failed failed) {
+            return new ReplayResult.Ungradable(failed.diagnostics(), failed.refusals());
+        }
+        SubmissionBuild.Ready ready = (SubmissionBuild.Ready) build;
+        // What else the test needs to have passed is not asked here.
+        ExaminationRequest request = ExaminationRequest.of(lab, way.submission(ready.admitted(), beneath))
+                .withReference(way.reference(lab, builder.admissionCheck(lab)))
+                .withTests(List.of(test.withoutNeeds()));
+        if (OwnTests.isOwn(test.id())) {
+            TestChoice.Chosen chosen = new TestChoice(own, List.of(test.id()))
+                    .apply(request.withTests(List.of()), ready.compiled(), compiler, installation);
+            request = chosen.request();
+            if (request.tests().isEmpty()) {
+                List<Diagnostic> why = new ArrayList<>(chosen.warnings());
+                why.add(Diagnostic.error("", "src/test/java has no test %s".formatted(test.id())));
+                return new ReplayResult.Ungradable(why, List.of());
             }
-        };
+        }
+        return answer(trace, way.run(request, trace.run().replay().orElseThrow()));
     }
 
     private static ReplayResult answer(TraceFile trace, ExaminationResult examined) {

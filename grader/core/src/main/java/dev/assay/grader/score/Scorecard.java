@@ -199,13 +199,6 @@ public record Scorecard(
                     hint, trace, needs, Optional.empty(), false);
         }
 
-        /** The same result with or without the place of its recording. */
-        public TestScore withTrace(Optional<String> other) {
-            return new TestScore(
-                    id, part, title, isHidden, status, score, max, schedules, schedule, rule, message, file, line,
-                    hint, other, needs, statement, startHere);
-        }
-
         /** Copies the list. */
         public TestScore {
             needs = List.copyOf(needs);

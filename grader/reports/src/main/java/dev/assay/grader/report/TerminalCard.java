@@ -111,7 +111,8 @@ public final class TerminalCard {
             return "%s replay %s --steps".formatted(word(program), word(results + "/" + trace));
         }
 
-        private static String word(String path) {
+        /** A path or another argument, quoted for a shell if necessary. */
+        public static String word(String path) {
             return PLAIN_WORD.matcher(path).matches() ? path : "'" + path.replace("'", "'\\''") + "'";
         }
     }

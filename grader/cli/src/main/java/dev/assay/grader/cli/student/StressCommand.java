@@ -1,10 +1,8 @@
 package dev.assay.grader.cli.student;
 
-import dev.assay.grader.Grader;
-import dev.assay.grader.Grader.Graded;
 import dev.assay.grader.StressSearch;
-import dev.assay.grader.admit.Admission;
-import dev.assay.grader.admit.AdmissionCheck;
+import dev.assay.grader.SubmissionBuild;
+import dev.assay.grader.SubmissionBuilder;
 import dev.assay.grader.admit.Refusal;
 import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.cli.support.ExitCode;
@@ -12,13 +10,11 @@ import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.cli.terminal.Terminal;
-import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.ExaminationProgress;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Examiner;
-import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Installation;
@@ -32,6 +28,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -118,8 +115,8 @@ public final class StressCommand extends LabCommand {
                 : Examiner.forLongRuns(program, line::announce);
         try (Compiler compiler = new Compiler(caches)) {
             line.show("compiling");
-            SubmittedSources sources = new Intake().forLab(lab.manifest()).read(named.path());
-            if (admit(sources, program, lab, compiler).orElse(null) instanceof Admission.Admitted fit) {
+            SubmissionBuild build = new SubmissionBuilder(program, compiler).build(lab, named.path());
+            if (build instanceof SubmissionBuild.Ready(var sources, var _, var fit)) {
                 line.show("starting %d runs".formatted(runs));
                 Optional<StressSearch.Stop> stop = new StressSearch(
                                 seed, runs, Runtime.getRuntime().availableProcessors())
@@ -132,24 +129,14 @@ public final class StressCommand extends LabCommand {
                         ? reportNothing(lab, page)
                         : report(stop.get(), program, named.path(), sources, fit.trapped(), page);
             }
+            line.clear();
+            return explainUnfit(program, named.lab(), (SubmissionBuild.Failed) build);
         } catch (Rejected rejected) {
-            if (rejected.kind() == Rejected.Kind.USAGE) {
-                throw usage(rejected.getMessage());
-            }
-            // Any other rejection is explained below, in the words of `check`.
+            throw usage(rejected.getMessage());
         } finally {
             line.clear();
             examiner.endIdleChildren();
         }
-        return explainUnfit(program, named, line);
-    }
-
-    /** The result of the allow-list check; empty if the sources do not compile. */
-    private static Optional<Admission> admit(
-            SubmittedSources sources, Installation program, Lab lab, Compiler compiler) {
-        return compiler.compile(sources, Compiler.Contract.of(lab, program)) instanceof Compiled.Classes classes
-                ? Optional.of(AdmissionCheck.of(lab, program, compiler).admit(classes))
-                : Optional.empty();
     }
 
     private int reportNothing(Lab lab, FailurePage page) {
@@ -173,10 +160,7 @@ public final class StressCommand extends LabCommand {
                     .formatted(stop.run(), ((ExaminationResult.Trouble) stop.result()).message()));
             return ExitCode.TROUBLE;
         }
-        Lab lab = stop.request().lab();
-        // A trace carries its own seed, so it names the lab as every other run does.
-        ExaminationRequest standard = stop.request().withSeed(ExaminationRequest.STANDARD_ROOT_SEED, 1);
-        Scorer scorer = new Scorer(lab.manifest(), GradeInputs.of(GradeInputs.graderVersion(program), standard), 1);
+        Scorer scorer = scorer(program, stop.request().lab());
         var card = scorer.graded(sources, List.of(), trapped, outcomes);
         terminal.out().print(TerminalCard.render(card, style().of(path, out.toString())));
         terminal.out()
@@ -188,18 +172,17 @@ public final class StressCommand extends LabCommand {
         return ExitCode.DOES_NOT_HOLD;
     }
 
-    private int explainUnfit(Installation program, LabAndPath named, ProgressLine line) {
-        try (Grader grader = Grader.verdictFirst(program, line::announce)) {
-            Graded graded = grader.grade(named.lab(), named.path(), Grader.Watcher.NOBODY);
-            if (graded instanceof Graded.Verdict verdict) {
-                terminal.out().print(TerminalCard.render(verdict.card(), style()));
-                return ExitCode.UNGRADABLE;
-            }
-            terminal.say("internal error: " + ((Graded.Trouble) graded).message());
-            return ExitCode.TROUBLE;
-        } catch (Rejected rejected) {
-            throw usage(rejected.getMessage());
-        }
+    private int explainUnfit(Installation program, Lab lab, SubmissionBuild.Failed failed) {
+        var card = scorer(program, lab).ungradable(failed.sources(), failed.diagnostics(), failed.refusals());
+        terminal.out().print(TerminalCard.render(card, style()));
+        return ExitCode.UNGRADABLE;
+    }
+
+    /** A trace carries its own seed, so it names the lab as every other run does. */
+    private static Scorer scorer(Installation program, Lab lab) {
+        ExaminationRequest standard =
+                ExaminationRequest.of(lab, new TreeMap<>()).withSeed(ExaminationRequest.STANDARD_ROOT_SEED, 1);
+        return new Scorer(lab.manifest(), GradeInputs.of(GradeInputs.graderVersion(program), standard), 1);
     }
 
     /** The lab, the path and the packs as they were given, quoted for a shell. */
@@ -207,7 +190,7 @@ public final class StressCommand extends LabCommand {
         Stream<String> packs =
                 spec.findOption("--labs").originalStringValues().stream().flatMap(pack -> Stream.of("--labs", pack));
         return Stream.concat(Stream.of(first, second).filter(Objects::nonNull), packs)
-                .map(word -> word.matches("[\\w./:@+-]+") ? " " + word : " '" + word.replace("'", "'\\''") + "'")
+                .map(word -> " " + TerminalCard.Style.word(word))
                 .collect(Collectors.joining());
     }
 }

@@ -1,0 +1,72 @@
+package dev.assay.grader;
+
+import dev.assay.grader.admit.Admission;
+import dev.assay.grader.admit.AdmissionCheck;
+import dev.assay.grader.compile.Compiled;
+import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.intake.Intake;
+import dev.assay.grader.intake.Rejected;
+import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.Lab;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/** Reads, compiles and checks a student's code, for every command that runs it. Safe for use by several threads. */
+public final class SubmissionBuilder {
+    /** Runs a named step. The grader uses it to report progress and to measure time. */
+    interface Steps {
+        Steps UNOBSERVED = new Steps() {};
+
+        default <T> T in(String step, Supplier<T> work) {
+            return work.get();
+        }
+    }
+
+    private final Installation installation;
+    private final Compiler compiler;
+    private final Map<String, AdmissionCheck> admissionChecks = new ConcurrentHashMap<>();
+
+    /** A builder for one version of each lab. The caller closes the compiler. */
+    public SubmissionBuilder(Installation installation, Compiler compiler) {
+        this.installation = installation;
+        this.compiler = compiler;
+    }
+
+    /**
+     * Builds the code in a folder, an archive, or {@code git:DIR@REF}.
+     *
+     * @throws Rejected if the path names nothing that could be a submission
+     */
+    public SubmissionBuild build(Lab lab, String path) throws Rejected {
+        try {
+            return build(lab, new Intake().forLab(lab.manifest()).read(path), Steps.UNOBSERVED);
+        } catch (Rejected rejected) {
+            if (rejected.kind() == Rejected.Kind.USAGE) {
+                throw rejected;
+            }
+            return new SubmissionBuild.Failed(Optional.empty(), rejected.diagnostics(), List.of());
+        }
+    }
+
+    SubmissionBuild build(Lab lab, SubmittedSources sources, Steps steps) {
+        return switch (steps.in("compile", () -> compiler.compile(sources, Compiler.Contract.of(lab, installation)))) {
+            case Compiled.Diagnostics errors ->
+                new SubmissionBuild.Failed(Optional.of(sources), errors.diagnostics(), List.of());
+            case Compiled.Classes classes ->
+                switch (steps.in("admit", () -> admissionCheck(lab).admit(classes))) {
+                    case Admission.Refused refused ->
+                        new SubmissionBuild.Failed(Optional.of(sources), classes.warnings(), refused.refusals());
+                    case Admission.Admitted admitted -> new SubmissionBuild.Ready(sources, classes, admitted);
+                };
+        };
+    }
+
+    AdmissionCheck admissionCheck(Lab lab) {
+        return admissionChecks.computeIfAbsent(
+                lab.manifest().id(), _ -> AdmissionCheck.of(lab, installation, compiler));
+    }
+}
