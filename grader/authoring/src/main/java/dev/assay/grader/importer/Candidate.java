@@ -19,9 +19,10 @@ import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.pack.JUnitBuild;
 import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.pack.JUnitSources.Source;
-import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -79,12 +80,17 @@ final class Candidate {
                         sources.testedClasses()),
                 scratch.resolve(runtime.word()));
         // The test process may run as another user, and reads the libraries. No other user may read the tests.
-        for (String name : build.write(lab.folder())) {
-            File jar = lab.folder().resolve(name).toFile();
-            var _ = jar.setReadable(name.equals(Lab.LIBRARIES), false) && jar.setReadable(true);
+        var jars = build.write(lab.folder());
+        if (scratch.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            for (String name : jars) {
+                Files.setPosixFilePermissions(
+                        lab.folder().resolve(name),
+                        PosixFilePermissions.fromString(name.equals(Lab.LIBRARIES) ? "rw-r--r--" : "rw-------"));
+            }
+            for (Path folder : List.of(scratch, lab.folder())) {
+                Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));
+            }
         }
-        var _ = scratch.toFile().setExecutable(true, false)
-                && lab.folder().toFile().setExecutable(true, false);
     }
 
     JUnitRuntime runtime() {

@@ -10,7 +10,7 @@ import java.util.Set;
 
 /**
  * Calls from the tests of a JUnit lab into JUnit and the assertion libraries, which are not rewritten. Values of the
- * metered copies are converted where a library's signature names the original, and timeouts are switched off.
+ * metered copies are converted where a library's signature names the original, and wall-clock timeouts are switched off.
  */
 record LibraryCalls(MethodPlan plan) {
     /** What {@code LibraryValues.original} converts. */
