@@ -17,7 +17,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.assay</groupId>
-      <artifactId>assay-grader-authoring</artifactId>
+      <artifactId>assay-grader-reports</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.commons</groupId>

@@ -1,5 +1,6 @@
 package dev.assay.grader.verify;
 
+import dev.assay.exam.protocol.Finished;
 import dev.assay.grader.Parallel;
 import dev.assay.grader.PreparedSolution;
 import dev.assay.grader.SolutionExaminer;
@@ -35,6 +36,7 @@ final class SolutionCheck {
     private final Map<KnownSolution, PreparedSolution> prepared = new ConcurrentHashMap<>();
     private final Map<KnownSolution, VerifyReport.Result> results = new LinkedHashMap<>();
     private final Map<String, Set<String>> killers = new TreeMap<>();
+    private final Map<String, Set<String>> inWorkload = new TreeMap<>();
     private Optional<SolutionResult> referenceResult = Optional.empty();
     private int done;
 
@@ -72,6 +74,22 @@ final class SolutionCheck {
     /** By the name of each flawed solution, the tests that it has met and that caught it under every seed. */
     Map<String, Set<String>> killers() {
         return killers;
+    }
+
+    /**
+     * Like {@link #killers}, without the catches by a stress workload of a bug that a test's own schedules catch too.
+     * A workload finds many bugs by chance, which does not make the tests that target them redundant.
+     */
+    Map<String, Set<String>> targetedKillers() {
+        Map<String, Set<String>> targeted = new TreeMap<>();
+        killers.forEach((name, all) -> {
+            Set<String> own = new TreeSet<>(all);
+            own.removeAll(inWorkload.get(name));
+            boolean costsPoints =
+                    lab.manifest().tests().stream().anyMatch(test -> test.points() > 0 && own.contains(test.id()));
+            targeted.put(name, costsPoints ? own : all);
+        });
+        return targeted;
     }
 
     private List<SolutionResult> examine(long seed, VerifyProgress progress) {
@@ -136,6 +154,12 @@ final class SolutionCheck {
                                             .formatted(candidate.place(), one.testId(), one.message())));
                     Set<String> failed = KnownSolution.notPassed(marked.outcomes());
                     killers.computeIfAbsent(candidate.name(), name -> new TreeSet<>(failed)).retainAll(failed);
+                    Set<String> late = inWorkload.computeIfAbsent(candidate.name(), name -> new TreeSet<>());
+                    for (Outcome one : marked.outcomes()) {
+                        if (one.message().contains(Finished.IN_WORKLOAD) || late.contains(one.unmetNeed())) {
+                            late.add(one.testId());
+                        }
+                    }
                 }
             }
         }

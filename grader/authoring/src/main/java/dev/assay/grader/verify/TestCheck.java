@@ -1,5 +1,6 @@
 package dev.assay.grader.verify;
 
+import dev.assay.grader.lab.KillMatrix;
 import dev.assay.grader.lab.LabManifest;
 import java.util.ArrayList;
 import java.util.HashSet;

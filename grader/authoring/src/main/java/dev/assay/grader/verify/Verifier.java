@@ -11,6 +11,7 @@ import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.importer.ManifestUpdate;
 import dev.assay.grader.importer.TestList;
 import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.KillMatrix;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.verify.SolutionReader.Solutions;
@@ -148,7 +149,8 @@ public final class Verifier {
                 && lab.overrides().isEmpty()) {
             // Assay's own labs must justify every test. The author of a pack chooses that standard with --strict.
             (installation.packOf(manifest.id()).isPresent() ? findings.advice : findings.problems)
-                    .addAll(tests.idleTests(discovery.map(DiscoveredTests::keeps).orElse(Map.of()), matrix));
+                    .addAll(tests.idleTests(discovery.map(DiscoveredTests::keeps).orElse(Map.of()),
+                            matrix.map(_ -> tests.matrix(check.targetedKillers()))));
         }
         if (!manifest.isJUnit() && options.seedFactor() == 1
                 && (options.only().isEmpty() || options.only().contains(Role.SKELETON.word()))) {

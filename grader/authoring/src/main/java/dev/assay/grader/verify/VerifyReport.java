@@ -1,5 +1,6 @@
 package dev.assay.grader.verify;
 
+import dev.assay.grader.lab.KillMatrix;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;

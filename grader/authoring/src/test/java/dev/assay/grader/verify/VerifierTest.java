@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.exam.protocol.Finished;
 import dev.assay.grader.StressSearch;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.compile.TinyLab;
@@ -28,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -160,9 +162,10 @@ class VerifierTest {
                     || test.isHidden() && !paper.reference().isEmpty()
                             && classes.contains("fails beside the reference " + test.id())
                     || classes.contains("fails under %d %s".formatted(paper.rootSeed(), test.id()));
+            String where = classes.contains("fails " + test.id() + " under stress") ? Finished.IN_WORKLOAD : "";
             outcomes.add(unmet.map(need -> Outcome.skipped(test.id(), need)).orElseGet(() -> new Outcome(
                     test.id(), fails ? Outcome.Status.FAILED : Outcome.Status.PASSED, fails ? "M1" : "",
-                    fails ? "It broke." : "", "", 0, fails ? 7 : -1, 1, 1, "", Optional.empty(), statement, "")));
+                    fails ? "It broke." + where : "", "", 0, fails ? 7 : -1, 1, 1, "", Optional.empty(), statement, "")));
         }
         // An instrumented solution reports that each test reaches all of its blocks.
         String blocks = IntStream.range(0, 100).mapToObj(block -> "@@" + block).collect(Collectors.joining("\n"));
@@ -359,6 +362,15 @@ class VerifierTest {
                 """,
                 report.matrix().orElseThrow().text());
         assertTrue(report.text().contains("  First          x   .  1\n"), report.text());
+    }
+
+    @Test
+    void a_stress_workload_makes_no_other_test_redundant() throws IOException {
+        flawed("First", "A1", "A1");
+        flawed("Second", "A2", "A1 under stress", "A2");
+        VerifyReport report = verify(VerifyOptions.QUICK.withMatrix());
+        assertEquals(List.of(), report.problems());
+        assertEquals(Set.of("First", "Second"), report.matrix().orElseThrow().killedBy("A1"));
     }
 
     @Test

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.assay.grader.course.gradebook.CourseFile;
 import dev.assay.grader.course.gradebook.Mark;
 import dev.assay.grader.course.gradebook.Standing;
-import dev.assay.grader.verify.KillMatrix;
+import dev.assay.grader.lab.KillMatrix;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

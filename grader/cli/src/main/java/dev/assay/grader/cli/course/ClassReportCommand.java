@@ -9,7 +9,7 @@ import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.CoursePage;
 import dev.assay.grader.course.gradebook.CourseFile;
 import dev.assay.grader.course.gradebook.Mark;
-import dev.assay.grader.verify.KillMatrix;
+import dev.assay.grader.lab.KillMatrix;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

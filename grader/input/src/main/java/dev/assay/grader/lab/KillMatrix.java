@@ -1,4 +1,4 @@
-package dev.assay.grader.verify;
+package dev.assay.grader.lab;
 
 import java.nio.file.Path;
 import java.util.Collections;
