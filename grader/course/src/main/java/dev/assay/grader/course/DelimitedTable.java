@@ -2,12 +2,10 @@ package dev.assay.grader.course;
 
 import dev.assay.grader.lab.TextFile;
 import java.io.IOException;
-import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
 import java.text.Normalizer;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -15,11 +13,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.StreamSupport;
 import org.apache.commons.csv.CSVFormat;
-import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVPrinter;
-import org.apache.commons.csv.CSVRecord;
 
 /**
  * A table as people and spreadsheets save it: CSV in any encoding that {@link TextFile} reads, with commas, semicolons
@@ -30,7 +25,7 @@ import org.apache.commons.csv.CSVRecord;
  *     shows beside the row
  * @param isGuess whether nothing in the file says how it is encoded, so letters with accents may be others
  */
-public record DelimitedTable(String place, List<CSVRecord> rows, boolean isGuess) {
+public record DelimitedTable(String place, List<CsvRow> rows, boolean isGuess) {
     /** The first line by which a file tells Excel what stands between cells. Excel does not show it. */
     private static final Pattern SEPARATOR_LINE = Pattern.compile("\\A\\s*sep=(.)[ \\t]*(?:\\r\\n|\\r|\\n)");
     private static final List<Character> DELIMITERS = List.of(',', ';', '\t');
@@ -53,7 +48,7 @@ public record DelimitedTable(String place, List<CSVRecord> rows, boolean isGuess
     public static DelimitedTable read(Path file) throws IOException, UnusableDataException {
         TextFile content;
         try {
-            content = TextFile.read(file);
+            content = TextFile.decode(CsvParser.bytes(file));
         } catch (CharacterCodingException e) {
             throw new UnusableDataException(
                     "%s is not a text file; save it as \"CSV UTF-8\" in your spreadsheet program".formatted(file));
@@ -62,52 +57,31 @@ public record DelimitedTable(String place, List<CSVRecord> rows, boolean isGuess
         Matcher told = SEPARATOR_LINE.matcher(text);
         boolean isTold = told.find();
         String cells = isTold ? text.substring(told.end()) : text;
-        char delimiter = isTold ? told.group(1).charAt(0) : delimiter(cells);
-        try {
-            List<CSVRecord> rows = records(cells, delimiter, Integer.MAX_VALUE);
-            if (rows.isEmpty()) {
-                throw new UnusableDataException("%s is empty; its first line must name the columns".formatted(file));
-            }
-            return new DelimitedTable(file.toString(), rows, content.isGuess());
-        } catch (IOException | UncheckedIOException e) {
-            throw new UnusableDataException("%s is not a valid CSV file: %s".formatted(file, e.getMessage()));
+        char delimiter = isTold ? told.group(1).charAt(0) : delimiter(file, cells);
+        List<CsvRow> rows = records(file, cells, delimiter, Integer.MAX_VALUE);
+        if (rows.isEmpty()) {
+            throw new UnusableDataException("%s is empty; its first line must name the columns".formatted(file));
         }
+        return new DelimitedTable(file.toString(), rows, content.isGuess());
     }
 
-    private static List<CSVRecord> records(String text, char delimiter, int most) throws IOException {
-        // Somebody who types a space behind each comma means the quotes behind it as quotes.
-        boolean isSpaced = Pattern.compile("[" + delimiter + "] +\"[^\",;\\s]").matcher(text).find();
-        CSVFormat format = CSVFormat.DEFAULT
-                .builder()
-                .setDelimiter(delimiter)
-                .setIgnoreEmptyLines(false)
-                .setIgnoreSurroundingSpaces(isSpaced)
-                .get();
-        List<CSVRecord> rows = new ArrayList<>();
-        try (CSVParser parser = CSVParser.parse(new StringReader(text), format)) {
-            for (CSVRecord row : parser) {
-                if (StreamSupport.stream(row.spliterator(), false).anyMatch(cell -> !clean(cell).isEmpty())) {
-                    rows.add(row);
-                }
-                if (rows.size() == most) {
-                    break;
-                }
-            }
-        }
-        return rows;
+    private static List<CsvRow> records(Path file, String text, char delimiter, int most) throws UnusableDataException {
+        return CsvParser.parse(file, text, delimiter, most).stream()
+                .filter(row -> row.values().stream().anyMatch(cell -> !clean(cell).isEmpty()))
+                .toList();
     }
 
     /** The one that gives most rows the same number of cells: a title above the header says nothing about it. */
-    private static char delimiter(String text) {
+    private static char delimiter(Path file, String text) {
         char best = ',';
         long mostRows = 0;
         for (char one : DELIMITERS) {
             Map<Integer, Integer> rowsByWidth = new TreeMap<>();
             try {
-                records(text, one, LOOKED_AT_ROWS).stream()
+                records(file, text.stripLeading(), one, LOOKED_AT_ROWS).stream()
                         .filter(row -> row.size() > 1)
                         .forEach(row -> rowsByWidth.merge(row.size(), 1, Integer::sum));
-            } catch (IOException | UncheckedIOException e) {
+            } catch (UnusableDataException e) {
                 continue; // With this one between the cells it is no table.
             }
             int rows = rowsByWidth.isEmpty() ? 0 : Collections.max(rowsByWidth.values());
@@ -141,10 +115,10 @@ public record DelimitedTable(String place, List<CSVRecord> rows, boolean isGuess
 
     /** The column with one of these names, however spaces, signs and capitals are set; -1 if there is none. */
     public int column(String... names) {
-        CSVRecord header = rows.getFirst();
+        CsvRow header = rows.getFirst();
         for (String name : names) {
             for (int i = 0; i < header.size(); i++) {
-                if (!letters(name).isEmpty() && letters(header.get(i)).equals(letters(name))) {
+                if (!letters(name).isEmpty() && letters(header.text(i)).equals(letters(name))) {
                     return i;
                 }
             }
@@ -163,23 +137,23 @@ public record DelimitedTable(String place, List<CSVRecord> rows, boolean isGuess
      * A cell as one line, without the blanks around it and without what cannot be seen; empty if the row is too short or
      * there is no such column.
      */
-    public static String cell(CSVRecord row, int column) {
-        return column < 0 || column >= row.size() ? "" : clean(row.get(column));
+    public static String cell(CsvRow row, int column) {
+        return clean(row.text(column));
     }
 
     /** Like {@link #cell}, but also empty for a placeholder such as "n/a" or "-". */
-    public static String value(CSVRecord row, int column) {
+    public static String value(CsvRow row, int column) {
         String cell = cell(row, column);
         return PLACEHOLDER.matcher(cell).matches() ? "" : cell;
     }
 
     /** The rows below the header, without repetitions of the header and without final rows of totals. */
-    public List<CSVRecord> body() {
+    public List<CsvRow> body() {
         int end = rows.size();
-        while (end > 1 && TOTAL_ROW.matcher(clean(String.join(" ", rows.get(end - 1)))).matches()) {
+        while (end > 1 && TOTAL_ROW.matcher(clean(String.join(" ", rows.get(end - 1).values()))).matches()) {
             end--;
         }
-        return rows.subList(1, end).stream().filter(row -> !row.toList().equals(rows.getFirst().toList())).toList();
+        return rows.subList(1, end).stream().filter(row -> !row.values().equals(rows.getFirst().values())).toList();
     }
 
     private static String clean(String cell) {

@@ -23,7 +23,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import org.apache.commons.csv.CSVRecord;
 
 /**
  * Compares submissions with <a href="https://github.com/jplag/JPlag">JPlag</a>, a program of its own that instructors
@@ -141,13 +140,13 @@ public final class JPlag {
         List<Pair> pairs = new ArrayList<>();
         Set<String> notCompared = new TreeSet<>(students);
         try {
-            List<CSVRecord> rows = DelimitedTable.read(work.resolve(RESULTS).resolve("results.csv")).rows();
-            for (CSVRecord row : rows.subList(1, rows.size())) {
+            List<CsvRow> rows = DelimitedTable.read(work.resolve(RESULTS).resolve("results.csv")).rows();
+            for (CsvRow row : rows.subList(1, rows.size())) {
                 List<String> two =
-                        Stream.of(row.get(0), row.get(1)).map(name -> student(students, name)).sorted().toList();
+                        Stream.of(row.text(0), row.text(1)).map(name -> student(students, name)).sorted().toList();
                 notCompared.removeAll(two);
                 pairs.add(new Pair(
-                        two.getFirst(), two.getLast(), (int) Math.round(100 * Double.parseDouble(row.get(2)))));
+                        two.getFirst(), two.getLast(), (int) Math.round(100 * Double.parseDouble(row.text(2)))));
             }
             for (String extension : List.of(".jplag", ".zip")) {
                 Path result = work.resolve(RESULTS + extension);

@@ -1,15 +1,11 @@
 package dev.assay.grader.course;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
+import dev.assay.grader.report.ScoreJson;
 import dev.assay.grader.score.Scorecard;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a score.json says, as far as a class is concerned with it. Points are hundredths, as there.
@@ -66,31 +62,13 @@ public record StoredScore(
      * @throws IllegalArgumentException if it is none
      */
     public static StoredScore read(byte[] scoreJson) {
-        try {
-            JsonObject json =
-                    JsonParser.parseString(new String(scoreJson, StandardCharsets.UTF_8)).getAsJsonObject();
-            List<Test> tests = new ArrayList<>();
-            for (JsonElement element : json.getAsJsonArray("tests")) {
-                JsonObject test = element.getAsJsonObject();
-                tests.add(new Test(
-                        test.get("id").getAsString(),
-                        test.get("title").getAsString(),
-                        test.get("status").getAsString(),
-                        test.get("score").getAsInt(),
-                        test.get("max").getAsInt(),
-                        text(test, "rule"),
-                        text(test, "message")));
-            }
-            return new StoredScore(
-                    json.getAsJsonObject("lab").get("title").getAsString(),
-                    json.get("status").getAsString().equals("graded"),
-                    json.get("score").getAsInt(),
-                    json.get("max").getAsInt(),
-                    tests,
-                    problem(json));
-        } catch (IllegalStateException | NullPointerException | JsonParseException e) {
-            throw new IllegalArgumentException("not a valid score.json (schema assay/score/v1)", e);
-        }
+        Scorecard card = ScoreJson.read(scoreJson);
+        List<Test> tests = card.tests().stream()
+                .map(test -> new Test(
+                        test.id(), test.title(), test.status().word(), test.score(), test.max(), test.rule(), test.message()))
+                .toList();
+        return new StoredScore(
+                card.lab().title(), card.status() == Scorecard.Status.GRADED, card.score(), card.max(), tests, problem(card));
     }
 
     /** Hundredths of a point as people read them: 94, 93.5. */
@@ -98,23 +76,16 @@ public record StoredScore(
         return BigDecimal.valueOf(hundredths, 2).stripTrailingZeros().toPlainString();
     }
 
-    private static Optional<String> problem(JsonObject json) {
-        for (String kind : List.of("refusals", "diagnostics")) {
-            for (JsonElement element : json.getAsJsonArray(kind)) {
-                JsonObject one = element.getAsJsonObject();
-                if (kind.equals("refusals") || one.get("severity").getAsString().equals("error")) {
-                    String file = one.get("file").getAsString();
-                    return Optional.of((file.isEmpty() ? "" : file + ":" + one.get("line").getAsInt() + ": ")
-                            + one.get("message").getAsString());
-                }
-            }
-        }
-        return Optional.empty();
+    private static Optional<String> problem(Scorecard card) {
+        return Stream.concat(
+                        card.refusals().stream().map(one -> place(one.file(), one.line()) + one.message()),
+                        card.diagnostics().stream()
+                                .filter(one -> one.severity().equals("error"))
+                                .map(one -> place(one.file(), one.line()) + one.message()))
+                .findFirst();
     }
 
-    private static Optional<String> text(JsonObject json, String name) {
-        return json.has(name) && !json.get(name).isJsonNull()
-                ? Optional.of(json.get(name).getAsString())
-                : Optional.empty();
+    private static String place(String file, int line) {
+        return file.isEmpty() ? "" : file + ":" + line + ": ";
     }
 }

@@ -55,8 +55,10 @@ class ClassStoreTest {
 
     private static byte[] score(String message) {
         return """
-                {"lab": {"title": "Raft"}, "status": "graded", "score": 9400, "max": 10000,
-                 "tests": [{"id": "D2", "title": "Votes", "status": "failed", "score": 0, "max": 600, "rule": "M2",
+                {"lab": {"id": "raft", "title": "Raft", "version": "1", "digest": ""}, "grader": {"version": "", "jdk": ""},
+                 "submission": {"files": []}, "status": "graded", "score": 9400, "max": 10000, "parts": [],
+                 "tests": [{"id": "D2", "part": "D", "title": "Votes", "visibility": "hidden", "status": "failed", "score": 0,
+                            "max": 600, "schedules": 1, "schedule": null, "line": null, "needs": [], "rule": "M2",
                             "message": "%s"}],
                  "diagnostics": [], "refusals": []}""".formatted(message).getBytes(StandardCharsets.UTF_8);
     }

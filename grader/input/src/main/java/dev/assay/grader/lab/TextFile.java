@@ -10,6 +10,7 @@ import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -34,24 +35,34 @@ public record TextFile(String text, boolean isGuess) {
      * @throws IOException if it cannot be read
      */
     public static TextFile read(Path file) throws IOException {
-        byte[] bytes = Files.readAllBytes(file);
-        if (startsWith(bytes, 0xEF, 0xBB, 0xBF)) {
-            return of(StandardCharsets.UTF_8, bytes, 3);
+        return decode(Files.readAllBytes(file));
+    }
+
+    /** Like {@link #read}, for the bytes of a file. */
+    public static TextFile decode(byte[] bytes) throws CharacterCodingException {
+        Optional<Encoding> known = Encoding.of(bytes);
+        return known.isPresent() ? of(known.get().charset(), bytes, known.get().markBytes()) : mixed(bytes);
+    }
+
+    /** A character set, and the length of the byte order mark before the text. */
+    public record Encoding(Charset charset, int markBytes) {
+        /** The encoding that the start of a file shows; empty for a code page, and for UTF-8 without a mark. */
+        public static Optional<Encoding> of(byte[] bytes) {
+            if (startsWith(bytes, 0xEF, 0xBB, 0xBF)) {
+                return Optional.of(new Encoding(StandardCharsets.UTF_8, 3));
+            }
+            if (startsWith(bytes, 0xFF, 0xFE)) {
+                return Optional.of(new Encoding(StandardCharsets.UTF_16LE, 2));
+            }
+            if (startsWith(bytes, 0xFE, 0xFF)) {
+                return Optional.of(new Encoding(StandardCharsets.UTF_16BE, 2));
+            }
+            // Latin letters have a zero beside them in UTF-16, and no other text has that many.
+            if (isHalfZero(bytes, 1)) {
+                return Optional.of(new Encoding(StandardCharsets.UTF_16LE, 0));
+            }
+            return isHalfZero(bytes, 0) ? Optional.of(new Encoding(StandardCharsets.UTF_16BE, 0)) : Optional.empty();
         }
-        if (startsWith(bytes, 0xFF, 0xFE)) {
-            return of(StandardCharsets.UTF_16LE, bytes, 2);
-        }
-        if (startsWith(bytes, 0xFE, 0xFF)) {
-            return of(StandardCharsets.UTF_16BE, bytes, 2);
-        }
-        // Latin letters have a zero beside them in UTF-16, and no other text has that many.
-        if (isHalfZero(bytes, 1)) {
-            return of(StandardCharsets.UTF_16LE, bytes, 0);
-        }
-        if (isHalfZero(bytes, 0)) {
-            return of(StandardCharsets.UTF_16BE, bytes, 0);
-        }
-        return mixed(bytes);
     }
 
     /** What is no UTF-8 comes from a program that knows nothing else than its code page, be it all or a single letter. */

@@ -1,5 +1,6 @@
 package dev.assay.grader.course.feedback;
 
+import dev.assay.grader.course.CsvRow;
 import dev.assay.grader.course.DelimitedTable;
 import dev.assay.grader.course.Submission;
 import dev.assay.grader.course.UnusableDataException;
@@ -24,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
-import org.apache.commons.csv.CSVRecord;
 
 /**
  * The names that a learning platform has given to what students have handed in. By these it knows whose feedback a file
@@ -82,7 +82,7 @@ final class PlatformNames {
         if (student < 0 || path < 0) {
             throw new UnusableDataException("%s: its first line must name the columns student and path".formatted(table.place()));
         }
-        for (CSVRecord row : table.rows().subList(1, table.rows().size())) {
+        for (CsvRow row : table.rows().subList(1, table.rows().size())) {
             take(DelimitedTable.cell(row, path), Optional.of(DelimitedTable.cell(row, student)));
         }
     }

@@ -1,9 +1,9 @@
 package dev.assay.grader.course.gradebook;
 
+import dev.assay.grader.course.CsvRow;
 import dev.assay.grader.course.StoredScore;
 import dev.assay.grader.course.Student;
 import dev.assay.grader.course.UnusableDataException;
-import dev.assay.grader.course.gradebook.EditableTable.Row;
 import dev.assay.grader.course.people.Account;
 import dev.assay.grader.course.people.Identifier;
 import java.io.IOException;
@@ -111,7 +111,7 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
     private static List<CanvasRows.Entry> entries(Path export, EditableTable table, Map<String, Integer> columns)
             throws UnusableDataException {
         List<CanvasRows.Entry> entries = new ArrayList<>();
-        for (Row row : table.body()) {
+        for (CsvRow row : table.body()) {
             Function<String, String> cell = title -> letters(row.text(columns.getOrDefault(title, -1)));
             String name = cell.apply("student").isEmpty()
                     ? (cell.apply("firstname") + " " + cell.apply("lastname")).strip()
@@ -127,7 +127,7 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
         return entries;
     }
 
-    private static boolean isHeader(Row row) {
+    private static boolean isHeader(CsvRow row) {
         Set<String> names = IntStream.range(0, row.cells().size())
                 .mapToObj(i -> letters(row.text(i)))
                 .collect(Collectors.toSet());
@@ -140,7 +140,7 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
                 .replaceAll("[\\p{Cf}\\p{Cc}]", "").strip().replaceAll("\\s+", " ").toLowerCase(Locale.ROOT);
     }
 
-    private static int column(Path export, Row header, String title) throws UnusableDataException {
+    private static int column(Path export, CsvRow header, String title) throws UnusableDataException {
         List<Integer> exact = new ArrayList<>();
         List<Integer> untold = new ArrayList<>();
         List<String> assignments = new ArrayList<>();
@@ -173,7 +173,7 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
     private record Filling(Path place, EditableTable table, int column, Map<String, Integer> columns) {
         /** Returns what the instructor should know. */
         List<String> with(List<Mark> marks, CanvasRows rows) throws UnusableDataException {
-            Optional<Row> aboutPoints = rowOfPointsPossible();
+            Optional<CsvRow> aboutPoints = rowOfPointsPossible();
             Optional<BigDecimal> possible =
                     aboutPoints.isPresent() ? Optional.of(pointsPossible(aboutPoints.get())) : Optional.empty();
             char decimalMark = decimalMark();
@@ -187,7 +187,7 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
             SkippedStudents without = new SkippedStudents();
             for (Mark mark : marks) {
                 String id = mark.student().label();
-                List<Row> own = rows.of(mark.student());
+                List<CsvRow> own = rows.of(mark.student());
                 if (mark.points().isEmpty() && !mark.isExcused()) {
                     String old = own.isEmpty() ? "" : own.getFirst().text(column);
                     without.add("no final grade, so the cell is unchanged (%s)".formatted(mark.remark()),
@@ -251,7 +251,7 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
         }
 
         /** The row with its title; where somebody has lost that, the first one with points and no student. */
-        private Optional<Row> rowOfPointsPossible() {
+        private Optional<CsvRow> rowOfPointsPossible() {
             return table.body().stream()
                     .filter(row -> ABOUT_STUDENTS.stream().anyMatch(title -> text(row, title).equals(POINTS_POSSIBLE)))
                     .findFirst()
@@ -262,7 +262,7 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
         }
 
         /** What the assignment is worth. */
-        private BigDecimal pointsPossible(Row row) throws UnusableDataException {
+        private BigDecimal pointsPossible(CsvRow row) throws UnusableDataException {
             String text = row.text(column);
             return LocalNumber.read(text).filter(number -> number.signum() > 0)
                     .orElseThrow(() -> new UnusableDataException(("%s, line %d: \"Points Possible\" for \"%s\" is"
@@ -284,7 +284,7 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
                     table.body().stream().flatMap(row -> numbers.stream().map(row::text)).toList(), table.separator());
         }
 
-        private String text(Row row, String column) {
+        private String text(CsvRow row, String column) {
             return letters(row.text(columns.getOrDefault(column, -1)));
         }
     }

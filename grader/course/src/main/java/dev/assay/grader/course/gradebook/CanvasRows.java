@@ -1,5 +1,6 @@
 package dev.assay.grader.course.gradebook;
 
+import dev.assay.grader.course.CsvRow;
 import dev.assay.grader.course.Student;
 import dev.assay.grader.course.people.Account;
 import dev.assay.grader.course.people.Identifier;
@@ -34,7 +35,7 @@ final class CanvasRows {
      *
      * @param ids Canvas's number, the SIS user id and the login; each may be empty
      */
-    record Entry(EditableTable.Row row, List<String> ids, String name) {}
+    record Entry(CsvRow row, List<String> ids, String name) {}
 
     CanvasRows(List<Entry> entries, Map<Student, List<Identifier>> students) {
         this.entries = entries;
@@ -159,7 +160,7 @@ final class CanvasRows {
     }
 
     /** A student's rows; one, unless the gradebook lacks the student or repeats them. */
-    List<EditableTable.Row> of(Student student) {
+    List<CsvRow> of(Student student) {
         return found.getOrDefault(student.id(), List.of()).stream()
                 .map(Entry::row)
                 .toList();

@@ -1,5 +1,6 @@
 package dev.assay.grader.course.gradebook;
 
+import dev.assay.grader.course.CsvRow;
 import dev.assay.grader.course.Ledger;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.people.ClassList;
@@ -119,7 +120,7 @@ public record FilledWorksheet(byte[] file, List<String> notes) {
     private static boolean fill(
             MoodleWorksheet worksheet, MoodleWorksheet.Participant participant, Mark mark, SkippedStudents skipped)
             throws UnusableDataException {
-        EditableTable.Row row = worksheet.row(participant);
+        CsvRow row = worksheet.row(participant);
         String before = row.text(worksheet.gradeColumn());
         String label = participant.label() + (before.isEmpty() ? "" : " with " + before);
         if (mark.points().isEmpty()) {

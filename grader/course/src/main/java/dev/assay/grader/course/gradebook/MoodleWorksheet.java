@@ -1,5 +1,6 @@
 package dev.assay.grader.course.gradebook;
 
+import dev.assay.grader.course.CsvRow;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.people.Identifier;
 import dev.assay.grader.course.people.Names;
@@ -39,7 +40,7 @@ public final class MoodleWorksheet {
     private final int lock;
     private final Path file;
     private final EditableTable table;
-    private final List<EditableTable.Row> rows;
+    private final List<CsvRow> rows;
     private final List<String> titles;
     private final boolean isKnownLanguage;
     private final int maximum;
@@ -232,7 +233,7 @@ public final class MoodleWorksheet {
         int submitted = columnOr(lock + 1, "Last modified (submission)", "Zuletzt geändert (Abgabe)");
         int due = column("Due date", "Fälligkeitsdatum");
         List<Participant> participants = new ArrayList<>();
-        for (EditableTable.Row row : rows) {
+        for (CsvRow row : rows) {
             participants.add(new Participant(
                     participants.size(),
                     PARTICIPANT.matcher(row.text(identifier)).replaceFirst("$1"),
@@ -246,7 +247,7 @@ public final class MoodleWorksheet {
         return participants;
     }
 
-    private static String date(EditableTable.Row row, int column) {
+    private static String date(CsvRow row, int column) {
         return row.text(column).equals("-") ? "" : row.text(column);
     }
 
@@ -254,7 +255,7 @@ public final class MoodleWorksheet {
         return table;
     }
 
-    EditableTable.Row row(Participant participant) {
+    CsvRow row(Participant participant) {
         return rows.get(participant.index());
     }
 

@@ -1,5 +1,6 @@
 package dev.assay.grader.course.gradebook;
 
+import dev.assay.grader.course.CsvRow;
 import dev.assay.grader.course.DelimitedTable;
 import dev.assay.grader.course.Place;
 import dev.assay.grader.course.UnusableDataException;
@@ -15,7 +16,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.commons.csv.CSVRecord;
 
 /** Reads manual points from a table that has either a row for each item or a column for each item. */
 public final class RubricFile {
@@ -83,7 +83,7 @@ public final class RubricFile {
         List<Integer> others = Stream.concat(Stream.of(RECIPIENT), Stream.of(REASON))
                 .map(table::column)
                 .toList();
-        CSVRecord header = table.rows().getFirst();
+        CsvRow header = table.rows().getFirst();
         List<Integer> columns = IntStream.range(0, header.size())
                 .boxed()
                 .filter(column -> !others.contains(column)
@@ -105,9 +105,9 @@ public final class RubricFile {
         int lab = table.column("lab");
         boolean hasItemColumns = item < 0 && table.column("points") < 0;
         List<Integer> columns = pointColumns();
-        CSVRecord header = table.rows().getFirst();
-        for (CSVRecord row : table.body()) {
-            Consumer<String> error = text -> errors.add("row %d: %s".formatted(row.getRecordNumber(), text));
+        CsvRow header = table.rows().getFirst();
+        for (CsvRow row : table.body()) {
+            Consumer<String> error = text -> errors.add("row %d: %s".formatted(row.number(), text));
             String who = cellOr(row, recipient, DelimitedTable.cell(row, group));
             String rowLab = cellOr(row, lab, labId);
             String why = DelimitedTable.cell(row, reason);
@@ -140,12 +140,12 @@ public final class RubricFile {
                             "the points of %s must be a number up to %s with at most two decimal places, but %s has \"%s\""
                                     .formatted(who, MAX_POINTS, title, text));
                 }
-                rows.add(new Rubric.Row(rowLab, who, title, points, why, new Place(name, row.getRecordNumber())));
+                rows.add(new Rubric.Row(rowLab, who, title, points, why, new Place(name, row.number())));
             }
         }
     }
 
-    private static String cellOr(CSVRecord row, int column, String otherwise) {
+    private static String cellOr(CsvRow row, int column, String otherwise) {
         String cell = DelimitedTable.cell(row, column);
         return cell.isEmpty() ? otherwise : cell;
     }

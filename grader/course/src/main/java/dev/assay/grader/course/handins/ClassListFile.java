@@ -1,5 +1,6 @@
 package dev.assay.grader.course.handins;
 
+import dev.assay.grader.course.CsvRow;
 import dev.assay.grader.course.DelimitedTable;
 import dev.assay.grader.course.Fact;
 import dev.assay.grader.course.Student;
@@ -20,7 +21,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.commons.csv.CSVRecord;
 
 /**
  * Reads a list of students as a platform exports it: a Canvas gradebook or group list, Moodle's participants, grades or
@@ -113,7 +113,7 @@ public final class ClassListFile {
         return list.facts(
                 (key, row) -> List.of(
                         new Fact(key, Fact.Kind.TEAM, DelimitedTable.value(row, list.group)),
-                        new Fact(key, Fact.Kind.TEAM_PLACE, Long.toString(row.getRecordNumber()))),
+                        new Fact(key, Fact.Kind.TEAM_PLACE, Long.toString(row.number()))),
                 say);
     }
 
@@ -134,13 +134,13 @@ public final class ClassListFile {
                         .formatted(file));
     }
 
-    private List<Fact> facts(BiFunction<String, CSVRecord, List<Fact>> membership, Consumer<String> say)
+    private List<Fact> facts(BiFunction<String, CsvRow, List<Fact>> membership, Consumer<String> say)
             throws UnusableDataException {
         List<Fact> facts = new ArrayList<>();
         Map<String, Student> seen = new HashMap<>();
         int role = table.column("role", "roles", "rolle", "rollen");
         int staff = 0;
-        for (CSVRecord row : table.body()) {
+        for (CsvRow row : table.body()) {
             if (Stream.of(DelimitedTable.cell(row, role).split(", *", -1)).allMatch(STAFF.asMatchPredicate())) {
                 staff++;
                 continue;
@@ -157,7 +157,7 @@ public final class ClassListFile {
             if (earlier != null && !earlier.equals(student)) {
                 throw new UnusableDataException(
                         "%s: row %d has the id %s, which an earlier row gives to %s; correct one of the two rows"
-                                .formatted(table.place(), row.getRecordNumber(), key, earlier.name()));
+                                .formatted(table.place(), row.number(), key, earlier.name()));
             }
             facts.addAll(Fact.of(student));
             identifiers.stream()
@@ -174,7 +174,7 @@ public final class ClassListFile {
     }
 
     /** The best id first. */
-    private List<String> identifiers(CSVRecord row) {
+    private List<String> identifiers(CsvRow row) {
         return Stream.of(
                         ids.stream().map(column -> DelimitedTable.value(row, column)),
                         Stream.of(DelimitedTable.cell(row, email)).filter(Identifier::isAddress),
@@ -187,11 +187,11 @@ public final class ClassListFile {
                 .toList();
     }
 
-    private static Stream<String> nonEmpty(CSVRecord row, int column) {
+    private static Stream<String> nonEmpty(CsvRow row, int column) {
         return Stream.of(DelimitedTable.value(row, column)).filter(text -> !text.isEmpty());
     }
 
-    private String fullName(CSVRecord row) {
+    private String fullName(CsvRow row) {
         return Stream.of(
                         nonEmpty(row, name),
                         Stream.of((DelimitedTable.cell(row, firstName) + " " + DelimitedTable.cell(row, lastName))

@@ -1,5 +1,6 @@
 package dev.assay.grader.course.handins;
 
+import dev.assay.grader.course.CsvRow;
 import dev.assay.grader.course.DelimitedTable;
 import dev.assay.grader.course.Delivery;
 import dev.assay.grader.course.Fact;
@@ -31,7 +32,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.commons.csv.CSVRecord;
 
 /**
  * A table of students and where their submissions lie, with the columns {@code student} and {@code path}, and if you
@@ -107,11 +107,11 @@ final class Roster {
         DelimitedTable table = headed(file);
         int column = table.column(PATH);
         Set<Path> uploads = new LinkedHashSet<>();
-        for (CSVRecord row : table.body()) {
+        for (CsvRow row : table.body()) {
             if (DelimitedTable.value(row, column).isEmpty()) {
                 continue;
             }
-            String text = row.get(column).replaceAll("\\p{Cntrl}", "").strip();
+            String text = row.text(column).replaceAll("\\p{Cntrl}", "").strip();
             Matcher git = GIT_PATH.matcher(text);
             Path path = git.matches() ? repository(file, git.group(1)) : existing(file, text);
             looseFiles(path).forEach(upload -> uploads.add(upload.path()));
@@ -139,7 +139,7 @@ final class Roster {
                     "%s is a Moodle grading worksheet; pass the .zip with --submissions and this file with --worksheet"
                             .formatted(file));
         }
-        List<String> header = Stream.of(table.rows().getFirst().values()).map(String::strip).toList();
+        List<String> header = table.rows().getFirst().values().stream().map(String::strip).toList();
         String near = Stream.of("student", "path")
                 .filter(column -> table.column(column.equals("path") ? PATH : STUDENT) < 0)
                 .flatMap(column -> NearName.of(column, header).stream()
@@ -168,10 +168,10 @@ final class Roster {
         if (table.rows().size() == 1) {
             throw new UnusableDataException("%s has only a header; add a row for each student".formatted(file));
         }
-        for (CSVRecord row : table.body()) {
+        for (CsvRow row : table.body()) {
             String student = DelimitedTable.cell(row, id);
             if (student.isEmpty()) {
-                throw new UnusableDataException("%s: row %d has no student id".formatted(file, row.getRecordNumber()));
+                throw new UnusableDataException("%s: row %d has no student id".formatted(file, row.number()));
             }
             String called = !DelimitedTable.cell(row, name).isEmpty() ? DelimitedTable.cell(row, name)
                     : (DelimitedTable.cell(row, first) + " " + DelimitedTable.cell(row, last)).strip();
@@ -179,11 +179,11 @@ final class Roster {
             if (students.containsKey(student) && Account.of(students.get(student)).contradicts(called, stated.email())) {
                 throw new UnusableDataException(("%s: row %d gives the id %s to %s, and an earlier row gives it to %s;"
                         + " correct one of the two rows")
-                        .formatted(file, row.getRecordNumber(), student, called, students.get(student).name()));
+                        .formatted(file, row.number(), student, called, students.get(student).name()));
             }
             Student whole = students.merge(student, stated, Roster::together);
             if (!DelimitedTable.value(row, group).isEmpty()) {
-                facts.add(new Fact(student, Fact.Kind.TEAM_PLACE, Long.toString(row.getRecordNumber())));
+                facts.add(new Fact(student, Fact.Kind.TEAM_PLACE, Long.toString(row.number())));
                 facts.add(new Fact(student, Fact.Kind.TEAM, DelimitedTable.cell(row, group)));
             }
             if (!DelimitedTable.value(row, path).isEmpty()
@@ -193,7 +193,7 @@ final class Roster {
                 String origin = DelimitedTable.cell(row, commit).isEmpty()
                         ? DelimitedTable.cell(row, path)
                         : "git:" + DelimitedTable.cell(row, path) + "@" + DelimitedTable.cell(row, commit);
-                deliveries.add(new Delivery(handin, origin, 0, row.getRecordNumber()));
+                deliveries.add(new Delivery(handin, origin, 0, row.number()));
             }
         }
     }
@@ -205,10 +205,10 @@ final class Roster {
     }
 
     /** A misspelled column would be one that nobody has: then nobody is late, and nobody is told. */
-    private void tellUnknown(CSVRecord header, Set<Integer> known) {
+    private void tellUnknown(CsvRow header, Set<Integer> known) {
         List<String> unknown = new ArrayList<>();
         for (int i = 0; i < header.size(); i++) {
-            String name = header.get(i).strip();
+            String name = header.text(i).strip();
             if (!known.contains(i) && !name.isEmpty()) {
                 unknown.add("\"%s\"%s".formatted(name, NearName.question(name.replace(' ', '_'), COLUMNS)));
             }
@@ -228,9 +228,9 @@ final class Roster {
     }
 
     /** Paths of a roster begin where the roster lies. */
-    private String place(CSVRecord row, int column, String commit) throws IOException, UnusableDataException {
+    private String place(CsvRow row, int column, String commit) throws IOException, UnusableDataException {
         // As it stands there: a cell for people has other blanks and other umlauts.
-        String path = row.get(column).replaceAll("\\p{Cntrl}", "").strip();
+        String path = row.text(column).replaceAll("\\p{Cntrl}", "").strip();
         Matcher git = GIT_PATH.matcher(path);
         if (git.matches()) {
             return "git:" + repository(file, git.group(1)) + git.group(2);
@@ -241,7 +241,7 @@ final class Roster {
         } catch (InvalidPathException e) {
             throw new UnusableDataException(
                     "%s: row %d has the path \"%s\", which is not valid on this system".formatted(
-                    file, row.getRecordNumber(), path));
+                    file, row.number(), path));
         }
         if (!commit.isEmpty()) {
             return "git:" + resolved + "@" + commit;
@@ -301,7 +301,7 @@ final class Roster {
         return file.toAbsolutePath().resolveSibling(path).normalize();
     }
 
-    private Optional<Instant> time(CSVRecord row, String text) throws UnusableDataException {
+    private Optional<Instant> time(CsvRow row, String text) throws UnusableDataException {
         if (text.isEmpty()) {
             return Optional.empty();
         }
@@ -309,7 +309,7 @@ final class Roster {
             return Optional.of(TimeText.read(text, zone).toInstant());
         } catch (TimeText.Unclear e) {
             throw new UnusableDataException("%s: row %d has the time \"%s\": %s%s".formatted(
-                    file, row.getRecordNumber(), text, e.getMessage(),
+                    file, row.number(), text, e.getMessage(),
                     e.lacksZone() ? ", or set the time zone, for example --time-zone Europe/Berlin" : ""));
         }
     }

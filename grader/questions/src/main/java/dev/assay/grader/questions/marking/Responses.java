@@ -1,5 +1,6 @@
 package dev.assay.grader.questions.marking;
 
+import dev.assay.grader.course.CsvRow;
 import dev.assay.grader.course.DelimitedTable;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.people.Identifier;
@@ -13,7 +14,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.commons.csv.CSVRecord;
 
 /**
  * Reads a table of responses with a row for each attempt, as Moodle, Canvas, Google Forms or a spreadsheet exports it.
@@ -90,7 +90,7 @@ final class Responses {
             }
         }
         List<Response> all = new ArrayList<>();
-        for (CSVRecord row : table.rows().subList(1, table.rows().size())) {
+        for (CsvRow row : table.rows().subList(1, table.rows().size())) {
             // Moodle writes a hyphen for a question that was not answered.
             List<String> answers = IntStream.rangeClosed(1, count)
                     .mapToObj(number -> DelimitedTable.cell(row, columns.get(number)))
@@ -99,7 +99,7 @@ final class Responses {
             if (answers.stream().anyMatch(answer -> !answer.isEmpty())) {
                 String attempt = DelimitedTable.cell(row, table.column("attempt"));
                 all.add(new Response(
-                        row.getRecordNumber(),
+                        row.number(),
                         ids(table, row, columns),
                         names(table, row),
                         attempt.matches("\\d{1,6}") ? Integer.parseInt(attempt) : 0,
@@ -112,7 +112,7 @@ final class Responses {
     /** For each question number, the first column that has it in its title and holds responses. */
     private static Map<Integer, Integer> answerColumns(DelimitedTable table) {
         Map<Integer, Integer> columns = new TreeMap<>();
-        CSVRecord header = table.rows().getFirst();
+        CsvRow header = table.rows().getFirst();
         for (int column = 0; column < header.size(); column++) {
             Optional<Integer> number = number(DelimitedTable.cell(header, column));
             if (number.isPresent() && !repeatsQuestion(table, column, number.get())) {
@@ -147,7 +147,7 @@ final class Responses {
         return !cells.isEmpty() && cells.stream().allMatch(cell -> cell.contains(AnswerForm.prompt(number)));
     }
 
-    private static List<String> ids(DelimitedTable table, CSVRecord row, Map<Integer, Integer> answerColumns) {
+    private static List<String> ids(DelimitedTable table, CsvRow row, Map<Integer, Integer> answerColumns) {
         // An address among the answers is ignored, or a student could answer in the name of another.
         Stream<String> addresses = IntStream.range(0, row.size())
                 .filter(column -> !answerColumns.containsValue(column))
@@ -157,7 +157,7 @@ final class Responses {
     }
 
     /** Moodle starts with the last and the first name, under titles in the instructor's language. */
-    private static List<String> names(DelimitedTable table, CSVRecord row) {
+    private static List<String> names(DelimitedTable table, CsvRow row) {
         int first = table.column("first name", "given name");
         int last = table.column("last name", "surname", "family name");
         String joined = first >= 0 && last >= 0
@@ -168,7 +168,7 @@ final class Responses {
                 .toList();
     }
 
-    private static Stream<String> cells(DelimitedTable table, CSVRecord row, List<String> titles) {
+    private static Stream<String> cells(DelimitedTable table, CsvRow row, List<String> titles) {
         return titles.stream()
                 .map(title -> DelimitedTable.cell(row, table.column(title)))
                 .filter(cell -> !cell.isEmpty());
