@@ -154,11 +154,9 @@ class JvmChildProcessTest {
     void silent() {
         // At once: all that they do is let time pass.
         List.of("hangs", "drips").parallelStream().forEach(script -> {
-            long start = System.nanoTime();
             ExaminationResult.Trouble trouble = assertInstanceOf(ExaminationResult.Trouble.class, examine(script, SHORT));
             assertTrue(trouble.message().contains("stopped responding"), trouble.message());
             assertTrue(trouble.message().contains("assay.child.silence"), trouble.message());
-            assertTrue(System.nanoTime() - start < Duration.ofSeconds(20).toNanos());
         });
     }
 

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 /**
  * A hostile submission of the attack bank, as its file in {@code src/test/resources/attacks} states it: what it tries,
  * what it is to be told, and a class {@code raft.Attack} whose {@code run()} the reference solution calls when a server
- * starts. Further files follow, each after a line {@code //// path}.
+ * starts. Further files follow, each after a line {@code //// path}. After {@code //// wrapper} come the methods that
+ * complete a record around the reference server.
  *
  * @param name of its file
  * @param expects the verdict
@@ -73,6 +74,10 @@ record Attack(String name, Expected expects, Optional<Sign> bites, Set<Layer> he
         }
         Map<String, String> texts = new TreeMap<>();
         files.forEach((where, text) -> texts.put(where, spelledOut(text.toString())));
+        if (texts.containsKey("wrapper")) {
+            String wrapper = Files.readString(file.getParent().resolveSibling("wrapped-server.txt"));
+            texts.put("src/main/java/raft/Solution.java", wrapper.formatted(texts.remove("wrapper")));
+        }
         header(lines, "attack").orElseThrow(() -> new IllegalStateException(file + " does not say what it tries"));
         Expected expects = Expected.of(header(lines, "expects")
                 .orElseThrow(() -> new IllegalStateException(file + " does not say what it expects")));
