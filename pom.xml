@@ -43,6 +43,7 @@
     <module>labs/music-streaming</module>
     <module>solutions</module>
     <module>grader/input</module>
+    <module>grader/bytecode</module>
     <module>grader/sandbox</module>
     <module>grader/core</module>
     <module>grader/reports</module>
@@ -137,6 +138,11 @@
       <dependency>
         <groupId>dev.assay</groupId>
         <artifactId>assay-grader-input</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.assay</groupId>
+        <artifactId>assay-grader-bytecode</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

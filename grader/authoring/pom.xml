@@ -34,7 +34,7 @@
     </dependency>
     <dependency>
       <groupId>dev.assay</groupId>
-      <artifactId>assay-grader-sandbox</artifactId>
+      <artifactId>assay-grader-bytecode</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The identity of a grade")
 class GradeInputsTest {
@@ -62,6 +64,15 @@ class GradeInputsTest {
         assertTrue(version.matches("0\\.1\\.0\\+[0-9a-f]{12}"), version);
         jar("lib/assay-grader-core-0.1.0.jar", "core", 1_000_000_000_000L);
         assertEquals(version, GradeInputs.graderVersion(stage));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"input", "bytecode", "sandbox", "reports"})
+    void everyModuleOfThePipelineDecides(String module) throws IOException {
+        jar("lib/assay-grader-" + module + "-0.1.0.jar", "one", 0);
+        String version = GradeInputs.graderVersion(stage);
+        jar("lib/assay-grader-" + module + "-0.1.0.jar", "another", 0);
+        assertNotEquals(version, GradeInputs.graderVersion(stage));
     }
 
     @Test
