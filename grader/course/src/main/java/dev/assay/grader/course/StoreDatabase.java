@@ -296,13 +296,6 @@ final class StoreDatabase implements AutoCloseable {
         }
     }
 
-    /** Runs a statement once for each list of values, in one transaction. */
-    void updateAll(String sql, List<List<Object>> rows) {
-        if (!rows.isEmpty()) {
-            transaction(List.of(new Batch(sql, rows)));
-        }
-    }
-
     /** Runs all statements or none. The pool rolls back a connection that is returned uncommitted. */
     void transaction(List<Batch> batches) {
         use(() -> {

@@ -27,14 +27,6 @@ public record SubmittedSources(List<SourceFile> files, List<String> ignored, Lis
         return new SubmittedSources(sorted, ignored.stream().sorted().toList(), List.of(), SourceDigests.of(sorted));
     }
 
-    /**
-     * The same sources without their notes. Notes are not part of the digest, so a grade that is stored under the
-     * digest must be made from this.
-     */
-    public SubmittedSources withoutNotes() {
-        return noting(List.of());
-    }
-
     /** The same submission, of which this is to be said. */
     SubmittedSources noting(List<Diagnostic> said) {
         return new SubmittedSources(files, ignored, said, digest);
