@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -32,6 +33,7 @@ class FirstUseIT {
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     @DisplayName("a partial build gives the score of a full build, and the caches follow the grade")
+    @Tag("nightly")
     void partialBuild() throws Exception {
         shell("tar -C \"$CHECKOUT\" --exclude=target -cf - .mvn mvnw assay assay.cmd pom.xml LICENSE README.md"
                 + " docs grader handouts labs skeletons solutions | tar -xf -");

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -96,6 +97,7 @@ class StudentPackageIT {
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     @DisplayName("gets the first verdict without waiting for the start-up caches, which are made afterwards")
+    @Tag("nightly")
     void background() throws Exception {
         Path caches = folder.resolve("first caches");
         Run check = assay(caches, "-Dassay.aot=on", "check", "--out", folder.resolve("first check").toString());
