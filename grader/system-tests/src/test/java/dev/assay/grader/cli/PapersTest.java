@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -92,6 +93,16 @@ final class PapersTest {
         KillMatrix matrix = KillMatrix.read(Files.readString(KillMatrix.file(ROOT, lab))).orElseThrow();
         assertEquals(tests(lab, test -> test.points() > 0), matrix.tests());
         assertEquals(solutions(lab, "flawed"), matrix.killers().keySet());
+    }
+
+    @ParameterizedTest
+    @MethodSource("labs")
+    @DisplayName("a handout gives the same size as the README")
+    void size(String lab) throws IOException {
+        Matcher size = Pattern.compile("about (\\d+) lines").matcher(Files.readString(ROOT.resolve("handouts/" + lab + ".md")));
+        while (size.find()) {
+            assertEquals(linesToWrite(lab), Long.parseLong(size.group(1)));
+        }
     }
 
     /** A row of {@code solutions/<lab>/contract.md}: what a type of the contract says, and what shows that it is tested. */
