@@ -27,8 +27,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
         name = "assay",
         mixinStandardHelpOptions = true,
         description = {
-            "Assay is an autograder for distributed-systems labs. It tests Java solutions in a deterministic"
-                    + " simulation with fault injection.",
+            "Assay is an autograder for Java courses. It tests distributed systems and threads in a deterministic"
+                    + " simulation, and grades your own JUnit assignments.",
             "Run `assay COMMAND --help` for the options and exit codes of a command."
         },
         sortOptions = false,

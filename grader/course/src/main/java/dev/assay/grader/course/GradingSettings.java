@@ -19,6 +19,7 @@ public record GradingSettings(String overrides, String courseKey) {
     private static final String OUTDATED = "outdated ";
     private static final String OVERRIDES = "overrides";
     private static final String COURSE_KEY = "course key";
+    private static final String LAB_DIGEST = "lab digest";
 
     /** The settings of a lab as it is about to be graded. */
     public static GradingSettings of(Lab lab) {
@@ -82,6 +83,7 @@ public record GradingSettings(String overrides, String courseKey) {
             store.labDigests(labId).forEach(digest -> store.history().record(labId, OUTDATED + digest, "true"));
         }
         store.history().record(labId, OUTDATED + labDigest, "");
+        store.history().record(labId, LAB_DIGEST, labDigest);
         store.history().record(labId, OVERRIDES, overrides);
         store.history().record(labId, COURSE_KEY, courseKey);
     }
@@ -98,6 +100,11 @@ public record GradingSettings(String overrides, String courseKey) {
         return new GradingSettings(
                 ledger.setting(labId, OVERRIDES).orElse(""),
                 ledger.setting(labId, COURSE_KEY).orElse(""));
+    }
+
+    /** The lab's digest at the last command that could grade; empty if no such command has recorded one. */
+    public static Optional<String> latestLabDigest(Ledger ledger, String labId) {
+        return ledger.setting(labId, LAB_DIGEST);
     }
 
     private static String describe(String overrides) {

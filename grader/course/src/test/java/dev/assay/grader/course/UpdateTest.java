@@ -332,7 +332,7 @@ class UpdateTest {
         update(", 'worksheet': 'sheet.csv', 'maxPoints': 50", "");
         String filled = new String(fill().file(), StandardCharsets.UTF_8);
         assertTrue(
-                filled.contains(",100,") && filled.contains(comment.formatted("The tests count for 50 of 50 points.")),
+                filled.contains(",100,") && filled.contains(comment.formatted("Points for the tests: 50 of 50.")),
                 filled);
 
         course.write("sheet.csv", """
@@ -411,5 +411,16 @@ class UpdateTest {
         course.write("export/submission_metadata.yml", metadata);
         course.update();
         assertExported("100 -");
+    }
+
+    @Test
+    void aChangedLabBlocksWhileItsScoresAreFromAnotherVersion() throws Exception {
+        update("", "");
+        GradingSettings settings = new GradingSettings("", "");
+        String graded = course.store.labDigests("kv").iterator().next();
+        settings.record(course.store, "kv", "with another test");
+        assertExported("- -", ProblemType.CHANGED_LAB);
+        settings.record(course.store, "kv", graded);
+        assertExported("100 60");
     }
 }

@@ -118,6 +118,7 @@ public final class LabFolders {
                 .filter(known -> !id.isBlank() && (known.startsWith(id) || id.startsWith(known)))
                 .findFirst()
                 .map(near -> "there is no lab \"%s\"; did you mean %s?".formatted(id, near))
-                .orElse("there is no lab \"%s\"; the labs are: %s".formatted(id, String.join(", ", ids())));
+                .orElse("there is no lab \"%s\"; the labs are: %s. For a lab of your own, add --labs PACK or set ASSAY_LABS"
+                        .formatted(id, String.join(", ", ids())));
     }
 }

@@ -66,7 +66,7 @@ class LabFoldersTest {
         lab("own/big", "big");
         LabFolders labFolders = new LabFolders(List.of(temp.resolve("own")));
         assertEquals(
-                "there is no lab \"small\"; the labs are: big, tiny",
+                "there is no lab \"small\"; the labs are: big, tiny. For a lab of your own, add --labs PACK or set ASSAY_LABS",
                 assertThrows(UnknownLab.class, () -> labFolders.lab("small")).getMessage());
         assertEquals(
                 "there is no lab \"ti\"; did you mean tiny?",

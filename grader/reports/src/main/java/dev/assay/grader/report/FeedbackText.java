@@ -67,7 +67,7 @@ public final class FeedbackText {
         List<Finding> errors =
                 Finding.of(card).stream().filter(one -> one.level() == Finding.Level.ERROR).toList();
         line("");
-        paragraph("No tests were run. Fix this first:");
+        paragraph("No tests were run, so the score is 0. Fix this first:");
         for (Finding one : errors.subList(0, Math.min(errors.size(), MOST_FINDINGS))) {
             String place = one.file().isEmpty()
                     ? ""

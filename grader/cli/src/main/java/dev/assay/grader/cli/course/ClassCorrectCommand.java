@@ -207,8 +207,8 @@ final class ClassCorrectCommand extends AssayCommand {
                 .distinct()
                 .collect(Collectors.joining(", "));
         if (!partners.isEmpty()) {
-            terminal.say(("the same sources were submitted by %s, whose points are unchanged; use --group to correct"
-                    + " the score of a whole group").formatted(partners));
+            terminal.say(("the same sources were submitted by %s, whose points are unchanged; if they are a group, use"
+                    + " --group to correct all members").formatted(partners));
         }
     }
 

@@ -5,9 +5,11 @@ import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.Decision;
 import dev.assay.grader.course.Fact;
+import dev.assay.grader.course.gradebook.CourseFile;
 import dev.assay.grader.course.gradebook.GradeChanges;
 import java.io.IOException;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -55,7 +57,12 @@ final class ClassRetimeCommand extends AssayCommand {
                             .formatted(one.labId()));
                 }
                 long number = grades.history().add(new Decision.Retime(one.reference(), right), reason.text());
-                ReasonOption.confirm(terminal, number, one.describe() + " now has the time " + right);
+                ReasonOption.confirm(
+                        terminal,
+                        number,
+                        one.describe() + " now has the time "
+                                + right.atZone(
+                                        store.course().flatMap(CourseFile::zone).orElse(ZoneOffset.UTC)));
             }
             effect.print(new GradeChanges.Key(
                     submission.lab().orElseThrow(),

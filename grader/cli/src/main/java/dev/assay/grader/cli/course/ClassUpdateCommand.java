@@ -29,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -218,6 +219,16 @@ final class ClassUpdateCommand extends LabCommand {
             print("%s withheld from exports and feedback. Fix each problem and run `assay class update` again."
                     .formatted(Wording.count(
                             term.marks().stream().filter(term::isWithheld).count(), "grade")));
+            String indirect = term.marks().stream()
+                    .filter(term::isWithheld)
+                    .filter(mark -> blocking.stream()
+                            .noneMatch(problem ->
+                                    problem.labId().isEmpty() || problem.labId().equals(mark.labId())))
+                    .map(mark -> mark.student().id() + " in " + mark.labId())
+                    .collect(Collectors.joining(", "));
+            if (!indirect.isEmpty()) {
+                print("That includes later grades whose free late days could change: " + indirect);
+            }
             blocking.stream()
                     .filter(problem -> problem.type().isAcceptable())
                     .findFirst()

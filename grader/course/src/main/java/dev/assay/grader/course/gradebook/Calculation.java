@@ -199,8 +199,11 @@ final class Calculation {
                     StoredScore.points(testPoints),
                     scaled,
                     CourseFile.NAME + ", labs." + labId,
-                    "The tests count for %s of %s points."
-                            .formatted(StoredScore.points(scaled), StoredScore.points(testPoints)));
+                    "Points for the tests%s: %s of %s."
+                            .formatted(
+                                    chosen.penaltyPercent() > 0 ? ", after the late penalty" : "",
+                                    StoredScore.points(scaled),
+                                    StoredScore.points(testPoints)));
         }
     }
 

@@ -211,7 +211,7 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
                         continue;
                     }
                     if (isOther) {
-                        replaced.add("%s (%s)".formatted(id, before));
+                        replaced.add("%s (%s -> %s)".formatted(id, before, now));
                     }
                     table.replace(own.getFirst(), column, now);
                     filled++;

@@ -123,6 +123,13 @@ public record FilledWorksheet(byte[] file, List<String> notes) {
         CsvRow row = worksheet.row(participant);
         String before = row.text(worksheet.gradeColumn());
         String label = participant.label() + (before.isEmpty() ? "" : " with " + before);
+        if (mark.points().isEmpty() && !before.isEmpty() && !mark.basis().isWithheld()) {
+            skipped.add(
+                    "no final grade, so the row is unchanged (%s); if its grade is from an earlier export, remove it in Moodle"
+                            .formatted(mark.remark()),
+                    label);
+            return false;
+        }
         if (mark.points().isEmpty()) {
             skipped.add("no final grade, so the row is unchanged (%s)".formatted(mark.remark()), label);
             return false;
@@ -149,7 +156,9 @@ public record FilledWorksheet(byte[] file, List<String> notes) {
                 skipped.add("cannot be graded, so the existing grade is kept", label);
                 return false;
             }
-            skipped.add("had a different grade, which was replaced", label);
+            skipped.add(
+                    "had a different grade, which was replaced",
+                    "%s (%s -> %s)".formatted(participant.label(), before, grade.toPlainString()));
         }
         worksheet.table().replace(row, worksheet.gradeColumn(), grade.toPlainString());
         if (grade.signum() == 0) {

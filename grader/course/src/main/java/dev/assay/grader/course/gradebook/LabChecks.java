@@ -68,6 +68,11 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
             problems.add(ProblemType.OTHER_SETTINGS, labId, "");
         } else if (versions.size() > 1) {
             problems.addCase(ProblemType.MIXED_VERSIONS, labId, "", versions.size() + " versions", versions.toString());
+        } else if (versions.size() == 1) {
+            GradingSettings.latestLabDigest(ledger, labId)
+                    .filter(latest -> !versions.contains(latest))
+                    .ifPresent(latest -> problems.addCase(
+                            ProblemType.CHANGED_LAB, labId, "", "assay class regrade --lab " + labId, latest));
         }
         if (!policy.due().containsKey(labId) && policy.lossPerDay() > 0 && !read.isEmpty()) {
             problems.add(ProblemType.NO_DEADLINE, labId, "");

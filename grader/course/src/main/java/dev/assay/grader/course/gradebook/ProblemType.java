@@ -29,6 +29,7 @@ public enum ProblemType {
             Kind.STALE,
             Reach.LAB_ATTEMPTS,
             "submissions were graded with different versions or settings of the lab; run `assay class" + " regrade`"),
+    CHANGED_LAB(Kind.STALE, Reach.LAB_ATTEMPTS, "the lab has changed since grading; regrade it"),
     OLD_COPY(
             Kind.STALE, Reach.LAB_ATTEMPTS, "an older copy of a file has replaced a newer one; restore the newer file"),
     OTHER_TIME_ZONE(
@@ -123,7 +124,7 @@ public enum ProblemType {
             "a correction has no effect on the final grade, because its submission or test does not"
                     + " count; set grade in the course file, or use `assay class undo`"),
     OUTDATED_CORRECTION(
-            Kind.INEFFECTIVE,
+            Kind.STALE,
             Reach.ATTEMPTS,
             "the computed points have changed since they were corrected; correct them again, or use"
                     + " `assay class undo`"),

@@ -128,7 +128,7 @@ class CanvasColumnTest {
         assertEquals(EXPORT, text(filled(EXPORT, broken)));
         assertTrue(text(filled(EXPORT.replace("15.00", ""), broken)).contains("502,max,A,0,"));
         CanvasColumn other = filled(EXPORT, mark("max", 10_000));
-        assertTrue(other.notes().contains("had a different grade, which was replaced: max (15.00)"), other.notes().toString());
+        assertTrue(other.notes().toString().contains("which was replaced: max (15.00 -> "), other.notes().toString());
         assertEquals(1, filled(EXPORT, mark("max", 7_500)).notes().size(), "the same mark");
     }
 
