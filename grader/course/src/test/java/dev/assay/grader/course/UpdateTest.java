@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.Parallel;
+import dev.assay.grader.course.folder.CourseFolder;
+import dev.assay.grader.course.folder.LabSubmissions;
+import dev.assay.grader.course.gradebook.CourseFile;
 import dev.assay.grader.course.gradebook.FilledWorksheet;
 import dev.assay.grader.course.gradebook.MoodleWorksheet;
 import dev.assay.grader.course.gradebook.Policy;
@@ -422,5 +425,49 @@ class UpdateTest {
         assertExported("- -", ProblemType.CHANGED_LAB);
         settings.record(course.store, "kv", graded);
         assertExported("100 60");
+    }
+
+    @Test
+    void anEditInAPackIsNoticedWithoutLoadingTheLab() throws Exception {
+        update("", "");
+        Path lab = Files.createDirectories(folder.resolve("pack/labs/kv"));
+        Files.writeString(lab.resolve("lab.json"), "25 points");
+        LabSubmissions files = new CourseFolder(CourseFile.read(folder.resolve("course.json")), course.store, _ -> {})
+                .submissions("kv");
+        files.recordSettings(Optional.of(lab));
+        files.checkIsCurrent();
+        assertExported("100 60");
+        Files.writeString(lab.resolve("lab.json"), "125 points");
+        files.checkIsCurrent();
+        assertExported("- -", ProblemType.OTHER_SETTINGS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Out of", "Points possible", "report max"})
+    void aMaximumIsNoRubricItem(String title) throws Exception {
+        course.write("rubric.csv", "student,Report (5 max)," + title + "\nada,3,5\nbo,4,5\n");
+        update(WITH_RUBRIC, "");
+        assertExported("83 52");
+    }
+
+    @Test
+    void aMaximumUnderAnUnknownTitleIsNoted() throws Exception {
+        course.write("class.csv", "student\nada\nbo\ns3\ns4\ns5\n");
+        course.write("rubric.csv", "student,rapport,sur\nada,3,5\nbo,4,5\ns3,1,5\ns4,1,5\ns5,1,5\n");
+        update(WITH_RUBRIC, "");
+        assertTrue(course.warnings().contains("only a maximum: sur"), course.warnings());
+    }
+
+    @Test
+    void rubricPointsAloneAreWithheldAfterAWithdrawnRun() throws Exception {
+        course.write("rubric.csv", "student,report\nada,3\nbo,4\n");
+        update(WITH_RUBRIC, "");
+        course.store
+                .history()
+                .add(
+                        new Decision.WithdrawRun(
+                                course.store.readings().runs().getLast().number()),
+                        "Wrong lab.");
+        assertExported("- -", ProblemType.ONLY_MANUAL_POINTS);
     }
 }

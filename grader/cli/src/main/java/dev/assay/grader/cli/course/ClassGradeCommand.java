@@ -153,7 +153,7 @@ final class ClassGradeCommand extends LabCommand {
             Ledger before = grades.ledger();
             GradeEffect effect = new GradeEffect(store, grades);
             prepare(grades, handins);
-            GradingOptions.recordSettings(store, grades, lab, grader);
+            GradingOptions.recordSettings(store, grades, lab, grader, program);
             ClassGrading grading = new ClassGrading(lab, grader, grades);
             List<Received> all = new ArrayList<>(grading.receive(handins.deliveries(), atOnce));
             RosterChanges outcome = grades.readings().add(new Reading(

@@ -67,7 +67,7 @@ final class ClassRegradeCommand extends LabCommand {
             }
             settings.differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
             GradeEffect effect = new GradeEffect(store, grades);
-            GradingOptions.recordSettings(store, grades, lab, grader);
+            GradingOptions.recordSettings(store, grades, lab, grader, program);
             AtomicInteger troubles = new AtomicInteger();
             List<Change> changes = new Regrading(lab, grader, grades).run(
                     Runtime.getRuntime().availableProcessors(), (result, count) -> {

@@ -134,7 +134,7 @@ final class ClassUpdateCommand extends LabCommand {
             UpdateReport report = new UpdateReport(grades, program.labFolders().ids());
             folder.recordStatements(() -> {});
             for (Lab lab : labs.values()) {
-                grade(lab, folder.submissions(lab.manifest().id()), grades, grader, line);
+                grade(lab, folder.submissions(lab.manifest().id()), grades, grader, line, program);
             }
             Term found = report.term();
             accepted.forEach(id -> accept(id, found, grades));
@@ -160,7 +160,13 @@ final class ClassUpdateCommand extends LabCommand {
         }
     }
 
-    private void grade(Lab lab, LabSubmissions submissions, ClassStore grades, Grader grader, ProgressLine line)
+    private void grade(
+            Lab lab,
+            LabSubmissions submissions,
+            ClassStore grades,
+            Grader grader,
+            ProgressLine line,
+            Installation program)
             throws IOException, InterruptedException {
         String labId = lab.manifest().id();
         GradingSettings settings = GradingSettings.of(lab);
@@ -170,7 +176,7 @@ final class ClassUpdateCommand extends LabCommand {
                     .formatted(labId, field, labId));
         });
         settings.differences(grades, labId).forEach(one -> store.say("regrading %s, because %s".formatted(labId, one)));
-        GradingOptions.recordSettings(store, grades, lab, grader);
+        GradingOptions.recordSettings(store, grades, lab, grader, program);
         ClassGrading grading = new ClassGrading(lab, grader, grades);
         int threads = jobs.count(spec);
         submissions.read(new LabSubmissions.Receiver(

@@ -12,7 +12,9 @@ import dev.assay.grader.course.Student;
 import dev.assay.grader.course.folder.CourseFolder;
 import dev.assay.grader.course.people.Identifier;
 import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabPack;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -33,13 +35,16 @@ final class GradingOptions {
     boolean isVerbose;
 
     /** Records the overrides and the key under which a lab is graded from now on. */
-    static void recordSettings(StoreOption options, ClassStore store, Lab lab, Grader grader) throws IOException {
+    static void recordSettings(StoreOption options, ClassStore store, Lab lab, Grader grader, Installation program)
+            throws IOException {
         String labId = lab.manifest().id();
         GradingSettings.of(lab).record(store, labId, grader.identity(lab).labDigest());
         if (options.lab(labId).isPresent()) {
             new CourseFolder(options.course().orElseThrow(), store, options::say)
                     .submissions(labId)
-                    .recordSettings();
+                    .recordSettings(program.packOf(labId)
+                            .flatMap(LabPack::sources)
+                            .map(pack -> pack.resolve("labs").resolve(labId)));
         }
     }
 

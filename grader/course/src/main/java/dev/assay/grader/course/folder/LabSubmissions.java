@@ -43,6 +43,7 @@ public final class LabSubmissions {
     public static final String PREFIX_SETTING = "repository prefix";
 
     private static final int MAX_COMMITS = 100;
+    private static final String LAB_FOLDER = "lab folder";
 
     private final CourseFolder folder;
     private final CourseFile course;
@@ -109,8 +110,22 @@ public final class LabSubmissions {
         folder.recordProblem(labId, ProblemType.OTHER_SETTINGS, String.join(", ", changed));
     }
 
-    /** Records that the lab is graded with the overrides and the key that the course file names now. */
-    public void recordSettings() throws IOException {
+    /**
+     * Records that the lab is graded with the overrides and the key that the course file names now.
+     *
+     * @param sources the lab's folder in a pack, so that commands that load no lab notice an edit; empty for other labs
+     */
+    public void recordSettings(Optional<Path> sources) throws IOException {
+        Path home = course.file().toAbsolutePath().normalize().getParent();
+        // A pack inside the course folder moves with it.
+        store.history()
+                .record(
+                        labId,
+                        LAB_FOLDER,
+                        sources.map(path -> path.toAbsolutePath().normalize())
+                                .map(path -> path.startsWith(home) ? home.relativize(path) : path)
+                                .map(Path::toString)
+                                .orElse(""));
         settingFiles().forEach((name, digest) -> store.history().record(labId, name, digest));
         folder.recordProblem(labId, ProblemType.OTHER_SETTINGS, "");
     }
@@ -141,7 +156,30 @@ public final class LabSubmissions {
                 digests.put(field.getKey(), file.isEmpty() ? "" : Sha256.hex(Files.readAllBytes(file.get())));
             }
         }
+        Optional<Path> sources = store.history()
+                .setting(labId, LAB_FOLDER)
+                .filter(path -> !path.isEmpty() && !lab.submissions().isEmpty())
+                .map(course.file()::resolveSibling)
+                .filter(path -> Files.isReadable(path.resolve("lab.json")));
+        if (sources.isPresent()) {
+            digests.put("the lab's files", sourceDigest(sources.get()));
+        }
         return digests;
+    }
+
+    private static String sourceDigest(Path labFolder) throws IOException {
+        StringBuilder all = new StringBuilder();
+        for (Path part : Stream.of("lab.json", "src", "lib")
+                .map(labFolder::resolve)
+                .filter(Files::exists)
+                .toList()) {
+            try (Stream<Path> files = Files.walk(part)) {
+                for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+                    all.append(labFolder.relativize(file)).append(Sha256.hex(Files.readAllBytes(file)));
+                }
+            }
+        }
+        return CourseFolder.digest(all.toString());
     }
 
     private void compare(Optional<Receiver> receiver) {

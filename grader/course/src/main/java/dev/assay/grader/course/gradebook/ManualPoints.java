@@ -24,6 +24,8 @@ import java.util.stream.Stream;
 
 /** Gives the manual points of one lab to its students, under the current groups and accounts. */
 final class ManualPoints {
+    private static final int MIN_ROWS_FOR_CONSTANT = 5;
+
     /** A later constant takes precedence. */
     private enum Rank {
         /** Version 0.1.0 did not record whether points came from a student's row or a group's. */
@@ -143,6 +145,7 @@ final class ManualPoints {
                 .filter(item -> item.points() >= 0)
                 .forEach(item -> holders.merge(item.name(), 1, Integer::sum)));
         long graded = marks.stream().filter(mark -> mark.attempt().isPresent()).count();
+        checkConstantItems();
         int reserved = lab.maxPoints() - lab.testPoints();
         for (Mark mark : marks) {
             Student student = mark.student();
@@ -163,10 +166,14 @@ final class ManualPoints {
                                     student,
                                     String.join(" and ", new TreeSet<>(List.of(item, other))))));
             if (!items.isEmpty()
-                    && graded > 0
+                    && (graded > 0 || !lab.submissions().isEmpty())
                     && !mark.isWaiting()
                     && mark.basis().standing().submissions().isEmpty()) {
-                problems.add(ProblemType.POINTS_WITHOUT_WORK, labId, student, "");
+                problems.add(
+                        graded > 0 ? ProblemType.POINTS_WITHOUT_WORK : ProblemType.ONLY_MANUAL_POINTS,
+                        labId,
+                        student,
+                        "");
             }
             if (reserved <= 0 || mark.attempt().isEmpty()) {
                 continue;
@@ -181,6 +188,21 @@ final class ManualPoints {
                 });
             }
         }
+    }
+
+    /** A column of maximum points under an unknown title is read as an item. */
+    private void checkConstantItems() {
+        Map<String, List<Optional<Integer>>> points = rubric.rows().stream()
+                .collect(Collectors.groupingBy(
+                        Rubric.Row::item, TreeMap::new, Collectors.mapping(Rubric.Row::points, Collectors.toList())));
+        points.forEach((item, all) -> {
+            if (points.size() > 1
+                    && all.size() >= MIN_ROWS_FOR_CONSTANT
+                    && Set.copyOf(all).size() == 1
+                    && all.getFirst().filter(value -> value > 0).isPresent()) {
+                problems.add(ProblemType.CONSTANT_ITEM, labId, item);
+            }
+        });
     }
 
     private void check(Mark mark, List<Claim> all) {

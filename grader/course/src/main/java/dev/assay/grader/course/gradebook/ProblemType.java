@@ -24,7 +24,7 @@ public enum ProblemType {
     OTHER_SETTINGS(
             Kind.STALE,
             Reach.LAB_ATTEMPTS,
-            "the overrides or the course key have changed since grading; run `assay class update`"),
+            "the lab, the overrides or the course key have changed since grading; run `assay class update`"),
     MIXED_VERSIONS(
             Kind.STALE,
             Reach.LAB_ATTEMPTS,
@@ -54,12 +54,16 @@ public enum ProblemType {
             Kind.INCOMPLETE,
             Reach.ATTEMPTS,
             "a test exceeded the CPU time limit, which depends on the machine; run `assay class regrade`"
-                    + " on an idle machine"),
+                    + " on an idle machine, or accept the problem if the code never finishes"),
     NO_RUBRIC_POINTS(
             Kind.INCOMPLETE,
             Reach.POINTS,
             "testPoints leaves room for manual points, but there are none; add rubric rows, or set"
                     + " maxPoints to what the lab is worth"),
+    ONLY_MANUAL_POINTS(
+            Kind.INCOMPLETE,
+            Reach.POINTS,
+            "no submission counts in this lab, so these grades are only manual points; add the submissions, or undo their withdrawal"),
     EMPTY_RUBRIC_CELL(Kind.INCOMPLETE, Reach.POINTS, "a rubric item has no points; enter them, or 0"),
     UNLISTED(
             Kind.CONFLICTING,
@@ -156,6 +160,8 @@ public enum ProblemType {
             Reach.POINTS,
             "the code has changed, but its row has kept its time; fix the time if this is a resubmission"),
     SIMILAR_ITEMS(Kind.NOTE, Reach.POINTS, "two rubric items with similar names both count; check the spelling"),
+    CONSTANT_ITEM(
+            Kind.NOTE, Reach.POINTS, "a rubric item gives everyone the same points; delete it if it is only a maximum"),
     POINTS_WITHOUT_WORK(Kind.NOTE, Reach.POINTS, "manual points, but no submission"),
     ERASED_UPLOADER(
             Kind.NOTE,

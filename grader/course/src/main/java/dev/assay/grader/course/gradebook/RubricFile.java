@@ -30,7 +30,8 @@ public final class RubricFile {
     private static final String[] ITEM = {"item", "rubric item", "criterion"};
     private static final Pattern NO_ITEM = Pattern.compile(
             "(?i)(?:(?:sub)?total|sum|summe|gesamt|max|maximum)\\b.*|.*\\b(?:name|id|total|number)|section|sid|lab|grader|ta|date|"
-                    + "|#|n[or]\\.?|row|days late|late days");
+                    + "|#|n[or]\\.?|row|days late|late days"
+                    + "|\\D*\\b(?:out of|possible|max|maximum)|(?:possible|available) (?:points|marks)|of|von|/|weight");
 
     private static final Pattern RESULT = Pattern.compile("(?i)(?:final |overall )?(?:score|grade|result|percent|%)");
 
