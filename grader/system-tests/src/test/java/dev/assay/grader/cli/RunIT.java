@@ -78,6 +78,14 @@ class RunIT {
     }
 
     @Test
+    void aClerkThatNeverWritesFails() throws Exception {
+        String start = "public PutResult put(String key, String value, long version) {";
+        String idle = edited(
+                "key-value-server", "keyvalue/Clerk.java", start, start + " if (key != null) return PutResult.MAYBE;");
+        assertSays(1, "none of them took effect", run("key-value-server", idle, "--requests", "100"));
+    }
+
+    @Test
     @DisplayName("Raft answers redis-cli, keeps a write when all servers are killed, and ends with a killed assay")
     void raft() throws Exception {
         start(List.of(), "raft-key-value", reference("raft-key-value"), "--on", reference("raft-log"));

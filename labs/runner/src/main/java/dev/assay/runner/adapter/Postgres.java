@@ -10,6 +10,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
@@ -23,6 +24,9 @@ import java.util.function.Consumer;
 public final class Postgres implements AutoCloseable {
     private static final int MAX_NAME_BYTES = 63;
     private static final int HEALTH_SECONDS = 3;
+
+    /** A table with one row, which shows that the server still has the run's data. */
+    private static final String MARKER = "assay_run_marker";
 
     private final ServerUrl url;
     private final String schema;
@@ -73,17 +77,29 @@ public final class Postgres implements AutoCloseable {
         }
     }
 
-    /** Reports a fault unless the server answers within three seconds. The check takes no locks, so no solution can delay it. */
+    /** Reports a fault if the server has lost the run's data, or needs over three seconds. No solution can delay this check. */
     public void checkHealth() {
+        Connection connection;
         try {
-            Connection connection = borrow();
-            boolean isHealthy = connection.isValid(HEALTH_SECONDS);
-            pool.release(connection, !isHealthy);
-            if (!isHealthy) {
-                onFault.accept(new ServerFault("PostgreSQL did not answer a health check", false));
-            }
-        } catch (SQLException | Unavailable e) {
+            connection = borrow();
+        } catch (Unavailable e) {
             noAnswer(e);
+            return;
+        }
+        boolean isBroken = false;
+        try (Statement statement = connection.createStatement()) {
+            connection.setNetworkTimeout(Runnable::run, HEALTH_SECONDS * 1_000);
+            try (ResultSet marker = statement.executeQuery("select 1 from " + schema + "." + MARKER)) {
+                if (!marker.next()) {
+                    onFault.accept(
+                            new ServerFault("PostgreSQL has lost the run's rows; its tables were emptied", true));
+                }
+            }
+        } catch (SQLException e) {
+            isBroken = true;
+            noAnswer(e);
+        } finally {
+            pool.release(connection, isBroken);
         }
     }
 
@@ -94,7 +110,7 @@ public final class Postgres implements AutoCloseable {
 
     /** Creates the schema. It fails if the schema exists, so a run never adopts other people's data. */
     public void createSchema() throws SQLException {
-        execute("create schema " + schema);
+        execute("create schema %1$s; create table %1$s.%2$s as select 1 as present".formatted(schema, MARKER));
     }
 
     /** Deletes the schema and everything in it. */

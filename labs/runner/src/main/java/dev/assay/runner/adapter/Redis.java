@@ -120,7 +120,9 @@ public final class Redis implements AutoCloseable {
             noAnswer(e);
             throw new OutcomeUnknown(url.redact(String.valueOf(e.getMessage())));
         } catch (JedisDataException e) {
-            String message = url.redact(String.valueOf(e.getMessage()));
+            // The reason for a discarded transaction is the error of one of its commands.
+            Throwable reason = e.getSuppressed().length > 0 ? e.getSuppressed()[0] : e;
+            String message = url.redact(String.valueOf(reason.getMessage()));
             if (message.contains("overflow")) {
                 throw new ArithmeticException(message);
             }

@@ -12,6 +12,7 @@ final class ConnectionCommands {
     private static final String REDIS_VERSION = "6.0.0";
 
     private Resp.Version version = Resp.Version.RESP2;
+    private boolean isInTransaction;
 
     Resp.Version version() {
         return version;
@@ -19,9 +20,16 @@ final class ConnectionCommands {
 
     /** The reply for {@link Resp#write}; empty if the command is not about the connection. */
     Optional<Object> execute(List<String> command) {
+        String name = command.getFirst().toUpperCase(Locale.ROOT);
+        // A client sends a whole transaction before it reads the first error, so none of its commands may take effect.
+        if (isInTransaction || name.equals("MULTI")) {
+            isInTransaction = !name.equals("EXEC") && !name.equals("DISCARD");
+            return Optional.of(new Resp.Failure(
+                    "ERR this server has no transactions; nothing from MULTI to EXEC or DISCARD is executed"));
+        }
         String first = command.size() > 1 ? command.get(1).toUpperCase(Locale.ROOT) : "";
         return Optional.ofNullable(
-                switch (command.getFirst().toUpperCase(Locale.ROOT)) {
+                switch (name) {
                     case "HELLO" -> hello(first);
                     case "INFO" ->
                         "# Server\r\nredis_version:" + REDIS_VERSION

@@ -4,6 +4,7 @@ import dev.assay.kit.port.PutResult;
 import dev.assay.kit.port.Versioned;
 import dev.assay.runner.Environment;
 import dev.assay.runner.Workload;
+import dev.assay.simulator.Violation;
 import dev.assay.simulator.history.KeyValueHistory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +26,7 @@ import redis.clients.jedis.exceptions.JedisException;
 /** Reads and conditional writes on a few keys at a time, through Jedis. The history must be linearizable. */
 public final class KeyValueWorkload implements Workload {
     private static final int HOT_KEYS = 8;
+    private static final int MIN_WRITES_TO_JUDGE = 10;
     /** The hot keys change after this many requests. Short histories are much cheaper to check. */
     private static final int REQUESTS_PER_ROUND = 1_000;
 
@@ -42,6 +44,7 @@ public final class KeyValueWorkload implements Workload {
     private final Set<String> readAtTheEnd = ConcurrentHashMap.newKeySet();
     private final KeyValueHistory history = new KeyValueHistory();
     private final AtomicInteger answered = new AtomicInteger();
+    private final AtomicInteger answeredWrites = new AtomicInteger();
 
     /** Creates a workload for the processes that run a {@link RespServer}. */
     public KeyValueWorkload(Environment environment, List<Integer> servers) {
@@ -89,6 +92,7 @@ public final class KeyValueWorkload implements Workload {
                 history.put(client, key, value, version, calledAt, answeredAt, result);
             }
         }
+        answeredWrites.incrementAndGet();
         if (result == PutResult.DONE) {
             versions.merge(key, version + 1, Math::max);
         }
@@ -143,6 +147,10 @@ public final class KeyValueWorkload implements Workload {
     public String checkHistory() {
         synchronized (history) {
             history.requireLinearizable("linearizable");
+        }
+        if (answeredWrites.get() >= MIN_WRITES_TO_JUDGE
+                && versions.values().stream().allMatch(version -> version == 0)) {
+            throw Violation.of("progress", "Writes were answered, but none of them took effect.");
         }
         return "The history of " + answered + " answered operations on " + versions.size() + " keys is linearizable.";
     }

@@ -76,7 +76,8 @@ final class LoadTest {
         Progress.Sample total = overall.take(0);
         progress.print(row("total", total, kills + (kills == 1 ? " kill" : " kills")));
         if (sent < planned) {
-            progress.print("%d requests were not sent, because the system did not keep up.".formatted(planned - sent));
+            progress.print("%d requests were not sent, because earlier ones took too long. They do not count."
+                    .formatted(planned - sent));
         }
         progress.throwIfFailed();
         if (total.answered() == 0) {

@@ -64,11 +64,18 @@ class ServerFaultTest {
                     Statement statement = connection.createStatement()) {
                 statement.execute("alter role assay set default_transaction_isolation = serializable");
             }
+            postgres.createSchema();
             Connection pooled = postgres.borrow();
             assertEquals(Connection.TRANSACTION_READ_COMMITTED, pooled.getTransactionIsolation());
             postgres.release(pooled);
             postgres.checkHealth();
             assertEquals(List.of(), faults);
+            try (Connection connection = postgres.connect();
+                    Statement statement = connection.createStatement()) {
+                statement.execute("truncate run.assay_run_marker");
+            }
+            postgres.checkHealth();
+            assertTrue(faults.removeLast().description().contains("lost"));
             assertFalse(server.onExit().isDone());
         }
         postgres.checkHealth();

@@ -128,4 +128,12 @@ class RespTest {
         assertThrows(ProtocolException.class, () -> parse("SET \"a\n"));
         assertThrows(ProtocolException.class, () -> parse("SET \"a\"b\n"));
     }
+
+    @Test
+    void aRefusedTransactionHasNoEffect() throws IOException {
+        for (String command : List.of("MULTI", "SET k v", "EXEC")) {
+            assertTrue(reply(command).contains("no transactions"));
+        }
+        assertEquals("$-1\r\n", reply("GET k"));
+    }
 }

@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
             "1:The load test failed, or your code keeps crashing.",
             "2:An argument is invalid, the lab cannot be run, a port is in use, or a server is missing.",
             "3:Your code does not compile, or uses something that is not allowed.",
-            "4:Internal error. This is not a problem with your code."
+            "4:Assay, PostgreSQL or Redis failed. This is not a problem with your code."
         },
         footer = {
             "  assay run raft-key-value my-store",
