@@ -178,8 +178,7 @@ final class Backends {
     }
 
     private void connectRedis() throws RunFailure {
-        Redis client = new Redis(redis, name + ":");
-        try {
+        try (Redis client = new Redis(redis, name + ":")) {
             client.probe();
             client.writeMarker();
         } catch (RuntimeException e) {
@@ -188,7 +187,7 @@ final class Backends {
                     e,
                     "Check that the server is running and accepts writes and scripts, and check the URL's port and password");
         }
-        cleanup.add("delete the keys " + name + ":* at " + redis, client::deleteKeys);
+        cleanup.add("delete the keys " + name + ":* at " + redis, new Redis(redis, name + ":")::deleteKeys);
         descriptions.add("Redis: " + redis + ", keys " + name + ":*");
     }
 
