@@ -435,11 +435,35 @@ class UpdateTest {
         LabSubmissions files = new CourseFolder(CourseFile.read(folder.resolve("course.json")), course.store, _ -> {})
                 .submissions("kv");
         files.recordSettings(Optional.of(lab));
-        files.checkIsCurrent();
+        files.checkIsCurrent(List.of());
         assertExported("100 60");
         Files.writeString(lab.resolve("lab.json"), "125 points");
-        files.checkIsCurrent();
+        files.checkIsCurrent(List.of());
         assertExported("- -", ProblemType.OTHER_SETTINGS);
+        Path moved = Files.move(folder.resolve("pack"), folder.resolve("moved"));
+        files.checkIsCurrent(List.of());
+        assertTrue(course.warnings().contains("folder is gone"), course.warnings());
+        files.checkIsCurrent(List.of(moved));
+        assertExported("- -", ProblemType.OTHER_SETTINGS);
+    }
+
+    @Test
+    void ignoredColumnsAreNamedAndItemsChooseThem() throws Exception {
+        course.write("rubric.csv", "student,Report,Max flow,Comments,Year\nada,1,4,2,3\nbo,2,0,1,2\n");
+        update(WITH_RUBRIC, "");
+        assertTrue(course.warnings().contains("Max flow in rubric.csv, Comments in rubric.csv"), course.warnings());
+        update(WITH_RUBRIC + ", 'items': ['Report', 'Max flow', 'Comments']", "");
+        assertExported("87 51");
+        assertEquals("", course.warnings());
+        update(WITH_RUBRIC + ", 'items': ['Report', 'Max flwo']", "");
+        assertExported("- -", ProblemType.UNREAD_RUBRIC);
+    }
+
+    @Test
+    void aDeductionNeverAddsPoints() throws Exception {
+        course.write("rubric.csv", "student,Report,Deduction\nada,5,1\nbo,5,0\n");
+        update(WITH_RUBRIC, "");
+        assertTrue(course.warnings().contains("negative number"), course.warnings());
     }
 
     @ParameterizedTest

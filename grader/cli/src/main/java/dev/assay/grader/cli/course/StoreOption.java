@@ -1,5 +1,6 @@
 package dev.assay.grader.cli.course;
 
+import dev.assay.grader.cli.support.LabPacks;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.Place;
 import dev.assay.grader.course.UnusableDataException;
@@ -160,7 +161,7 @@ final class StoreOption {
                 List<GradeEffect> effect = new ArrayList<>();
                 folder.recordStatements(() -> effect.add(new GradeEffect(this, store)));
                 for (String lab : course.labs().keySet()) {
-                    folder.submissions(lab).checkIsCurrent();
+                    folder.submissions(lab).checkIsCurrent(LabPacks.fromEnvironment());
                 }
                 effect.forEach(GradeEffect::printChanges);
             } else if (store.ledger().course().isPresent()) {

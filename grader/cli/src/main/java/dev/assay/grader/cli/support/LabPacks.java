@@ -10,13 +10,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Labs from outside of this repository: what every command that takes a lab understands of them. */
-final class LabPacks {
+public final class LabPacks {
     /** Names packs too, separated like the folders of the system's PATH. */
     static final String VARIABLE = "ASSAY_LABS";
 
@@ -40,11 +41,7 @@ final class LabPacks {
      */
     Installation on(Installation program, Compiler compiler, Terminal terminal) {
         List<Path> places = new ArrayList<>(packs);
-        for (String place : System.getenv().getOrDefault(VARIABLE, "").split(File.pathSeparator)) {
-            if (!place.isBlank()) {
-                places.add(Path.of(place));
-            }
-        }
+        places.addAll(fromEnvironment());
         List<LabPack> found = new ArrayList<>();
         for (Path place : places) {
             if (program.root().equals(Optional.of(place.toAbsolutePath().normalize()))) {
@@ -57,5 +54,13 @@ final class LabPacks {
             found.add(pack);
         }
         return program.with(found);
+    }
+
+    /** The folders that ASSAY_LABS names, in order. */
+    public static List<Path> fromEnvironment() {
+        return Stream.of(System.getenv().getOrDefault(VARIABLE, "").split(File.pathSeparator))
+                .filter(place -> !place.isBlank())
+                .map(Path::of)
+                .toList();
     }
 }

@@ -145,12 +145,20 @@ public final class CourseFolder {
     }
 
     private void recordRubric(String labId, List<Path> files) throws IOException, UnusableDataException {
-        Optional<Revision> revision = changed(labId, Source.Role.RUBRIC, digest(files), files);
+        List<String> items = course.labs().get(labId).items();
+        Optional<Revision> revision = changed(
+                labId, Source.Role.RUBRIC, items.isEmpty() ? digest(files) : digest(digest(files) + items), files);
         if (revision.isPresent()) {
             List<Rubric.Row> rows = new ArrayList<>();
+            List<String> ignored = new ArrayList<>();
             for (Path file : files) {
-                List<Rubric.Row> all =
-                        RubricFile.read(file, name(file), labId, course.labs().keySet());
+                List<Rubric.Row> all = RubricFile.read(
+                        file,
+                        name(file),
+                        labId,
+                        course.labs().keySet(),
+                        items,
+                        title -> ignored.add(title + " in " + name(file)));
                 say.accept("%s: read %s, with the items %s"
                         .formatted(
                                 labId,
@@ -165,6 +173,12 @@ public final class CourseFolder {
                                 say.accept("%s: the rows for %s do not count until that lab's rubric names this file"
                                         .formatted(name(file), other)));
             }
+            for (String item : items) {
+                if (!rows.isEmpty() && rows.stream().map(Rubric.Row::item).noneMatch(item::equalsIgnoreCase)) {
+                    throw new UnusableDataException("has no column \"%s\", which the lab's items list".formatted(item));
+                }
+            }
+            recordProblem(labId, ProblemType.IGNORED_COLUMNS, String.join(", ", ignored));
             add(revision.get(), new Rubric(files.stream().map(this::name).toList(), rows).toJson(), List.of());
         }
     }

@@ -98,11 +98,27 @@ public final class LabSubmissions {
                 .toList();
     }
 
-    /** Records a problem if {@link #read} has work to do, or if the overrides or the key have changed. */
-    public void checkIsCurrent() throws IOException {
+    /**
+     * Records a problem if {@link #read} has work to do, or if the lab, the overrides or the key have changed.
+     *
+     * @param packs where to look for the lab, before the folder that it was last graded from
+     */
+    public void checkIsCurrent(List<Path> packs) throws IOException {
+        Optional<Path> recorded = store.history()
+                .setting(labId, LAB_FOLDER)
+                .filter(path -> !path.isEmpty() && !lab.submissions().isEmpty())
+                .map(course.file()::resolveSibling);
+        Optional<Path> sources = recorded.flatMap(last -> Stream.concat(
+                        packs.stream().map(pack -> pack.resolve("labs").resolve(labId)), Stream.of(last))
+                .filter(path -> Files.isReadable(path.resolve("lab.json")))
+                .findFirst());
+        folder.recordProblem(
+                labId,
+                ProblemType.LAB_NOT_FOUND,
+                recorded.filter(_ -> sources.isEmpty()).map(Path::toString).orElse(""));
         compare(Optional.empty());
         List<String> changed = new ArrayList<>();
-        settingFiles()
+        settingFiles(sources)
                 .forEach((name, digest) -> store.history()
                         .setting(labId, name)
                         .filter(old -> !old.equals(digest))
@@ -126,8 +142,9 @@ public final class LabSubmissions {
                                 .map(path -> path.startsWith(home) ? home.relativize(path) : path)
                                 .map(Path::toString)
                                 .orElse(""));
-        settingFiles().forEach((name, digest) -> store.history().record(labId, name, digest));
+        settingFiles(sources).forEach((name, digest) -> store.history().record(labId, name, digest));
         folder.recordProblem(labId, ProblemType.OTHER_SETTINGS, "");
+        folder.recordProblem(labId, ProblemType.LAB_NOT_FOUND, "");
     }
 
     /** The field that is missing for a setting that came from an option or the environment; empty if none is. */
@@ -146,7 +163,7 @@ public final class LabSubmissions {
     }
 
     /** Leaves out a file that cannot be read: a colleague who only exports need not have the key. */
-    private Map<String, String> settingFiles() throws IOException {
+    private Map<String, String> settingFiles(Optional<Path> sources) throws IOException {
         Map<String, String> digests = new TreeMap<>();
         for (Map.Entry<String, Optional<Path>> field : Map.of(
                         "overrides file", lab.overrides(), "courseKey file", course.courseKey())
@@ -156,11 +173,6 @@ public final class LabSubmissions {
                 digests.put(field.getKey(), file.isEmpty() ? "" : Sha256.hex(Files.readAllBytes(file.get())));
             }
         }
-        Optional<Path> sources = store.history()
-                .setting(labId, LAB_FOLDER)
-                .filter(path -> !path.isEmpty() && !lab.submissions().isEmpty())
-                .map(course.file()::resolveSibling)
-                .filter(path -> Files.isReadable(path.resolve("lab.json")));
         if (sources.isPresent()) {
             digests.put("the lab's files", sourceDigest(sources.get()));
         }

@@ -75,6 +75,7 @@ public record CourseFile(
      * @param column the title of the assignment in Canvas
      * @param repositoryPrefix what precedes the account in the names of git repositories
      * @param submissions downloads and rosters
+     * @param items the rubric's columns that hold points; empty if their titles decide
      * @param withholdsDoubtful whether the lab uses a field that version 0.1.0 did not have, so that exports may
      *     withhold its doubtful grades without breaking a released workflow
      */
@@ -88,6 +89,7 @@ public record CourseFile(
             List<Path> submissions,
             Optional<Path> worksheet,
             List<Path> rubric,
+            List<String> items,
             boolean withholdsDoubtful) {
         /** For a lab that no course file lists. */
         public static final LabSettings DEFAULT = new LabSettings(
@@ -99,6 +101,7 @@ public record CourseFile(
                 Optional.empty(),
                 List.of(),
                 Optional.empty(),
+                List.of(),
                 List.of(),
                 false);
     }
@@ -235,7 +238,8 @@ public record CourseFile(
                 "repositoryPrefix",
                 "submissions",
                 "worksheet",
-                "rubric");
+                "rubric",
+                "items");
         Optional<Integer> maxPoints = lab.get("maxPoints").optional().map(json -> points(json, 1));
         int testPoints = lab.get("testPoints")
                 .ifPresent()
@@ -262,6 +266,7 @@ public record CourseFile(
                 submissions,
                 worksheet,
                 rubric,
+                texts(lab, "items"),
                 maxPoints.isPresent() || !submissions.isEmpty() || !rubric.isEmpty());
     }
 

@@ -160,6 +160,14 @@ public enum ProblemType {
             Reach.POINTS,
             "the code has changed, but its row has kept its time; fix the time if this is a resubmission"),
     SIMILAR_ITEMS(Kind.NOTE, Reach.POINTS, "two rubric items with similar names both count; check the spelling"),
+    IGNORED_COLUMNS(
+            Kind.NOTE,
+            Reach.POINTS,
+            "rubric columns with numbers do not count; list the lab's items in the course file, and give each a column, or rows if there is a column named item"),
+    LAB_NOT_FOUND(
+            Kind.NOTE,
+            Reach.POINTS,
+            "the lab's folder is gone, so Assay cannot tell whether it has changed; set ASSAY_LABS to its pack"),
     CONSTANT_ITEM(
             Kind.NOTE, Reach.POINTS, "a rubric item gives everyone the same points; delete it if it is only a maximum"),
     POINTS_WITHOUT_WORK(Kind.NOTE, Reach.POINTS, "manual points, but no submission"),

@@ -31,16 +31,19 @@ public final class RubricFile {
     private static final Pattern NO_ITEM = Pattern.compile(
             "(?i)(?:(?:sub)?total|sum|summe|gesamt|max|maximum)\\b.*|.*\\b(?:name|id|total|number)|section|sid|lab|grader|ta|date|"
                     + "|#|n[or]\\.?|row|days late|late days"
-                    + "|\\D*\\b(?:out of|possible|max|maximum)|(?:possible|available) (?:points|marks)|of|von|/|weight");
+                    + "|\\D*\\b(?:out of|possible|max|maximum)|(?:possible|available) (?:points|marks)|of|von|/|weight|attempts?|year|semester|timestamp");
 
+    private static final Pattern DEDUCTION = Pattern.compile("(?i).*\\b(?:deductions?|penalty|penalties)");
     private static final Pattern RESULT = Pattern.compile("(?i)(?:final |overall )?(?:score|grade|result|percent|%)");
 
     private final DelimitedTable table;
     private final String name;
+    private final List<String> items;
     private final List<Rubric.Row> rows = new ArrayList<>();
     private final List<String> errors = new ArrayList<>();
 
-    private RubricFile(DelimitedTable table, String name) {
+    private RubricFile(DelimitedTable table, String name, List<String> items) {
+        this.items = items;
         this.table = table;
         this.name = name;
     }
@@ -55,12 +58,25 @@ public final class RubricFile {
      */
     public static List<Rubric.Row> read(Path file, String name, String labId, Collection<String> labs)
             throws IOException, UnusableDataException {
+        return read(file, name, labId, labs, List.of(), _ -> {});
+    }
+
+    /**
+     * The same for a rubric of the course file.
+     *
+     * @param items the columns with points, if the table has one for each item; empty to decide by their titles
+     * @param ignored gets the title of each column with numbers that was left out without the instructor saying so
+     */
+    public static List<Rubric.Row> read(
+            Path file, String name, String labId, Collection<String> labs, List<String> items, Consumer<String> ignored)
+            throws IOException, UnusableDataException {
         DelimitedTable table = DelimitedTable.read(file);
         for (int row = 0; row < Math.min(MAX_TITLE_ROWS, table.rows().size()); row++) {
-            RubricFile rubric = new RubricFile(table.from(row), name);
+            RubricFile rubric = new RubricFile(table.from(row), name, items);
             if (rubric.table.column(RECIPIENT) >= 0 && !rubric.pointColumns().isEmpty()) {
                 rubric.readRows(labId, labs);
                 requireNoErrors(name, rubric.errors);
+                rubric.ignoredNumbers().forEach(ignored);
                 return rubric.rows;
             }
         }
@@ -75,7 +91,32 @@ public final class RubricFile {
         }
     }
 
+    private boolean hasListedColumns() {
+        return !items.isEmpty()
+                && table.column(ITEM) < 0
+                && (table.column("points") < 0 || table.column(items.toArray(String[]::new)) >= 0);
+    }
+
+    private Stream<String> ignoredNumbers() {
+        CsvRow header = table.rows().getFirst();
+        List<Integer> counted = pointColumns();
+        return IntStream.range(0, items.isEmpty() ? header.size() : 0)
+                .filter(column ->
+                        !counted.contains(column) && column != table.column(RECIPIENT) && column != table.column(ITEM))
+                .filter(column -> table.body().stream()
+                        .anyMatch(row -> LocalNumber.read(DelimitedTable.cell(row, column))
+                                .isPresent()))
+                .mapToObj(column -> DelimitedTable.cell(header, column));
+    }
+
     private List<Integer> pointColumns() {
+        if (hasListedColumns()) {
+            return items.stream()
+                    .map(table::column)
+                    .filter(column -> column >= 0)
+                    .distinct()
+                    .toList();
+        }
         if (table.column("points") >= 0 || table.column(ITEM) >= 0) {
             return Stream.of(table.column("points", "score"))
                     .filter(column -> column >= 0)
@@ -101,10 +142,10 @@ public final class RubricFile {
     private void readRows(String labId, Collection<String> labs) {
         int recipient = table.column(RECIPIENT);
         int group = table.column("group", "team");
-        int reason = table.column(REASON);
+        int reason = pointColumns().contains(table.column(REASON)) ? -1 : table.column(REASON);
         int item = table.column(ITEM);
         int lab = table.column("lab");
-        boolean hasItemColumns = item < 0 && table.column("points") < 0;
+        boolean hasItemColumns = hasListedColumns() || (item < 0 && table.column("points") < 0);
         List<Integer> columns = pointColumns();
         CsvRow header = table.rows().getFirst();
         for (CsvRow row : table.body()) {
@@ -140,6 +181,12 @@ public final class RubricFile {
                     error.accept(
                             "the points of %s must be a number up to %s with at most two decimal places, but %s has \"%s\""
                                     .formatted(who, MAX_POINTS, title, text));
+                }
+                if (hasItemColumns
+                        && DEDUCTION.matcher(title).matches()
+                        && points.filter(value -> value > 0).isPresent()) {
+                    error.accept("%s would add points; write it as a negative number, or rename the column"
+                            .formatted(title));
                 }
                 rows.add(new Rubric.Row(rowLab, who, title, points, why, new Place(name, row.number())));
             }
