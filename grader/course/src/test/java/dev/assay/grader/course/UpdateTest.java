@@ -494,4 +494,11 @@ class UpdateTest {
                         "Wrong lab.");
         assertExported("- -", ProblemType.ONLY_MANUAL_POINTS);
     }
+
+    @Test
+    void aListedItemWithTwoColumnsIsAProblem() throws Exception {
+        course.write("rubric.csv", "student,Report,Report\nada,1,4\nbo,2,3\n");
+        update(WITH_RUBRIC + ", 'items': ['Report']", "");
+        assertExported("- -", ProblemType.POINTS_TWICE);
+    }
 }

@@ -242,10 +242,11 @@ public final class LocalServer implements AutoCloseable {
     /** Stops the server and deletes its folder. */
     @Override
     public void close() throws IOException {
-        if (stopDetached != null
-                && Files.exists(folder.resolve("data/postmaster.pid"))
-                && !hasEnded(launch(stopDetached))) {
-            throw failure("pg_ctl could not stop it");
+        if (stopDetached != null && Files.exists(folder.resolve("data/postmaster.pid"))) {
+            Process stop = launch(stopDetached);
+            if (!hasEnded(stop) || stop.exitValue() != 0) {
+                throw failure("pg_ctl could not stop it");
+            }
         }
         Process running = process;
         if (running != null) {

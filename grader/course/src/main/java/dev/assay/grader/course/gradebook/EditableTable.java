@@ -136,7 +136,11 @@ final class EditableTable {
 
         static Encoded of(Path place) throws IOException, UnusableDataException {
             byte[] bytes = CsvParser.bytes(place);
-            TextFile.Encoding encoding = TextFile.Encoding.of(bytes).orElse(new TextFile.Encoding(StandardCharsets.UTF_8, 0));
+            // In UTF-16, a table with mostly non-Latin names has few zeros, but its header begins with one.
+            Charset unmarked = bytes.length < 2 || (bytes[0] != 0 && bytes[1] != 0)
+                    ? StandardCharsets.UTF_8
+                    : bytes[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE;
+            TextFile.Encoding encoding = TextFile.Encoding.of(bytes).orElse(new TextFile.Encoding(unmarked, 0));
             try {
                 return of(bytes, encoding.charset(), Arrays.copyOf(bytes, encoding.markBytes()));
             } catch (CharacterCodingException e) {

@@ -111,10 +111,10 @@ public final class RubricFile {
 
     private List<Integer> pointColumns() {
         if (hasListedColumns()) {
-            return items.stream()
-                    .map(table::column)
-                    .filter(column -> column >= 0)
-                    .distinct()
+            CsvRow titles = table.rows().getFirst();
+            return IntStream.range(0, titles.size())
+                    .filter(column -> items.stream().anyMatch(DelimitedTable.cell(titles, column)::equalsIgnoreCase))
+                    .boxed()
                     .toList();
         }
         if (table.column("points") >= 0 || table.column(ITEM) >= 0) {
