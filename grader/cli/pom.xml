@@ -14,7 +14,7 @@
   <parent>
     <groupId>dev.assay</groupId>
     <artifactId>assay</artifactId>
-    <version>0.2.0</version>
+    <version>0.3.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -193,11 +193,15 @@
                 <copy todir="${next}/box">
                   <fileset dir="${labs}/exam/target/box"/>
                 </copy>
-                <!-- The poms of lab packs and projects from earlier releases name these jars with their old version. -->
-                <copy todir="${next}">
+                <!-- The poms of lab packs and projects from earlier releases name these jars with their old version.
+                     Installation.EARLIER_VERSIONS lists the same versions. -->
+                <copy todir="${next}" enablemultiplemappings="true">
                   <fileset dir="${labs}/exam/target" includes="box/assay-*"/>
                   <fileset dir="${labs}/runner/target" includes="run/assay-*"/>
-                  <globmapper from="*-${project.version}.jar" to="*-0.1.0.jar"/>
+                  <compositemapper>
+                    <globmapper from="*-${project.version}.jar" to="*-0.1.0.jar"/>
+                    <globmapper from="*-${project.version}.jar" to="*-0.2.0.jar"/>
+                  </compositemapper>
                 </copy>
                 <copy todir="${next}/run">
                   <fileset dir="${labs}/runner/target/run"/>

@@ -246,10 +246,11 @@ public final class Skeleton {
         return differences;
     }
 
-    /** A pack's CI must not fail after an upgrade: the program still has its jars under the version number 0.1.0. */
+    /** A pack's CI must not fail after an upgrade: the program still has its jars under the earlier version numbers. */
     private boolean isPomOfEarlierRelease(String path, String present, String wanted) {
         return path.equals("pom.xml") && !isInAssaysCheckout()
-                && present.equals(wanted.replaceFirst("<assay\\.version>[^<]*", "<assay.version>0.1.0"));
+                && Installation.EARLIER_VERSIONS.stream().anyMatch(version ->
+                        present.equals(wanted.replaceFirst("<assay\\.version>[^<]*", "<assay.version>" + version)));
     }
 
     private static int firstDifference(String one, String other) {

@@ -23,10 +23,13 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
     /** The folder of the {@link #testLibraries()} in the program's folder. */
     public static final String TEST_LIBRARIES = "junit";
 
+    /** The versions of earlier releases, which the poms of their lab packs and student projects name. */
+    public static final List<String> EARLIER_VERSIONS = List.of("0.1.0", "0.2.0");
+
     private static final String HOME_PROPERTY = "assay.home";
     private static final String ROOT_PROPERTY = "assay.root";
     private static final String CACHE_PROPERTY = "assay.cache";
-    private static final Pattern ALIAS = Pattern.compile("(assay-[a-z]+-)0\\.1\\.0\\.jar");
+    private static final Pattern ALIAS = Pattern.compile("(assay-[a-z]+-)(.+)\\.jar");
 
     /** Copies the list. */
     public Installation {
@@ -89,8 +92,7 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
     }
 
     /**
-     * Copies of Assay's jars in box/ and run/ under the version number 0.1.0, which the poms of older lab packs and
-     * projects name. Assay itself never loads them.
+     * Copies of Assay's jars in box/ and run/ under the {@link #EARLIER_VERSIONS}. Assay itself never loads them.
      */
     public List<Path> aliasJars() {
         List<Path> all = Stream.of("box", "run").map(home::resolve).filter(Files::isDirectory)
@@ -104,8 +106,10 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
 
     private static boolean isAlias(Path jar, List<Path> all) {
         Matcher name = ALIAS.matcher(jar.getFileName().toString());
-        return name.matches() && all.stream()
-                .anyMatch(other -> !other.equals(jar) && other.getFileName().toString().startsWith(name.group(1)));
+        return name.matches() && EARLIER_VERSIONS.contains(name.group(2)) && all.stream()
+                .map(other -> ALIAS.matcher(other.getFileName().toString()))
+                .anyMatch(other -> other.matches() && other.group(1).equals(name.group(1))
+                        && !EARLIER_VERSIONS.contains(other.group(2)));
     }
 
     /** The jars that only {@code assay run} needs, in alphabetical order. Empty in packages that leave them out. */
