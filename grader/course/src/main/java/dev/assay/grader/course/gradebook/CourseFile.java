@@ -35,6 +35,7 @@ import java.util.regex.Pattern;
  * @param classLists exports of the class list, which are imported when they change
  * @param labs by id, in the order of the file
  * @param students by the text that names each of them in the file
+ * @param publications what the course site shows, for each lab in {@code labs}; no grade depends on it
  */
 public record CourseFile(
         Path file,
@@ -46,7 +47,8 @@ public record CourseFile(
         List<Path> classLists,
         Policy policy,
         Map<String, LabSettings> labs,
-        Map<String, StudentSettings> students) {
+        Map<String, StudentSettings> students,
+        Map<String, Publication> publications) {
 
     /** The name under which commands look for it in the working directory. */
     public static final String NAME = "course.json";
@@ -64,6 +66,7 @@ public record CourseFile(
     public CourseFile {
         classLists = List.copyOf(classLists);
         labs = Collections.unmodifiableMap(new LinkedHashMap<>(labs));
+        publications = Map.copyOf(publications);
     }
 
     /**
@@ -197,6 +200,7 @@ public record CourseFile(
                 "courseKey",
                 "feedback",
                 "classList",
+                "howToSubmit",
                 "attempts",
                 "late",
                 "labs",
@@ -208,6 +212,7 @@ public record CourseFile(
             Optional<JsonValue> time = all.get("labs").get(id).get("due").optional();
             time.ifPresent(json -> due.put(id, PolicyJson.deadline(json, zone)));
         }
+        Optional<String> howToSubmit = text(all, "howToSubmit");
         return new CourseFile(
                 file,
                 text(all, "title"),
@@ -224,12 +229,18 @@ public record CourseFile(
                 paths(file, all, "classList"),
                 PolicyJson.rules(all, due, "grade", "accounts", "dropped"),
                 labs,
-                PolicyJson.map(all.get("students"), CourseFile::student));
+                PolicyJson.map(all.get("students"), CourseFile::student),
+                PolicyJson.map(all.get("labs"), lab -> Publication.read(lab, zone, howToSubmit)));
     }
 
     private static LabSettings settings(Path file, JsonValue lab) {
         lab.only(
                 "due",
+                "release",
+                "howToSubmit",
+                "openTests",
+                "stressTests",
+                "allowOwn",
                 "overrides",
                 "groups",
                 "testPoints",
