@@ -23,14 +23,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReleasedFilesIT {
     private static final Path RELEASED = Checkout.root().resolve("grader/system-tests/src/test/resources/released");
     private static final Path HOME = Path.of(System.getProperty("assay.home"));
-    private static final String LATEST = "57025fe6";
+    private static final String VERSION_1 = "57025fe6";
+    private static final String VERSION_2 = "dc7988af";
     private static final String LAB = "key-value-server";
 
     @TempDir
     Path folder;
 
     @ParameterizedTest
-    @CsvSource({"23966d66", LATEST})
+    @CsvSource({"23966d66", VERSION_1, VERSION_2})
     @DisplayName("a grade database exports the grades that its release exported")
     void database(String release) throws Exception {
         unpack(release, "class");
@@ -49,11 +50,11 @@ class ReleasedFilesIT {
     @Test
     @DisplayName("a grade database keeps its history, and its actions can be undone")
     void history() throws Exception {
-        unpack(LATEST, "class");
+        unpack(VERSION_1, "class");
 
         assertEquals(
                 // Corrections are now numbered actions, with their times and reasons.
-                Files.readAllLines(file(LATEST, "history.txt")).stream()
+                Files.readAllLines(file(VERSION_1, "history.txt")).stream()
                         .map(line -> line.replaceFirst("override: .* to ", ""))
                         .toList(),
                 run("class", "history")
@@ -65,7 +66,8 @@ class ReleasedFilesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"23966d66, cluster", "23966d66, service", "57025fe6, cluster", "57025fe6, service"})
+    @CsvSource({"23966d66, cluster", "23966d66, service", "57025fe6, cluster", "57025fe6, service", "dc7988af, threads"
+    })
     @DisplayName("a trace reproduces its failure")
     void trace(String release, String kernel) throws Exception {
         unpack(release, "traces");
@@ -79,11 +81,11 @@ class ReleasedFilesIT {
     @Test
     @DisplayName("a saved explore session replays with the same states")
     void session() throws Exception {
-        unpack(LATEST, "traces");
+        unpack(VERSION_1, "traces");
 
         assertContains(
                 "the session runs as recorded",
-                run("replay", file(LATEST, "play.json").toString(), "cluster"));
+                run("replay", file(VERSION_1, "play.json").toString(), "cluster"));
     }
 
     @Test
@@ -98,7 +100,7 @@ class ReleasedFilesIT {
                 "--points",
                 "14",
                 "--questions",
-                file(LATEST, "key.json").toString());
+                file(VERSION_1, "key.json").toString());
 
         assertContains(",7,", Files.readString(folder.resolve("answers.csv")));
     }
@@ -107,7 +109,7 @@ class ReleasedFilesIT {
     @Test
     @DisplayName("a data file of assay run yields its records")
     void dataFile() throws Exception {
-        unpack(LATEST, "run");
+        unpack(VERSION_1, "run");
         Files.writeString(folder.resolve("Read.java"), """
                 import dev.assay.runner.*;
                 import dev.assay.runner.node.*;
@@ -136,16 +138,39 @@ class ReleasedFilesIT {
     @CsvSource({"counter, junit-pack", "clock, maven-pack"})
     @DisplayName("a pack passes its own CI unchanged, and grades with the jars that its release built")
     void pack(String lab, String pack) throws Exception {
-        unpack(LATEST, "packs");
+        unpack(VERSION_1, "packs");
+
+        run("verify", lab, "--labs", pack, "--check");
+        run("grade", lab, pack + "/solutions/" + lab + "/reference", "--labs", "built-labs", "--fail-under", "100");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"deterministic", "standard", "threads"})
+    @DisplayName("a pack with a runtime passes its own CI unchanged, and grades with the jars that its release built")
+    void packWithRuntime(String lab) throws Exception {
+        unpack(VERSION_2, "packs");
+        String pack = lab + "-pack";
 
         run("verify", lab, "--labs", pack, "--check");
         run("grade", lab, pack + "/solutions/" + lab + "/reference", "--labs", "built-labs", "--fail-under", "100");
     }
 
     @Test
+    @DisplayName("an accepted problem stays accepted when the same files are graded again")
+    void acceptedProblem() throws Exception {
+        unpack(VERSION_2, "class");
+
+        // The exit code tells whether today's tests change any score, which does not matter here.
+        new Program(folder).runIn(List.of("-Dassay.aot=off"), "class", "regrade", "--lab", LAB);
+        run("class", "update");
+
+        assertContains("Student 1,,key-value-server,105,100,", run("class", "export", "--lab", LAB));
+    }
+
+    @Test
     @DisplayName("Maven builds a customized pack whose pom names version 0.1.0")
     void customizedPack() throws Exception {
-        unpack(LATEST, "packs");
+        unpack(VERSION_1, "packs");
         Path pom = folder.resolve("maven-pack/pom.xml");
         assertContains("<assay.version>0.1.0<", Files.readString(pom));
         Files.writeString(pom, Files.readString(pom).replaceFirst("<properties>", "<properties><course>1</course>"));
@@ -158,13 +183,27 @@ class ReleasedFilesIT {
     @Test
     @DisplayName("a student project whose pom names version 0.1.0 works with check and with Maven")
     void studentProject() throws Exception {
-        StudentProject.in(folder).file("pom.xml", Files.readString(file(LATEST, "student-pom.xml")));
+        StudentProject.in(folder).file("pom.xml", Files.readString(file(VERSION_1, "student-pom.xml")));
         String maven =
                 SearchPath.find("mvn").orElse(Checkout.root().resolve("mvnw")).toString();
 
         assertContains("All 8 tests passed", run("check"));
         execute(maven, "-q", "-B", "-Dassay.home=" + HOME, "test-compile");
         assertTrue(Files.exists(folder.resolve("target/classes/raft/RaftServer.class")));
+    }
+
+    @Test
+    @DisplayName("a published project whose pom names version 0.2.0 works with check and with Maven")
+    void publishedProject() throws Exception {
+        unpack(VERSION_2, "student");
+        String maven =
+                SearchPath.find("mvn").orElse(Checkout.root().resolve("mvnw")).toString();
+        String reference = Checkout.root().resolve("solutions/" + LAB + "/reference/src/main").toString();
+        execute("cp", "-R", reference, LAB + "/src");
+
+        assertContains("tests passed", run("check", LAB, LAB));
+        execute(maven, "-q", "-B", "-f", LAB, "-Dassay.home=" + HOME, "test-compile");
+        assertTrue(Files.exists(folder.resolve(LAB + "/target/classes/keyvalue/Clerk.class")));
     }
 
     private static Path file(String release, String name) {
