@@ -131,6 +131,20 @@ public final class GradeCommand extends LabCommand {
                     + " standard feedback. Use this option together with `--feedback full` and `--formats gradescope`.")
     private boolean afterDueDate;
 
+    @Option(
+            names = "--daily-limit",
+            paramLabel = "N",
+            description = "Make Gradescope show hidden test results for at most N submissions in any 24 hours. Use this"
+                    + " option together with `--formats gradescope`.")
+    private Integer dailyLimit;
+
+    @Option(
+            names = "--submission-metadata",
+            paramLabel = "FILE",
+            defaultValue = "/autograder/submission_metadata.json",
+            description = "Gradescope's list of previous submissions, for --daily-limit (default: ${DEFAULT-VALUE}).")
+    private Path submissionMetadata;
+
     /** The values of {@code --audience}. */
     private enum Reader {
         STUDENT,
@@ -167,6 +181,9 @@ public final class GradeCommand extends LabCommand {
     @Override
     public Integer call() throws IOException {
         checkPoints();
+        if (dailyLimit != null && (dailyLimit < 1 || !formats.contains(ReportFormat.GRADESCOPE))) {
+            throw usage("--daily-limit must be at least 1, and needs --formats gradescope");
+        }
         level.validate(spec);
         Audience audience = audience();
         Optional<Classroom50.Call> classroom50 = classroom50();
@@ -307,7 +324,11 @@ public final class GradeCommand extends LabCommand {
         forget(folder, wanted);
         List<Path> written = new ArrayList<>();
         for (ReportFormat format : wanted) {
-            written.add(folder.write(format.fileName(), format.bytes(content)));
+            byte[] bytes = format.bytes(content);
+            if (format == ReportFormat.GRADESCOPE && dailyLimit != null) {
+                bytes = new GradescopeLimit(dailyLimit, submissionMetadata).apply(bytes, terminal::say);
+            }
+            written.add(folder.write(format.fileName(), bytes));
         }
         return written;
     }

@@ -6,6 +6,7 @@ import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.LabNames;
 import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.publish.platform.GradescopePackage;
 import dev.assay.grader.publish.platform.JavaRuntime;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Parameters;
         },
         exitCodeList = {
             "0:The autograders were written.",
-            "2:The lab does not exist, --out is not writable, or --jdk is not a JDK 25 for Linux.",
+            "2:The lab does not exist, an option is invalid, or --jdk is not a JDK 25 for Linux.",
             "4:An autograder could not be written."
         },
         footer = {
@@ -64,6 +65,20 @@ final class GradescopeCommand extends LabCommand {
                     + " score from students who fail a hidden test. Use this option together with `--feedback full`.")
     private boolean afterDueDate;
 
+    @Option(
+            names = "--overrides",
+            paramLabel = "FILE",
+            description = "JSON file that changes the weights of parts or turns tests off, as for `assay grade`. It"
+                    + " needs exactly one LAB.")
+    private Path overrides;
+
+    @Option(
+            names = "--daily-limit",
+            paramLabel = "N",
+            description = "Show hidden test results for at most N submissions in any 24 hours (default: no limit)."
+                    + " Further submissions are graded and count, but show only their public tests.")
+    private Integer dailyLimit;
+
     @Override
     public Integer call() throws IOException {
         List<String> gradeOptions = new ArrayList<>(feedback.gradeOptions());
@@ -72,6 +87,15 @@ final class GradescopeCommand extends LabCommand {
                 throw usage("--after-due-date needs --feedback full");
             }
             gradeOptions.add("--after-due-date");
+        }
+        if (dailyLimit != null) {
+            if (dailyLimit < 1) {
+                throw usage("--daily-limit must be at least 1; leave it out for no limit");
+            }
+            gradeOptions.addAll(List.of("--daily-limit", dailyLimit.toString()));
+        }
+        if (overrides != null && labIds.size() != 1) {
+            throw usage("--overrides needs exactly one LAB, because overrides apply to one lab");
         }
         OutputFolder.asked(spec, out);
         Installation program = program();
@@ -89,7 +113,13 @@ final class GradescopeCommand extends LabCommand {
         }
         for (String id : LabNames.meant(labFolders, labIds)) {
             Path zip = out.resolve("gradescope-%s.zip".formatted(id));
-            new GradescopePackage(program, java).of(announced(labFolders.lab(id)), gradeOptions).writeZip(zip, "");
+            try {
+                new GradescopePackage(program, java)
+                        .of(announced(labFolders.lab(id)), gradeOptions, Optional.ofNullable(overrides))
+                        .writeZip(zip, "");
+            } catch (InvalidLab invalid) {
+                throw usage(invalid.getMessage());
+            }
             terminal.out().println("%s (%.1f MB)".formatted(zip, Files.size(zip) / MEGABYTE));
         }
         return ExitCode.HOLDS;

@@ -2,10 +2,14 @@ package dev.assay.grader.publish.platform;
 
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.Overrides;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.skeleton.Skeleton;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A lab's autograder for Gradescope, to be uploaded as a zip. {@code setup.sh} runs once, when the platform builds its
@@ -23,18 +27,19 @@ public final class GradescopePackage {
         this.java = java;
     }
 
-    /** The files of the zip. Hidden tests are among them. */
-    public Bundle of(Lab lab) throws IOException {
-        return of(lab, List.of());
-    }
-
     /**
-     * The same with further options for {@code assay grade}.
+     * The files of the zip. Hidden tests are among them.
      *
-     * @param gradeOptions plain words, which the shell takes as they are
+     * @param gradeOptions further options for {@code assay grade}: plain words, which the shell takes as they are
+     * @param overrides a file of overrides, with which every submission is graded
+     * @throws dev.assay.grader.lab.InvalidLab if the overrides cannot be read or do not fit the lab
      */
-    public Bundle of(Lab lab, List<String> gradeOptions) throws IOException {
+    public Bundle of(Lab lab, List<String> gradeOptions, Optional<Path> overrides) throws IOException {
         Bundle bundle = new Bundle();
+        if (overrides.isPresent()) {
+            Overrides.read(overrides.get(), lab.manifest());
+            bundle.add("overrides.json", Files.readAllBytes(overrides.get()));
+        }
         new BuiltProgram(installation).addTo(bundle, BuiltProgram.FOLDER, List.of(lab)).addWhole(lab);
         java.addTo(bundle, BuiltProgram.FOLDER + "jdk/", lab.manifest().isJUnit());
         if (lab.manifest().isJUnit()) {
