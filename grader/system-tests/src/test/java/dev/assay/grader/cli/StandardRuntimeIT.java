@@ -119,6 +119,15 @@ class StandardRuntimeIT {
             String names = files.map(Path::getFileName).toList().toString();
             assertTrue(names.contains("mockito-core") && !names.contains("secret.txt"), names);
         }
+        Program.Result doctor = new Program(folder)
+                .runIn(
+                        List.of(
+                                "-Dassay.home=" + folder.resolve("published/notes/.assay"),
+                                "-Dassay.cache="
+                                        + Installation.fromSystemProperties().cache()),
+                        "doctor");
+        assertEquals(0, doctor.exitCode(), doctor.out());
+        assertTrue(doctor.out().contains("ok    test process  started for notes"), doctor.out());
         Installation program = Installation.fromSystemProperties()
                 .with(List.of(LabPack.in(folder.resolve("pack")).orElseThrow()));
         System.setProperty("assay.isolation", "off");

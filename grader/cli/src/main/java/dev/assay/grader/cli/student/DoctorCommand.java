@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import picocli.CommandLine.Command;
 
 /** {@code assay doctor}: looks at everything that grading stands on, and says what to do where it does not hold. */
@@ -104,15 +105,11 @@ public final class DoctorCommand extends AssayCommand {
                 : Finding.bad("compiler", "this Java has no compiler (jdk.compiler); use a full JDK");
     }
 
-    /** A student's project has no wrapper, and Assay checks it without Maven. */
     private Finding maven() {
         String program = windows() ? "mvn.cmd" : "mvn";
-        boolean hasWrapper = System.getProperty("assay.root") != null;
         return SearchPath.find(program)
                 .map(place -> Finding.good("Maven", place.toString()))
-                .orElse(Finding.note("Maven", hasWrapper
-                        ? "not on PATH; the wrapper (mvnw) downloads it when needed"
-                        : "not on PATH; only `mvn test` needs it"));
+                .orElse(Finding.note("Maven", "not on PATH; the wrapper (mvnw) downloads it when needed"));
     }
 
     private Finding git() {
@@ -150,13 +147,18 @@ public final class DoctorCommand extends AssayCommand {
         return findings;
     }
 
-    /** Starts a child as it is started for a submission, sandbox included, and has it list a lab's tests. */
+    /** Starts a test process as it is started for a submission, sandbox included, and waits for its answer. */
     private static Finding child(Installation program, Lab lab) {
         long start = System.nanoTime();
         try {
-            int tests = Examiner.on(program, AotCaches.none(), text -> {}).discover(lab).tests().size();
-            return Finding.good("test process", "started and listed the %d tests of %s in %d ms".formatted(
-                    tests, lab.manifest().id(), (System.nanoTime() - start) / 1_000_000));
+            Examiner examiner = Examiner.on(program, AotCaches.none(), text -> {});
+            // Only its manifest lists the tests of a JUnit lab, so the process gets an empty test run.
+            int tests = lab.manifest().isJUnit()
+                    ? examiner.runPlainly(lab, List.of(), new TreeMap<>()).tests().size()
+                    : examiner.discover(lab).tests().size();
+            String done = lab.manifest().isJUnit() ? "for" : "and listed the %d tests of".formatted(tests);
+            return Finding.good("test process", "started %s %s in %d ms".formatted(
+                    done, lab.manifest().id(), (System.nanoTime() - start) / 1_000_000));
         } catch (DiscoveryFailed | UncheckedIOException e) {
             return Finding.bad("test process", e.getMessage());
         }
