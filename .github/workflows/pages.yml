@@ -1,9 +1,13 @@
-# Publishes the handouts as a site.
+# Publishes the course site if the repository has a course.json, and otherwise the handouts of all labs.
+# The repository variable ASSAY_LABS can name folders with lab packs, separated by colons.
 name: pages
 
 on:
   push:
     branches: [main]
+  # A lab appears with the first build after its release date.
+  schedule:
+    - cron: '7 */3 * * *'
   workflow_dispatch:
 
 permissions:
@@ -18,6 +22,8 @@ jobs:
     if: github.event_name == 'workflow_dispatch' || vars.PAGES == 'true' || github.event.repository.visibility == 'public'
     runs-on: ubuntu-latest
     timeout-minutes: 15
+    outputs:
+      built: ${{ steps.site.outcome == 'success' }}
     steps:
       - uses: actions/checkout@v7
         with:
@@ -27,13 +33,22 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: ./assay publish handouts --out site
+      # Without a course there are no release dates, so a scheduled run has nothing to do.
+      - id: site
+        if: github.event_name != 'schedule' || hashFiles('course.json') != ''
+        env:
+          ASSAY_LABS: ${{ vars.ASSAY_LABS }}
+        run: |
+          if [ -f course.json ]; then set -- --course course.json; fi
+          ./assay publish handouts --out site "$@"
       - uses: actions/upload-pages-artifact@v5
+        if: steps.site.outcome == 'success'
         with:
           path: site
 
   deploy:
     needs: build
+    if: needs.build.outputs.built == 'true'
     runs-on: ubuntu-latest
     timeout-minutes: 10
     permissions:

@@ -138,9 +138,14 @@ public final class Bundle {
 
     /** The files as a zip in memory, to be packed with others. */
     public byte[] zipped() {
+        return zipped("");
+    }
+
+    /** The same with all files in one folder of this name; empty for none. */
+    public byte[] zipped(String folder) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {
-            writeZip(bytes, "");
+            writeZip(bytes, folder);
         } catch (IOException e) {
             throw new UncheckedIOException("memory cannot fail to be written", e);
         }

@@ -198,7 +198,9 @@ class ReleasedFilesIT {
         unpack(VERSION_2, "student");
         String maven =
                 SearchPath.find("mvn").orElse(Checkout.root().resolve("mvnw")).toString();
-        String reference = Checkout.root().resolve("solutions/" + LAB + "/reference/src/main").toString();
+        String reference = Checkout.root()
+                .resolve("solutions/" + LAB + "/reference/src/main")
+                .toString();
         execute("cp", "-R", reference, LAB + "/src");
 
         assertContains("tests passed", run("check", LAB, LAB));

@@ -1,16 +1,26 @@
 package dev.assay.grader.cli.publish;
 
+import dev.assay.grader.EarlierSolution;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.LabNames;
 import dev.assay.grader.cli.terminal.ProgressLine;
+import dev.assay.grader.course.TimeText;
+import dev.assay.grader.course.gradebook.CourseFile;
+import dev.assay.grader.course.gradebook.Policy;
 import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.publish.PublishedFolder;
+import dev.assay.grader.publish.site.Course;
 import dev.assay.grader.publish.site.HandoutSite;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,25 +32,27 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "handouts",
         description = {
-            "Build a static website from the handouts.",
+            "Build a static website from the handouts, or a course's whole lab site.",
             "The site has the handouts, the student guides, the API reference and a search function. It works from a"
                     + " local folder, without a web server or internet access.",
             "The pages come from handouts/ and docs/. The API reference is generated from the sources of dev.assay.kit"
-                    + " and of the labs' contracts. The site contains no hidden tests."
+                    + " and of the labs' contracts. The site contains no hidden tests, unless the course file"
+                    + " sets openTests for a lab."
         },
         exitCodeList = {
             "0:The site was written.",
             "1:A page has an error, such as a broken link. The output gives the file and line.",
-            "2:The output folder is not writable, or contains other files.",
+            "2:The output folder is not writable or contains other files, or the course file cannot be used.",
             ExitCode.ERROR_HELP
         },
         footer = {
             "  assay publish handouts",
             "  assay publish handouts --out public",
+            "  assay publish handouts --course course.json --out public",
             "  assay publish handouts my-lab --labs my-labs   # only your own lab"
         })
 final class PublishHandoutsCommand extends LabCommand {
-    @Parameters(paramLabel = "LAB", arity = "0..*", description = "Ids of the labs to publish (default: all labs).")
+    @Parameters(paramLabel = "LAB", arity = "0..*", description = "Ids of the labs to publish (default: all labs, or all labs of the course).")
     private List<String> labIds = List.of();
 
     @Option(
@@ -51,6 +63,21 @@ final class PublishHandoutsCommand extends LabCommand {
                     + " replaced.")
     private Path out;
 
+    @Option(
+            names = "--course",
+            paramLabel = "FILE",
+            description = "Course file. The site then has only the course's labs, with their deadlines, the late rules,"
+                    + " the student projects and a calendar. A lab with a future release date appears only as a title"
+                    + " and a date.")
+    private Path courseFile;
+
+    @Option(
+            names = "--now",
+            paramLabel = "TIME",
+            description = "With --course: build the site as of this time, such as 2026-10-01T09:00Z (default: the"
+                    + " current time). The same sources and time give the same files.")
+    private String now;
+
     @Override
     public Integer call() throws IOException {
         PublishedFolder folder = new PublishedFolder(out, ".assay-site");
@@ -59,22 +86,14 @@ final class PublishHandoutsCommand extends LabCommand {
             terminal.say("--out " + objection.get());
             return ExitCode.USAGE;
         }
+        if (courseFile == null && now != null) {
+            throw usage("--now needs --course, because release dates are in the course file");
+        }
         Installation program = program();
-        LabFolders labFolders = program.labFolders();
-        List<String> ids = LabNames.meant(labFolders, labIds).stream().distinct().toList();
-        List<LabManifest> labs = ids.stream().map(id -> labFolders.lab(id).manifest()).toList();
-        Path checkout = program.checkout();
-        List<Path> projects = Stream.concat(
-                        ids.stream()
-                                .flatMap(id -> program.sources(id).stream())
-                                .filter(project -> !project.equals(checkout))
-                                .distinct(),
-                        Stream.of(checkout))
-                .toList();
         ProgressLine progress = new ProgressLine(terminal, false);
         HandoutSite site;
         try {
-            site = HandoutSite.of(projects, labs, progress::show);
+            site = courseFile == null ? handouts(program, progress) : courseSite(program, progress);
         } finally {
             progress.clear();
         }
@@ -83,11 +102,87 @@ final class PublishHandoutsCommand extends LabCommand {
             terminal.say("nothing was written; fix the problems listed above first");
             return ExitCode.DOES_NOT_HOLD;
         }
-        site.withoutHandout().forEach(id ->
-                terminal.say("skipped %s, because handouts/%s.md does not exist".formatted(id, id)));
+        String note = courseFile == null
+                ? "skipped %s, because handouts/%s.md does not exist"
+                : "the page of %s has no handout, because handouts/%s.md does not exist";
+        site.withoutHandout().forEach(id -> terminal.say(note.formatted(id, id)));
         folder.write(site.files());
         terminal.out().println("%d files written; open %s".formatted(
                 site.files().items().size(), out.resolve("index.html")));
         return ExitCode.HOLDS;
+    }
+
+    private HandoutSite handouts(Installation program, ProgressLine progress) throws IOException {
+        if (Files.exists(Path.of(CourseFile.NAME))) {
+            terminal.say("this site ignores the labs and dates in course.json; add --course course.json to use them");
+        }
+        LabFolders labFolders = program.labFolders();
+        List<LabManifest> labs = LabNames.meant(labFolders, labIds).stream()
+                .distinct()
+                .map(id -> labFolders.lab(id).manifest())
+                .toList();
+        return HandoutSite.of(projects(program, labs), labs, beneath(program, labs), progress::show);
+    }
+
+    private HandoutSite courseSite(Installation program, ProgressLine progress) throws IOException {
+        try {
+            CourseFile file = CourseFile.read(courseFile);
+            Instant time = now == null ? Instant.now() : TimeText.read(now, file.zone()).toInstant();
+            CourseSite source = new CourseSite(program, file, time);
+            Course course = source.course(courseLabs(program, file), terminal::say);
+            List<LabManifest> labs = course.released().stream().map(Course.Assignment::lab).toList();
+            List<Lab> released = labs.stream().map(lab -> announced(program.labFolders().lab(lab.id()))).toList();
+            HandoutSite site = HandoutSite.of(projects(program, labs), course, beneath(program, labs), progress::show);
+            for (int i = 0; i < released.size() && site.problems().isEmpty(); i++) {
+                progress.show("packing " + labs.get(i).id());
+                site.files().add(course.released().get(i).download(), source.project(released.get(i)));
+            }
+            return site;
+        } catch (Policy.Unfit | InvalidLab e) {
+            throw usage(e.getMessage());
+        } catch (TimeText.Unclear e) {
+            throw usage("--now: \"%s\" is not a date and time: %s".formatted(now, e.getMessage()));
+        }
+    }
+
+    private List<String> courseLabs(Installation program, CourseFile file) {
+        if (file.labs().isEmpty()) {
+            throw usage("%s lists no labs; add the course's labs to its field \"labs\"".formatted(courseFile));
+        }
+        List<String> ids = labIds.isEmpty() ? List.copyOf(file.labs().keySet()) : labIds.stream().distinct().toList();
+        for (String id : LabNames.meant(program.labFolders(), ids)) {
+            if (!file.labs().containsKey(id)) {
+                throw usage("%s does not list %s; add it to the field \"labs\"".formatted(courseFile, id));
+            }
+            if (program.sources(id).filter(project -> Files.isDirectory(project.resolve("labs/" + id))).isEmpty()) {
+                throw usage("the sources of %s are missing; give --labs the pack's project folder".formatted(id));
+            }
+        }
+        return ids;
+    }
+
+    /** The folders with these labs' sources, and then Assay's own. */
+    private static List<Path> projects(Installation program, List<LabManifest> labs) {
+        Path checkout = program.checkout();
+        return Stream.concat(
+                        labs.stream()
+                                .flatMap(lab -> program.sources(lab.id()).stream())
+                                .filter(project -> !project.equals(checkout))
+                                .distinct(),
+                        Stream.of(checkout))
+                .toList();
+    }
+
+    /** The labs whose contracts these labs' contracts include, as that of raft-key-value includes raft-log's. */
+    private static List<LabManifest> beneath(Installation program, List<LabManifest> labs) throws IOException {
+        LabFolders labFolders = program.labFolders();
+        List<LabManifest> beneath = new ArrayList<>();
+        for (LabManifest lab : labs) {
+            if (!lab.isJUnit()) {
+                EarlierSolution.labBeneath(labFolders.lab(lab.id()), labFolders)
+                        .ifPresent(earlier -> beneath.add(earlier.manifest()));
+            }
+        }
+        return beneath;
     }
 }

@@ -39,6 +39,7 @@ final class ApiReference {
      */
     static ApiReference of(SourceTree tree, List<LabManifest> labs, List<String> problems) throws IOException {
         List<Path> folders = Stream.concat(Stream.of("kit"), labs.stream().map(LabManifest::id))
+                .distinct()
                 .flatMap(name -> tree.find("labs/%s/%s".formatted(name, SOURCES)).stream())
                 .toList();
         Path scratch = Files.createTempDirectory("assay-api");

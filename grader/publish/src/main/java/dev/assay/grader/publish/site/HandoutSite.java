@@ -6,9 +6,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jsoup.nodes.Element;
 
 /**
  * The site that students read: all labs, a page a lab, two guides, and the API reference of the kit and of the labs'
@@ -16,7 +21,7 @@ import java.util.function.Consumer;
  *
  * @param files the site's files; not to be published while there are problems
  * @param problems what has to be mended in the sources first, a sentence each, with file and line; empty if all is well
- * @param withoutHandout ids of labs that are left out, because nobody has written a handout for them
+ * @param withoutHandout ids of labs that have no handout; they are left out unless the site is for a course
  */
 public record HandoutSite(Bundle files, List<String> problems, List<String> withoutHandout) {
     /** Guides beside the labs' handouts, in the order in which the site names them. */
@@ -29,29 +34,52 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> with
     }
 
     /**
-     * Makes the site.
+     * Makes the site without a course.
      *
      * @param projects folders with labs/ and handouts/; the last is Assay's checkout, with docs/ and the README
      * @param known the labs that it may be about; those whose sources lie elsewhere are left out
+     * @param beneath further labs whose contracts are part of these labs' contracts; they get API pages only
      * @param progress hears what is being done
      * @throws IOException if a source cannot be read
      */
-    public static HandoutSite of(List<Path> projects, List<LabManifest> known, Consumer<String> progress)
+    public static HandoutSite of(
+            List<Path> projects, List<LabManifest> known, List<LabManifest> beneath, Consumer<String> progress)
             throws IOException {
-        SourceTree tree = new SourceTree(projects);
-        Path checkout = projects.getLast();
+        return of(new SourceTree(projects), known, beneath, Optional.empty(), progress);
+    }
+
+    /**
+     * Makes the site of a course. It reads no source of a lab that is not yet released. The caller adds each released
+     * lab's {@linkplain Course.Assignment#download() download}.
+     *
+     * @see #of(List, List, List, Consumer)
+     */
+    public static HandoutSite of(
+            List<Path> projects, Course course, List<LabManifest> beneath, Consumer<String> progress)
+            throws IOException {
+        List<LabManifest> released = course.released().stream().map(Course.Assignment::lab).toList();
+        return of(new SourceTree(projects), released, beneath, Optional.of(course), progress);
+    }
+
+    private static HandoutSite of(
+            SourceTree tree, List<LabManifest> known, List<LabManifest> beneath, Optional<Course> course,
+            Consumer<String> progress) throws IOException {
+        Path checkout = tree.projects().getLast();
         List<LabManifest> labs = known.stream().filter(lab -> tree.find("labs/" + lab.id()).isPresent()).toList();
         List<String> problems = new ArrayList<>();
         progress.accept("reading handouts");
         LabTable table = LabTable.of(MarkdownDocument.read(new SourceTree(List.of(checkout)), LabTable.FILE));
+        // In a course, a lab without a handout still needs a page for its deadline and its download.
         List<LabManifest> shown = labs.stream()
-                .filter(lab -> tree.find(handout(lab)).isPresent())
+                .filter(lab -> course.isPresent() || tree.find(handout(lab)).isPresent())
                 .sorted(Comparator.comparingInt((LabManifest lab) -> table.place(lab.id()))
                         .thenComparing(LabManifest::id))
                 .toList();
-        List<MarkdownDocument> handouts = new ArrayList<>();
+        Map<String, MarkdownDocument> handouts = new HashMap<>();
         for (LabManifest lab : shown) {
-            handouts.add(MarkdownDocument.read(tree, handout(lab)));
+            if (tree.find(handout(lab)).isPresent()) {
+                handouts.put(lab.id(), MarkdownDocument.read(tree, handout(lab)));
+            }
         }
         List<MarkdownDocument> guides = new ArrayList<>();
         for (String guide : GUIDES) {
@@ -59,37 +87,47 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> with
         }
 
         progress.accept("writing the API reference");
-        ApiReference api = ApiReference.of(tree, shown.stream().filter(lab -> !lab.isJUnit()).toList(), problems);
+        ApiReference api = ApiReference.of(
+                tree, Stream.concat(shown.stream(), beneath.stream()).filter(lab -> !lab.isJUnit()).toList(), problems);
 
         progress.accept("writing the pages");
         Bundle files = new Bundle();
-        List<MarkdownDocument> texts = new ArrayList<>(handouts);
+        List<MarkdownDocument> texts = new ArrayList<>(handouts.values());
         texts.addAll(guides);
         SiteMap map = new SiteMap(tree, texts, api, files);
-        Layout layout = new Layout();
-        List<Page> pages = new ArrayList<>();
-        for (int i = 0; i < shown.size(); i++) {
-            String contract = ApiReference.fileOf(shown.get(i).contract());
-            Page page = handouts.get(i).page("Lab", map, problems);
-            pages.add(shown.get(i).isJUnit() ? page : page.with("contract", contract));
+        Layout layout = new Layout(course.map(Course::title));
+        Map<String, Page> labPages = new LinkedHashMap<>();
+        for (LabManifest lab : shown) {
+            Page page = handouts.containsKey(lab.id())
+                    ? handouts.get(lab.id()).page("Lab", map, problems)
+                    : new Page(lab.id() + ".html", "Lab", lab.title(), new Element("div"));
+            labPages.put(lab.id(), lab.isJUnit() ? page : page.with("contract", ApiReference.fileOf(lab.contract())));
         }
+        List<Page> pages = new ArrayList<>(labPages.values());
         for (MarkdownDocument guide : guides) {
             pages.add(guide.page("Guide", map, problems));
         }
         pages.addAll(api.pages());
+        if (course.isPresent()) {
+            course.get().released().forEach(one -> CoursePages.complete(labPages.get(one.lab().id()), one, layout));
+            Optional<String> calendar = CourseCalendar.of(course.get());
+            calendar.ifPresent(text -> files.add(CourseCalendar.FILE, text));
+            pages.add(CoursePages.home(course.get(), table, layout, calendar.isPresent()));
+        } else {
+            files.add(Layout.INDEX, layout.index(shown.stream()
+                    .map(lab -> Map.<String, Object>of(
+                            "file", lab.id() + ".html",
+                            "title", lab.title(),
+                            "builds", table.builds(lab.id()),
+                            "parts", lab.parts().stream().filter(part -> part.points() > 0).toList()))
+                    .toList()));
+        }
         for (Page page : pages) {
             files.add(page.file(), layout.page(page));
         }
-        files.add(Layout.INDEX, layout.index(shown.stream()
-                .map(lab -> Map.<String, Object>of(
-                        "file", lab.id() + ".html",
-                        "title", lab.title(),
-                        "builds", table.builds(lab.id()),
-                        "parts", lab.parts().stream().filter(part -> part.points() > 0).toList()))
-                .toList()));
         layout.addAssets(files);
         files.add("assets/search-index.js", SearchIndex.script(pages));
-        List<String> missing = labs.stream().filter(lab -> !shown.contains(lab)).map(LabManifest::id).toList();
+        List<String> missing = labs.stream().map(LabManifest::id).filter(id -> !handouts.containsKey(id)).toList();
         return new HandoutSite(files, problems, missing);
     }
 

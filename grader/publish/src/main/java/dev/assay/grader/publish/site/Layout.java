@@ -9,12 +9,12 @@ import java.io.InputStream;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
-import java.util.SequencedMap;
 import java.util.TreeMap;
+import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 
@@ -28,20 +28,26 @@ final class Layout {
     /** With fewer headings than this a page needs no list of them. */
     private static final int FEW = 3;
 
-    /** The bar above each page: files and words. */
-    private static final SequencedMap<String, String> NAVIGATION = navigation();
+    /** The bar above each page. */
+    private static final List<Stop> NAVIGATION = List.of(
+            new Stop(INDEX, "Labs", "Labs", false),
+            new Stop("reading-a-failure.html", "Reading a failure", "Failures", false),
+            new Stop("what-you-may-use.html", "What you may use", "Allowed", false),
+            new Stop(ApiReference.INDEX, "API reference", "API", false));
 
+    private final Mustache.Compiler compiler = Mustache.compiler().escapeHTML(true).emptyStringIsFalse(true);
+    private final Optional<String> courseTitle;
     private final Template frame;
     private final Template index;
 
-    Layout() {
-        Mustache.Compiler compiler = Mustache.compiler().escapeHTML(true);
+    Layout(Optional<String> courseTitle) {
+        this.courseTitle = courseTitle;
         frame = compiler.compile(text(Layout.class, "page.mustache"));
         index = compiler.compile(text(Layout.class, "index.mustache"));
     }
 
-    /** A link of the bar above each page. */
-    private record Stop(String file, String words, boolean current) {}
+    /** A link of the bar above each page, with a shorter label for phones. */
+    private record Stop(String file, String words, String brief, boolean current) {}
 
     /** A line of the list of what is on a page. */
     private record Entry(String id, String words, boolean isInner) {}
@@ -54,7 +60,7 @@ final class Layout {
         Map<String, Object> values = new TreeMap<>(page.facts());
         values.put("file", page.file());
         values.put("title", page.title());
-        values.put("kind", page.kind());
+        values.put("kind", page.file().equals(INDEX) ? page.kind() : courseTitle.orElse(page.kind()));
         values.put("body", html(page.body()));
         values.put("contents", contents.size() < FEW ? List.of() : List.of(Map.of("entries", contents)));
         return frame(values);
@@ -70,6 +76,12 @@ final class Layout {
                 "contents", List.of())));
     }
 
+    /** Fills in a template for a part of a page. */
+    Element fragment(String template, Map<String, Object> values) {
+        String html = compiler.compile(text(Layout.class, template)).execute(values);
+        return Jsoup.parseBodyFragment(html).body().tagName("div");
+    }
+
     /** Adds what all pages share. */
     void addAssets(Bundle files) {
         files.add("assets/site.css", text(HtmlReport.class, "colours.css") + text(Layout.class, "site.css"));
@@ -77,15 +89,6 @@ final class Layout {
         String lunr = "/META-INF/resources/webjars/lunr/%s/".formatted(lunrVersion());
         files.add("assets/lunr.js", text(Layout.class, lunr + "lunr.min.js"));
         files.add("assets/lunr-license.txt", text(Layout.class, lunr + "LICENSE"));
-    }
-
-    private static SequencedMap<String, String> navigation() {
-        SequencedMap<String, String> navigation = new LinkedHashMap<>();
-        navigation.put(INDEX, "Labs");
-        navigation.put("reading-a-failure.html", "Reading a failure");
-        navigation.put("what-you-may-use.html", "What you may use");
-        navigation.put(ApiReference.INDEX, "API reference");
-        return navigation;
     }
 
     private static String lunrVersion() {
@@ -106,9 +109,10 @@ final class Layout {
     }
 
     private String frame(Map<String, Object> values) {
-        values.put("navigation", NAVIGATION.entrySet().stream()
-                .map(stop -> new Stop(stop.getKey(), stop.getValue(), stop.getKey().equals(values.get("file"))))
+        values.put("navigation", NAVIGATION.stream()
+                .map(stop -> new Stop(stop.file(), stop.words(), stop.brief(), stop.file().equals(values.get("file"))))
                 .toList());
+        values.put("site", courseTitle.filter(_ -> !INDEX.equals(values.get("file"))).orElse("Assay"));
         return frame.execute(values);
     }
 

@@ -11,7 +11,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.Optional;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
@@ -201,7 +204,7 @@ class HandoutSiteTest {
     void noHandout() throws IOException {
         write("labs/aaa/src/main/java/dev/assay/labs/aaa/A.java",
                 "package dev.assay.labs.aaa;\npublic interface A {}\n");
-        HandoutSite site = HandoutSite.of(List.of(checkout), List.of(lab("aaa", "Nothing yet"), CLOCKS), step -> {});
+        HandoutSite site = HandoutSite.of(List.of(checkout), List.of(lab("aaa", "Nothing yet"), CLOCKS), List.of(), step -> {});
         assertEquals(List.of("aaa"), site.withoutHandout());
         assertEquals("Clocks Time that everybody agrees on. Ticking", page(site, "index.html").select(".labs").text());
     }
@@ -233,7 +236,7 @@ class HandoutSiteTest {
                 /** Beats a {@link dev.assay.kit.Node}. */
                 public interface Drum {}
                 """);
-        HandoutSite site = HandoutSite.of(List.of(pack, checkout), List.of(CLOCKS, lab("drums", "Drums")), step -> {});
+        HandoutSite site = HandoutSite.of(List.of(pack, checkout), List.of(CLOCKS, lab("drums", "Drums")), List.of(), step -> {});
         assertEquals(List.of(), site.problems());
         assertEquals(
                 List.of("dev.assay.labs.drums.html#Drum", "reading-a-failure.html#steps"),
@@ -242,8 +245,52 @@ class HandoutSiteTest {
         assertTrue(site.files().items().containsKey("clocks.html"));
     }
 
+    @Test
+    @DisplayName("shows a course's dates, rules and weights, and only the title and date of a future lab")
+    void course() throws IOException {
+        write("handouts/clocks.md", "# Clocks\nThen [more](drums.md).\n\n| | points |\n|---|---|\n| A | 40 |\n");
+        write("handouts/drums.md", "# Drums\nUnreleased text.\n");
+        write("labs/drums/src/main/java/dev/assay/labs/drums/Unreleased.java",
+                "package dev.assay.labs.drums;\npublic interface Unreleased {}\n");
+        ZonedDateTime now = ZonedDateTime.parse("2026-10-01T09:00+02:00[Europe/Berlin]");
+        Course course = new Course(
+                "<b>Systems</b>",
+                new Course.LateRules(true, Duration.ofMinutes(1), 3, 2, 10, Optional.of(5)),
+                List.of(new Course.Assignment(CLOCKS, true, 15_50, 20_00, Optional.of(now),
+                                Optional.of(now.plusDays(30)), Optional.of("<script>{{title}}</script>")),
+                        new Course.Assignment(lab("drums", "Drums"), false, 1, 1, Optional.of(now.plusSeconds(1)),
+                                Optional.of(now.plusYears(5)), Optional.of("Unreleased"))),
+                now.toInstant());
+        HandoutSite site = HandoutSite.of(List.of(checkout), course, List.of(), step -> {});
+
+        Document home = page(site, "index.html");
+        assertEquals("<b>Systems</b>", home.selectFirst("h1").text());
+        assertEquals("Drums Opens Thu 1 Oct 2026, 09:00:01 Europe/Berlin (UTC+02:00)",
+                home.select(".labs li").last().text());
+        assertEquals(
+                List.of("If you submit more than once, your best attempt counts, after any late penalty.",
+                        "A submission is on time until 1 minute after the deadline.",
+                        "You have 3 free late days for the whole course, and at most 2 for one lab. Free days are used"
+                                + " automatically, earliest lab first.",
+                        "Each further late day costs 10% of your score. Part of a day counts as a whole day.",
+                        "A submission that is more than 5 days late does not count."),
+                home.select("#late-rules + ul li").eachText());
+        Document clocks = page(site, "clocks.html");
+        List<String> facts = clocks.select(".assignment dd").eachText();
+        assertEquals("Sat 31 Oct 2026, 09:00 Europe/Berlin (UTC+01:00) · Late rules", facts.getFirst());
+        assertEquals("20, of which the tests give up to 15.5", facts.get(2));
+        assertEquals("<script>{{title}}</script>", facts.getLast());
+        assertEquals("A 100", clocks.select("tbody").text());
+        site.files().items().forEach((name, item) -> {
+            String text = name + new String(item.bytes(), StandardCharsets.UTF_8);
+            for (String leak : List.of("Unreleased", "drums.html", "drums.zip", "2031")) {
+                assertFalse(text.contains(leak), name + " has " + leak);
+            }
+        });
+    }
+
     private HandoutSite site() throws IOException {
-        return HandoutSite.of(List.of(checkout), List.of(CLOCKS), step -> {});
+        return HandoutSite.of(List.of(checkout), List.of(CLOCKS), List.of(), step -> {});
     }
 
     private static Document page(HandoutSite site, String name) {

@@ -1,0 +1,133 @@
+package dev.assay.grader.publish.site;
+
+import dev.assay.grader.lab.LabManifest;
+import java.math.BigDecimal;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jsoup.nodes.Element;
+
+/** What a course adds to the site: its home page, and the dates, points and download above each handout. */
+final class CoursePages {
+    private CoursePages() {}
+
+    /** The home page, with the schedule, the set-up and the late rules. */
+    static Page home(Course course, LabTable table, Layout layout, boolean hasCalendar) {
+        List<Map<String, Object>> labs = new ArrayList<>();
+        for (Course.Assignment assignment : course.labs()) {
+            Map<String, Object> values = new HashMap<>();
+            values.put("id", assignment.lab().id());
+            values.put("title", assignment.lab().title());
+            if (course.isReleased(assignment)) {
+                values.putAll(facts(assignment));
+                values.put("builds", table.builds(assignment.lab().id()));
+            } else {
+                values.put("release", date(assignment.release().orElseThrow()));
+            }
+            labs.add(values);
+        }
+        Element body = layout.fragment(
+                "course.mustache", Map.of("labs", labs, "hasCalendar", hasCalendar, "rules", rules(course.rules())));
+        return new Page(Layout.INDEX, "Labs", course.title(), body);
+    }
+
+    /** Adds the course's details to a handout, and replaces the points in its table of parts. */
+    static void complete(Page handout, Course.Assignment assignment, Layout layout) {
+        Map<String, Object> values = facts(assignment);
+        if (assignment.hasOverrides()) {
+            handout.body().select("table").forEach(table -> reweight(table, assignment.lab()));
+            values.put(
+                    "weights",
+                    String.join(
+                            ", ",
+                            assignment.lab().parts().stream()
+                                    .filter(part -> part.points() > 0)
+                                    .map(part -> "%s (%s) %s".formatted(part.id(), part.title(), points(part.points())))
+                                    .toList()));
+        }
+        handout.body().prependChild(layout.fragment("assignment.mustache", values));
+    }
+
+    private static Map<String, Object> facts(Course.Assignment assignment) {
+        Map<String, Object> values = new HashMap<>();
+        values.put("file", assignment.lab().id() + ".html");
+        values.put("id", assignment.lab().id());
+        values.put("download", assignment.download());
+        values.put("points", points(assignment.maxPoints()));
+        if (assignment.testPoints() != assignment.maxPoints()) {
+            values.put("testPoints", points(assignment.testPoints()));
+        }
+        assignment.due().ifPresent(time -> values.put("due", date(time)));
+        assignment.howToSubmit().ifPresent(text -> values.put("howToSubmit", text.strip()));
+        return values;
+    }
+
+    /** A table of parts has a column headed "points", and a part's id at the start of each row. */
+    private static void reweight(Element table, LabManifest lab) {
+        Element heading = table.selectFirst("th:matches((?i)^points$)");
+        if (heading == null) {
+            return;
+        }
+        for (Element row : table.select("tbody > tr")) {
+            lab.parts().stream()
+                    .filter(part -> part.id().equals(row.child(0).text()))
+                    .forEach(part -> row.child(heading.elementSiblingIndex()).text(points(part.points())));
+        }
+    }
+
+    private static List<String> rules(Course.LateRules rules) {
+        List<String> sentences = new ArrayList<>();
+        sentences.add(
+                rules.countsBest()
+                        ? "If you submit more than once, your best attempt counts, after any late penalty."
+                        : "If you submit more than once, your last attempt counts, unless it is too late to count.");
+        if (rules.grace().isPositive()) {
+            sentences.add("A submission is on time until %s after the deadline."
+                    .formatted(count(rules.grace().toMinutes(), "minute")));
+        }
+        int maxDays = rules.maxDays().orElse(Integer.MAX_VALUE);
+        if (maxDays == 0) {
+            sentences.add("Late submissions do not count.");
+            return sentences;
+        }
+        boolean hasFreeDays = rules.freeDays() > 0 && rules.maxFreeDaysPerLab() > 0;
+        if (hasFreeDays) {
+            String limit = rules.maxFreeDaysPerLab() < rules.freeDays()
+                    ? ", and at most %d for one lab".formatted(rules.maxFreeDaysPerLab())
+                    : "";
+            sentences.add("You have %s for the whole course%s. Free days are used automatically, earliest lab first."
+                    .formatted(count(rules.freeDays(), "free late day"), limit));
+        }
+        if (rules.percentPerDay() > 0) {
+            sentences.add("Each %slate day costs %d%% of your score. Part of a day counts as a whole day."
+                    .formatted(hasFreeDays ? "further " : "", rules.percentPerDay()));
+        }
+        if (rules.maxDays().isPresent()) {
+            sentences.add("A submission that is more than %s late does not count.".formatted(count(maxDays, "day")));
+        }
+        return sentences;
+    }
+
+    private static String count(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+
+    private static String points(int hundredths) {
+        return BigDecimal.valueOf(hundredths, 2).stripTrailingZeros().toPlainString();
+    }
+
+    /** For example {@code Fri 9 Oct 2026, 23:59 Europe/Berlin (UTC+02:00)}. */
+    private static String date(ZonedDateTime time) {
+        String pattern = time.getSecond() == 0 ? "EEE d MMM uuuu, HH:mm " : "EEE d MMM uuuu, HH:mm:ss ";
+        String offset = time.getOffset().equals(ZoneOffset.UTC) ? "UTC" : "UTC" + time.getOffset();
+        return DateTimeFormatter.ofPattern(pattern, Locale.ENGLISH).format(time)
+                + (time.getZone().normalized() instanceof ZoneOffset
+                        ? offset
+                        : "%s (%s)".formatted(time.getZone(), offset));
+    }
+}
