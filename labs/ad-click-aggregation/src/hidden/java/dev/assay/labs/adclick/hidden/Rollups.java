@@ -108,6 +108,12 @@ final class Rollups {
                 long from = BEGIN + random.nextInt(4_000) * MINUTE;
                 NaiveCube.requireFewReads(table, cube, from, from + random.nextInt(6_000) * MINUTE);
             }
+            cube.set("ad-1", BEGIN + DAY + HOUR + MINUTE, 0, 7);
+            Require.equal(
+                    "count",
+                    "The result of count() for thirty days in which one minute has clicks",
+                    7L,
+                    cube.count("ad-1", BEGIN, BEGIN + 30 * DAY, 0));
         });
     }
 

@@ -219,12 +219,12 @@ final class Chunking {
     private static void edits(FileStorageSolution solution, RandomStream random, long[] sums) {
         Chunker chunker = solution.contentChunker(PARAMS);
         byte[] data = Cuts.random(random, FILE);
-        Set<Long> known = chunks(data, Cuts.cuts(chunker, data));
+        Set<Long> known = chunks(data, coveringCuts(chunker, data));
         for (int kind = 0; kind < 3; kind++) {
             for (int i = 0; i < EDITS; i++) {
                 int at = random.nextInt(FILE);
                 byte[] edited = edited(data, kind, at, (byte) random.nextInt(256));
-                int[] cuts = Cuts.cuts(chunker, edited);
+                int[] cuts = coveringCuts(chunker, edited);
                 Fresh fresh = Fresh.of(edited, cuts, known);
                 Require.that(
                         "locality",
@@ -251,17 +251,17 @@ final class Chunking {
             RandomStream random = schedule.stream("data");
             Chunker chunker = solution.contentChunker(PARAMS);
             byte[] data = Cuts.random(random, 1 << 20);
-            Set<Long> known = chunks(data, Cuts.cuts(chunker, data));
+            Set<Long> known = chunks(data, coveringCuts(chunker, data));
             byte[] before = edited(data, 1, 0, (byte) 7);
             byte[] behind = Arrays.copyOf(data, data.length + 1_024);
-            Fresh first = Fresh.of(before, Cuts.cuts(chunker, before), known);
+            Fresh first = Fresh.of(before, coveringCuts(chunker, before), known);
             Require.that(
                     "locality",
                     isFew(first),
                     "One byte inserted at the start of a large file changed many chunks.",
                     "One byte put before 1 MiB made " + first.chunks() + " new chunks with " + first.bytes()
                             + " bytes.");
-            Fresh last = Fresh.of(behind, Cuts.cuts(chunker, behind), known);
+            Fresh last = Fresh.of(behind, coveringCuts(chunker, behind), known);
             Require.that(
                     "locality",
                     isFew(last),
@@ -296,6 +296,10 @@ final class Chunking {
                     "Chunking took more than 120 instructions per byte.",
                     "Chunking takes " + (times + 1)
                             + " times the work that is allowed: is the window hashed again at every byte?");
+            Require.that(
+                    "bounds",
+                    coveringCuts(chunker, data).length > 1,
+                    "A file that is much longer than the maximum chunk size was returned as a single chunk.");
         });
     }
 
@@ -327,7 +331,7 @@ final class Chunking {
         byte[] one = joined(Cuts.random(random, 20_000 + random.nextInt(60_000)), common, Cuts.random(random, 50_000));
         byte[] other = joined(Cuts.random(random, 20_000 + random.nextInt(60_000)), common, Cuts.random(random,
                 50_000));
-        Fresh fresh = Fresh.of(other, Cuts.cuts(chunker, other), chunks(one, Cuts.cuts(chunker, one)));
+        Fresh fresh = Fresh.of(other, coveringCuts(chunker, other), chunks(one, coveringCuts(chunker, one)));
         sums[0] += other.length - fresh.bytes();
         sums[1] += common.length;
     }
@@ -357,5 +361,12 @@ final class Chunking {
                 solution.fixedChunker(Integer.MAX_VALUE).cuts(new byte[5]).length);
         Require.equal("cuts", "The number of cuts of 5 bytes in chunks of at least 2^30 bytes", 1,
                 solution.contentChunker(new CdcParams(1 << 30, 1 << 30, Integer.MAX_VALUE)).cuts(new byte[5]).length);
+    }
+
+    /** The cuts of a chunker, which must cover the data: without any chunks, an edit would never create new ones. */
+    private static int[] coveringCuts(Chunker chunker, byte[] data) {
+        int[] cuts = Cuts.cuts(chunker, data);
+        Cuts.partition("random data", cuts, data.length, 1, Integer.MAX_VALUE);
+        return cuts;
     }
 }

@@ -150,6 +150,11 @@ final class Collecting {
                                 Request<CommitResult> upload = upload(services, now[0], "device", 0, 0);
                                 world.runUntil(() -> upload.state() != Request.State.RUNNING, 3_600_000);
                                 Garbage.judge(upload, began, "an upload that paused for " + seconds + " s");
+                                Require.that(
+                                        "commit",
+                                        !(upload.result() instanceof Committed)
+                                                || !now[0].store().rows(Schema.FILES).isEmpty(),
+                                        "commit() returned Committed, but Schema.FILES has no row for the file.");
                                 rest(collectors, now[0]);
                             });
         }

@@ -308,6 +308,11 @@ final class Searching {
         SearchView large = view(solution, 0);
         fill(small, 1);
         fill(large, 40);
+        Require.equal(
+                "offer",
+                "The offer for thirty nights that are all on sale",
+                Optional.of(new Offer(7, 9_000, 9_000, 270_000, 30)),
+                large.offer(1, 1, Scenes.day(0), Scenes.day(30)));
         Work fromSmall = Work.of(() -> offers(small));
         Work fromLarge = Work.of(() -> offers(large));
         Require.that(

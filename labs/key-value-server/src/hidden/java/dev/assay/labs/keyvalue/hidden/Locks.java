@@ -42,9 +42,16 @@ final class Locks {
     @Test
     @Check(id = "C1", title = "One client acquires two locks and releases them in the same order", points = 6,
             hint = "Locks with different names are independent. After a lost reply, the client itself may already be"
-                    + " the holder.")
+                    + " the holder. A second client must wait until the lock is released.")
     void twoLocks(KeyValueSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> new Explorer(KeyValueSystem.setup(solution, schedule))
+        schedules.forEach(schedule -> {
+            releaseInOrder(solution, schedule);
+            requireExclusion(solution, schedule);
+        });
+    }
+
+    private static void releaseInOrder(KeyValueSolution solution, Schedule schedule) {
+        new Explorer(KeyValueSystem.setup(solution, schedule))
                 .everyCall(Trouble.LOSSES, world -> {
                     KeyValueSystem system = system(world, schedule);
                     for (String name : List.of("a", "b")) {
@@ -59,7 +66,17 @@ final class Locks {
                         });
                         system.await(5_000);
                     }
-                }));
+                });
+    }
+
+    /** A lock that never waits would get through the scene above. */
+    private static void requireExclusion(KeyValueSolution solution, Schedule schedule) {
+        KeyValueSystem system = system(new World(KeyValueSystem.setup(solution, schedule)), schedule);
+        LockHolder holder = new LockHolder("door");
+        rounds(system, solution, holder, "a", 1, 2_000);
+        system.world().runFor(1_200);
+        rounds(system, solution, holder, "b", 1, 10);
+        system.await(10_000);
     }
 
     @Test

@@ -33,13 +33,17 @@ public final class MemoryGrowth {
         });
     }
 
-    /** Sends so many more commands of one client after the first ten. */
+    /** Sends so many more commands of one client after the first ten. The application must answer "done: TEXT". */
     public static void requireBounded(CommandServer server, int commands) {
         requireBounded(
                 server,
                 commands,
                 "The server's memory grew with the number of commands of a single client.",
-                at -> server.execute(new Command("a", at + 1, "text " + at)));
+                at -> Require.equal(
+                        "answer",
+                        "The result of execute() for a new command",
+                        "done: text " + at,
+                        server.execute(new Command("a", at + 1, "text " + at))));
     }
 
     private static void requireBounded(Object server, int rounds, String statement, IntConsumer round) {

@@ -226,6 +226,8 @@ final class RankedSets {
         for (int i = n - 1; i >= 0; i--) {
             set.set("n" + i, 10L * i);
         }
+        Require.equal("ranks", "The result of rank() for the member with the lowest score", (long) n, set.rank("n0"));
+        Require.equal("above", "The result of countAbove() for the lowest score", n - 1L, set.countAbove(0));
         return set;
     }
 

@@ -516,10 +516,13 @@ final class Playing {
             title = "Little silence on eight kinds of networks",
             points = 4,
             hint = "Average past throughput says little about the next ten seconds. The buffer level tells you how"
-                    + " much risk you can take.",
+                    + " much risk you can take. Always choosing the lowest bit rate does not pass.",
             keeps = "what listeners notice, over all networks; the other tests take one rule each")
     void silence(MusicSolution solution) {
-        silence(score(solution), MOST_SILENCE[0]);
+        Score score = score(solution);
+        silence(score, MOST_SILENCE[0]);
+        // Always choosing the lowest bit rate causes no silence, and has a quality of 0.
+        worth(score, 0.1);
     }
 
     @Test

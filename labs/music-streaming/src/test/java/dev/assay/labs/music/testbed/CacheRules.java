@@ -90,6 +90,10 @@ public final class CacheRules {
         for (int i = 0; i < 3 * entries; i++) {
             visit(cache, i % (2 * entries));
         }
+        Require.that(
+                "last",
+                cache.get("/hls/" + (entries - 1)).isPresent(),
+                "get() did not return the entry that had been put into the cache last.");
         return Work.of(() -> {
             for (int i = 0; i < 2_000; i++) {
                 visit(cache, (int) (i * 7_919L % (2L * entries)));

@@ -353,12 +353,21 @@ final class Shared {
             Rule rule = random.chance(500) ? log(5, 1_000) : window(5, 1_000);
             World world = new World(setup(solution, schedule).withLatency(Latency.millis(1, 4)));
             Fleet fleet = new Fleet(solution, rules(), world, 2);
+            List<dev.assay.simulator.service.Request<Verdict>> checks = new ArrayList<>();
             for (int i = 0; i < 60; i++) {
                 int machine = random.nextInt(2);
-                world.after(random.nextInt(5_000), () -> fleet.check(machine, List.of(rule), rule, of("u", 1)));
+                world.after(
+                        random.nextInt(5_000), () -> checks.add(fleet.check(machine, List.of(rule), rule, of("u", 1))));
             }
             world.runFor(8_000);
             SharedRules.requireOneRoundTrip(world, 60);
+            long allowed = checks.stream()
+                    .filter(check -> check.isAnswered() && check.result() != null && check.result().allowed())
+                    .count();
+            Require.that(
+                    "verdict",
+                    0 < allowed && allowed < 60,
+                    "Of 60 checks in five seconds with a limit of five per second, either all or none were allowed.");
         });
     }
 }

@@ -7,6 +7,7 @@ import dev.assay.labs.ratelimiter.Allowed;
 import dev.assay.labs.ratelimiter.KeyedLimiter;
 import dev.assay.labs.ratelimiter.Limiter;
 import dev.assay.labs.ratelimiter.RateLimiterSolution;
+import dev.assay.labs.ratelimiter.Rejected;
 import java.util.OptionalLong;
 import java.util.function.LongConsumer;
 
@@ -58,6 +59,12 @@ public final class Costs {
                         slots <= 2 * full.orElse(0) + 100,
                         "A sliding log of at most 50 entries holds more than twice as much after 40,000 calls as when"
                                 + " it was full for the first time: what has left the window must go."));
+        long later = 40_000 * 7L + 2_000;
+        Require.that(
+                "decision",
+                log.tryAcquire(later, 50) instanceof Allowed && log.tryAcquire(later) instanceof Rejected,
+                "After an idle window, a sliding log must allow as many permits as its limit and reject the next one,"
+                        + " but it did not.");
     }
 
     private static void calls(Limiter limiter, int from, int to) {
