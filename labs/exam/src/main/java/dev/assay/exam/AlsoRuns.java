@@ -10,6 +10,7 @@ import java.lang.annotation.Target;
 /**
  * Makes a graded test run a stress test after its own schedules, under the course's seeds. The grade then uses the same
  * generator and rules as {@code assay stress}. It applies to {@code @Test} methods, not to properties.
+ * If the stress test checks rules of several parts, divide them with {@link GradedIn}.
  */
 @Documented
 @Repeatable(AlsoRuns.All.class)

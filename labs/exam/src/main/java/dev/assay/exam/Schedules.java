@@ -53,7 +53,8 @@ public final class Schedules {
         }
         exploration.forEach(this::begins, schedule -> {
             try {
-                body.run(schedule);
+                testContext.failureFilter()
+                        .ifPresentOrElse(filter -> filter.run(body, schedule), () -> body.run(schedule));
             } catch (Violation violation) {
                 throw testContext.failed(new FailedSchedule(exploration, body, schedule, index, violation), count());
             }

@@ -9,12 +9,14 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /** A stress test as a part of a graded test; see {@link AlsoRuns}. */
-record StressWorkload(Method method, AlsoRuns use) {
+record StressWorkload(Method method, AlsoRuns use, Class<?> owner) {
     /** The workloads of a test. A student's copy of the graded tests may come without the stress tests. */
     static List<StressWorkload> of(Method test, TestContext context) {
         List<StressWorkload> workloads = new ArrayList<>();
@@ -33,7 +35,8 @@ record StressWorkload(Method method, AlsoRuns use) {
                                 .findFirst()
                                 .orElseThrow(() ->
                                         new IllegalStateException("@AlsoRuns names no stress test: " + use.stress())),
-                        use));
+                        use,
+                        owner));
             }
         }
         return workloads;
@@ -41,6 +44,16 @@ record StressWorkload(Method method, AlsoRuns use) {
 
     Check check() {
         return method.getAnnotation(Check.class);
+    }
+
+    /** A new filter for the graded test's part; empty if every failure counts. */
+    Optional<FailureFilter> filter() {
+        List<GradedIn> parts = List.of(method.getAnnotationsByType(GradedIn.class));
+        return Stream.<Class<?>>iterate(owner, Objects::nonNull, Class::getEnclosingClass)
+                .map(type -> type.getAnnotation(Part.class))
+                .filter(part -> part != null && !parts.isEmpty())
+                .findFirst()
+                .map(part -> new FailureFilter(parts, part.id()));
     }
 
     /** The act that marks a recorded run as one of this workload. */

@@ -34,6 +34,7 @@ public final class TestContext {
 
     private TestProgress progress = new TestProgress();
     private Optional<StressWorkload> workload = Optional.empty();
+    private Optional<FailureFilter> failureFilter = Optional.empty();
     private Optional<Long> ownFuel = Optional.empty();
     private Optional<Verdict> verdict = Optional.empty();
     private Optional<FailedSchedule> failed = Optional.empty();
@@ -235,6 +236,7 @@ public final class TestContext {
     /** Forgets how far an earlier test has come. */
     TestProgress startProgress() {
         progress = new TestProgress();
+        failureFilter = Optional.empty();
         return progress;
     }
 
@@ -281,12 +283,18 @@ public final class TestContext {
     /** The schedules of a workload, which are numbered after those that have run. */
     Schedules begin(StressWorkload next) {
         workload = Optional.of(next);
+        failureFilter = next.filter();
         progress.continueNumbering();
         // Each workload has the whole budget, as it has in `assay stress`.
         Fuel.check();
         ownFuel = ownFuel.or(() -> Optional.of(Fuel.spent()));
         Fuel.renew();
         return new Schedules("graded " + next.check().id(), next.portfolio().times(seedFactor), this, progress);
+    }
+
+    /** The filter of the running workload; empty if every failure counts. */
+    Optional<FailureFilter> failureFilter() {
+        return failureFilter;
     }
 
     /** The stress test that a graded test was running last; empty if it was running its own schedules. */

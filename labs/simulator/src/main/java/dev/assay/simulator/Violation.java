@@ -18,6 +18,7 @@ public final class Violation extends AssertionError {
     private final String sentence;
     private final String hint;
     private final List<ClientOperation> history;
+    private String part = "";
 
     /**
      * A violation without a statement: for a hidden test students see only its title and hint. Prefer {@link #of}.
@@ -93,9 +94,25 @@ public final class Violation extends AssertionError {
         return copy(statement, other, hint, history);
     }
 
+    /**
+     * The same failure, assigned to the part of the lab with this id. Use it for a rule that several parts share. It
+     * matters only in a stress workload that is graded in several parts.
+     */
+    public Violation inPart(String partId) {
+        Violation same = copy(statement, sentence, hint, history);
+        same.part = Objects.requireNonNull(partId, "partId");
+        return same;
+    }
+
+    /** The id that was given to {@link #inPart}; empty if there is none. */
+    public String part() {
+        return part;
+    }
+
     private Violation copy(String newStatement, String newSentence, String newHint, List<ClientOperation> operations) {
         Violation same = new Violation(rule, newStatement, newSentence, newHint, operations);
         same.setStackTrace(getStackTrace());
+        same.part = part;
         return same;
     }
 

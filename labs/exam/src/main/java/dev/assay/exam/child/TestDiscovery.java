@@ -25,6 +25,7 @@ final class TestDiscovery {
     private final List<String> problems = new ArrayList<>();
     private final Map<String, String> placeById = new HashMap<>();
     private final Map<String, String> titleByPart = new HashMap<>();
+    private final WorkloadUses workloads = new WorkloadUses();
 
     /**
      * @param loader has the jars on its class path
@@ -42,6 +43,9 @@ final class TestDiscovery {
     Discovered discover(String publicJar, String hiddenJar) {
         jar(publicJar, false);
         jar(hiddenJar, true);
+        if (!hiddenJar.isEmpty()) {
+            problems.addAll(workloads.problems());
+        }
         tests.sort(Comparator.comparing(Discovered.Test::isHidden)
                 .thenComparing(Discovered.Test::part, NATURAL)
                 .thenComparing(Discovered.Test::id, NATURAL));
@@ -112,6 +116,7 @@ final class TestDiscovery {
             problems.add("%s: part \"%s\" is called \"%s\" here and \"%s\" elsewhere; choose one".formatted(
                     place, part.id(), part.title(), title));
         }
+        workloads.add(method, part.id());
         int schedules = 1;
         try {
             schedules = StatedSchedules.count(method, check);

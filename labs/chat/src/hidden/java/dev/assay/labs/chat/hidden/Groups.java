@@ -1,5 +1,6 @@
 package dev.assay.labs.chat.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -506,6 +507,7 @@ final class Groups {
             points = 3,
             schedules = 8,
             hint = "A repeated request gets the same reply. The contract lists the rules for each method.")
+    @AlsoRuns(stress = "ServiceStress#requests", schedules = 6, submitted = "service")
     void rules(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             int most = schedule.stream("limits").chance(500) ? 100 : 20;

@@ -1,5 +1,6 @@
 package dev.assay.labs.chat.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -211,6 +212,7 @@ final class Sending {
             hint = "A clientMessageId is unique only per device. A repeated request gets the same reply as the first."
                     + " The contract of send lists the reasons for rejection in order. A page must report the range"
                     + " that it covers.")
+    @AlsoRuns(stress = "ServiceStress#requests", schedules = 6, submitted = "service")
     void ids(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             boolean isUsual = schedule.stream("limits").chance(500);

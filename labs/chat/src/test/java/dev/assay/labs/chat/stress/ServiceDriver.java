@@ -1,6 +1,7 @@
 package dev.assay.labs.chat.stress;
 
 import dev.assay.exam.Require;
+import dev.assay.exam.WorkloadPart;
 import dev.assay.labs.chat.ChatConfig;
 import dev.assay.labs.chat.ChatPorts;
 import dev.assay.labs.chat.ChatService;
@@ -32,6 +33,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Sends requests to five servers and compares replies, pages, heads, ticks and pushes with a {@link ServiceModel}. */
 final class ServiceDriver {
@@ -97,9 +99,10 @@ final class ServiceDriver {
     void stepWithFault(RandomStream random) {
         hasFailed = true;
         strike(random.nextInt(9), random.chance(200) ? new Fault.Refused() : Draw.from(random, Fault.COMMON));
-        apply(draws.change(random, model, false));
+        ServiceModel.Change change = draws.change(random, model, false);
+        apply(change);
         faultyCall = -1;
-        requireTranscripts("a request that met a fault and was retried");
+        WorkloadPart.run(() -> partOf(change), () -> requireTranscripts("a request that met a fault and was retried"));
     }
 
     /** A request pauses before one of its port calls while others run. */
@@ -114,7 +117,15 @@ final class ServiceDriver {
         switch (random.nextInt(5)) {
             case 0 -> sync(random, () -> others.forEach(this::applyQuietly));
             case 1 -> beat(random, () -> others.forEach(this::applyQuietly));
-            default -> race(draws.change(random, model, true), others);
+            default -> {
+                ServiceModel.Change paused = draws.change(random, model, true);
+                // A race belongs to the latest part that any of its requests belongs to.
+                String part = Stream.concat(Stream.of(paused), others.stream())
+                        .map(this::partOf)
+                        .max(String::compareTo)
+                        .orElseThrow();
+                WorkloadPart.run(part, () -> race(paused, others));
+            }
         }
         isRacing = false;
         messenger.world().runFor(1_000);
@@ -157,7 +168,7 @@ final class ServiceDriver {
 
     /** Checks all messages, all ticks, and every user's presence. */
     void finish() {
-        requireTranscripts("the last request");
+        WorkloadPart.run("A", () -> requireTranscripts("the last request"));
         model.messages().forEach(message -> receipt(message.conversation(), message.seq()));
         draws.users().forEach(this::presence);
         requireNoLeaks();
@@ -204,7 +215,27 @@ final class ServiceDriver {
                 "answer", "A request got no answer although it was retried many times.", what + " got no answer.");
     }
 
+    private String partOf(ServiceModel.Change change) {
+        return switch (change.name()) {
+            case "send" -> partOfUser(change.arguments().getFirst());
+            case "create", "add", "remove" -> "C";
+            default -> "D";
+        };
+    }
+
+    /** What a user may write and see is a rule of part C once that user has joined or left a conversation. */
+    private String partOfUser(Object user) {
+        boolean hasMoved = model.messages().stream()
+                .anyMatch(one -> (one.kind() == Kind.JOINED || one.kind() == Kind.LEFT)
+                        && one.body().equals(user));
+        return hasMoved ? "C" : "A";
+    }
+
     private void applyQuietly(ServiceModel.Change change) {
+        WorkloadPart.run(() -> partOf(change), () -> requireReply(change));
+    }
+
+    private void requireReply(ServiceModel.Change change) {
         long since = now();
         Reply reply = ask(change.toString(), change.real(), () -> {});
         Reply expected = change.modelled().apply(model);
@@ -239,12 +270,13 @@ final class ServiceDriver {
             return;
         }
         if (change.name().equals("send")) {
-            requireCalls(change.toString(), plainCalls - calls, 12);
+            WorkloadPart.run("A", () -> requireCalls(change.toString(), plainCalls - calls, 12));
         }
         if (model.messages().size() > stored) {
             Message message = model.messages().getLast();
             Set<String> audience = model.audience(message);
-            requirePushed(new Frame.Deliver(message), link -> audience.contains(link.user()), true);
+            WorkloadPart.run(
+                    "C", () -> requirePushed(new Frame.Deliver(message), link -> audience.contains(link.user()), true));
         } else if (isRead) {
             long readUpTo = model.readUpTo(reader, conversation);
             requirePushed(
@@ -308,7 +340,8 @@ final class ServiceDriver {
                     requireTime(order.get(i), answers.get(i), since);
                 }
                 long last = model.last("c-g");
-                LongStream.rangeClosed(Math.max(1, last - 2), last).forEach(seq -> receipt("c-g", seq));
+                LongStream.rangeClosed(Math.max(1, last - 2), last)
+                        .forEach(seq -> WorkloadPart.run("D", () -> receipt("c-g", seq)));
                 return;
             }
         }
@@ -347,6 +380,10 @@ final class ServiceDriver {
 
     private void sync(RandomStream random, Runnable meanwhile) {
         String user = draws.user(random);
+        WorkloadPart.run(() -> partOfUser(user), () -> sync(user, random, meanwhile));
+    }
+
+    private void sync(String user, RandomStream random, Runnable meanwhile) {
         String device = draws.device(random);
         String conversation = draws.conversation(random);
         long last = model.last(conversation);

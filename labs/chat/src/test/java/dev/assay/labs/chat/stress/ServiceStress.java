@@ -1,6 +1,7 @@
 package dev.assay.labs.chat.stress;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.GradedIn;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.chat.ChatConfig;
@@ -20,6 +21,9 @@ final class ServiceStress {
             schedules = 8,
             hint =
                     "ChatService specifies the reply to each request. The cause may also be an earlier request, or the fan-out before it.")
+    @GradedIn(part = "A")
+    @GradedIn(part = "C", rules = "I6")
+    @GradedIn(part = "D", others = true)
     void requests(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream swarm = schedule.stream("swarm");

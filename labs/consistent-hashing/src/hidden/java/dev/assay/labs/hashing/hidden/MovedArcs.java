@@ -1,5 +1,6 @@
 package dev.assay.labs.hashing.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -179,6 +180,7 @@ final class MovedArcs {
             schedules = 10,
             hint = "The arcs must tell the caller exactly which keys to copy before the node serves them.",
             keeps = "weights above 1, which C2 does not use")
+    @AlsoRuns(stress = "RingStress#changes", schedules = 8)
     void keysInArcs(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Hasher hasher = Inputs.hasher(schedule);

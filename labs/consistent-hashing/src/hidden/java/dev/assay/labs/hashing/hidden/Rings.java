@@ -1,5 +1,6 @@
 package dev.assay.labs.hashing.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -68,6 +69,7 @@ final class Rings {
             schedules = 25,
             hint = "Every node has vnodesPerWeight * weight points, labelled node#0, node#1, and so on. Removing a"
                     + " node removes all of its points.")
+    @AlsoRuns(stress = "RingStress#changes", schedules = 8)
     void randomChanges(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("changes");
@@ -145,6 +147,10 @@ final class Rings {
                         one.owner(key),
                         other.owner(key));
             }
+            Require.that(
+                    "owner",
+                    Inputs.keys(schedule, 300).stream().map(one::owner).distinct().count() > 1,
+                    "On a ring of eight nodes, owner() returned the same result for all of 300 keys.");
         });
     }
 

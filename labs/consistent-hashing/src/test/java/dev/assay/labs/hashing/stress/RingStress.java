@@ -1,10 +1,12 @@
 package dev.assay.labs.hashing.stress;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.GradedIn;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Returned;
 import dev.assay.exam.Schedules;
+import dev.assay.exam.WorkloadPart;
 import dev.assay.labs.hashing.Arc;
 import dev.assay.labs.hashing.Hasher;
 import dev.assay.labs.hashing.HashingSolution;
@@ -31,8 +33,11 @@ final class RingStress {
             schedules = 15,
             hint = "Positions are unsigned, the smallest name owns a shared position, and a refused call changes "
                     + "nothing.")
+    @GradedIn(part = "B")
+    @GradedIn(part = "C")
+    @GradedIn(part = "D", others = true)
     void changes(HashingSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> CallLog.run(log -> {
+        schedules.forEach(schedule -> CallLog.run(log -> WorkloadPart.run("B", () -> {
             RandomStream random = schedule.stream("changes");
             Hasher hasher = Hashers.draw(schedule);
             int vnodes = Draw.oneOf(random, 1, 1, 2, 3, 12);
@@ -53,10 +58,12 @@ final class RingStress {
                 log.add(joins ? "add" : "remove", joins ? new Object[] {node, weight} : new Object[] {node});
                 List<Arc> arcs = joins ? ring.add(node, weight) : ring.remove(node);
                 lookups(ring, next, hasher, keys, random);
-                arcs(Returned.list("The list of arcs", Arc.class, arcs), joins, circle, next);
+                Circle before = circle;
+                WorkloadPart.run(
+                        "C", () -> arcs(Returned.list("The list of arcs", Arc.class, arcs), joins, before, next));
                 circle = next;
             }
-        }));
+        })));
     }
 
     private static void lookups(Ring ring, Circle circle, Hasher hasher, List<String> keys, RandomStream random) {
@@ -72,12 +79,14 @@ final class RingStress {
             Require.equal(
                     "owner", "The owner of a key", points + "the owner" + where, walk.getFirst(), ring.owner(key));
             int count = Draw.oneOf(random, 1, 2, 3, 3, 5, Integer.MAX_VALUE);
-            Require.equal(
-                    "replicas",
-                    "The preference list of a key",
-                    points + count + " replicas" + where,
-                    walk.subList(0, Math.min(count, walk.size())),
-                    Returned.list("replicas()", String.class, ring.replicas(key, count)));
+            WorkloadPart.run(
+                    "D",
+                    () -> Require.equal(
+                            "replicas",
+                            "The preference list of a key",
+                            points + count + " replicas" + where,
+                            walk.subList(0, Math.min(count, walk.size())),
+                            Returned.list("replicas()", String.class, ring.replicas(key, count))));
         }
     }
 
@@ -106,15 +115,23 @@ final class RingStress {
         Require.refused("Adding a null node", NullPointerException.class, () -> ring.add(null, 1));
         if (circle.points().isEmpty()) {
             Require.refused("owner() on an empty ring", IllegalStateException.class, () -> ring.owner("key"));
-            Require.refused("replicas() on an empty ring", IllegalStateException.class, () -> ring.replicas("key", 1));
+            WorkloadPart.run(
+                    "D",
+                    () -> Require.refused(
+                            "replicas() on an empty ring", IllegalStateException.class, () -> ring.replicas("key", 1)));
             return;
         }
         String node = Draw.from(random, circle.nodes());
         Require.refused("Adding a node again", IllegalArgumentException.class, () -> ring.add(node, 4));
-        Require.refused("A count below 1", IllegalArgumentException.class, () -> ring.replicas("key", tooFew));
+        WorkloadPart.run(
+                "D",
+                () -> Require.refused(
+                        "A count below 1", IllegalArgumentException.class, () -> ring.replicas("key", tooFew)));
         Require.refused("Removing a null node", NullPointerException.class, () -> ring.remove(null));
         Require.refused("owner(null)", NullPointerException.class, () -> ring.owner(null));
-        Require.refused("replicas(null, 1)", NullPointerException.class, () -> ring.replicas(null, 1));
+        WorkloadPart.run(
+                "D",
+                () -> Require.refused("replicas(null, 1)", NullPointerException.class, () -> ring.replicas(null, 1)));
     }
 
     @Test

@@ -213,6 +213,9 @@ final class Counting {
             points = 5,
             schedules = 16,
             hint = "Insert the missing nights and change nothing else. Count only the rows that this call inserted.")
+    @AlsoRuns(stress = "OneAtATime#requests", schedules = 3, submitted = "booking")
+    @AlsoRuns(stress = "Crowds#rush", schedules = 4, submitted = "booking")
+    @AlsoRuns(stress = "Crowds#faults", schedules = 10, submitted = "booking")
     void roll(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("window");

@@ -1,5 +1,6 @@
 package dev.assay.labs.hotel.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -46,6 +47,9 @@ final class Expiry {
             schedules = 30,
             hint = "Keep a table of expiring holds and unfinished payments, sorted by due time. Read only its first"
                     + " rows, and delete the entries that are done.")
+    @AlsoRuns(stress = "OneAtATime#requests", schedules = 3, submitted = "booking")
+    @AlsoRuns(stress = "Crowds#rush", schedules = 4, submitted = "booking")
+    @AlsoRuns(stress = "Crowds#faults", schedules = 10, submitted = "booking")
     void sweeper(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("guests");

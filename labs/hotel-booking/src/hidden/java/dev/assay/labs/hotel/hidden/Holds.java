@@ -1,5 +1,6 @@
 package dev.assay.labs.hotel.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -156,6 +157,8 @@ final class Holds {
             schedules = 50,
             hint = "The reservation id is the idempotency key: a repeated request must find the result of the first."
                     + " If any other field differs, it is a different request.")
+    @AlsoRuns(stress = "Crowds#rush", schedules = 4, submitted = "booking")
+    @AlsoRuns(stress = "Crowds#faults", schedules = 10, submitted = "booking")
     void twice(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("guests");

@@ -1,5 +1,6 @@
 package dev.assay.labs.hotel.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -45,6 +46,7 @@ final class SingleHolds {
             schedules = 12,
             hint = "Reserve every night of the stay, but not the check-out date. SoldOut names the first night without"
                     + " enough rooms. Reject an invalid request before you read from the store.")
+    @AlsoRuns(stress = "OneAtATime#requests", schedules = 3, submitted = "booking")
     void alone(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("stay");
@@ -122,8 +124,26 @@ final class SingleHolds {
                     "The result of status() for a hold",
                     Optional.of(Status.PENDING_HOLD),
                     hotel.answer(hotel.server(1).request("status", service -> service.status("r1"))));
+            requireCheapWhenSoldOut(hotel);
         });
         refusals(solution);
+    }
+
+    /** The call limit also applies if the rooms are taken by holds that are overdue, but have not been swept yet. */
+    private static void requireCheapWhenSoldOut(Hotel hotel) {
+        for (int i = 0; i < 6; i++) {
+            hotel.answer(hotel.hold(0, Hotel.stay("overdue" + i, FIRST, 1, 1)));
+        }
+        hotel.runFor(61_000);
+        int before = hotel.server(0).instance().calls();
+        hotel.answer(hotel.hold(0, Hotel.stay("late", FIRST, 1, 1)));
+        int calls = hotel.server(0).instance().calls() - before;
+        Require.that(
+                "cost",
+                calls <= 3 + 8,
+                "A hold of n nights made more than 3n + 8 store calls when overdue holds had all the rooms.",
+                "A hold of 1 night made " + calls + " store calls when overdue holds had all the rooms; at most 11 are"
+                        + " allowed.");
     }
 
     private static void refusals(HotelSolution solution) {

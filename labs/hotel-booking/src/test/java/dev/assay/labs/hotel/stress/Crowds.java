@@ -1,9 +1,11 @@
 package dev.assay.labs.hotel.stress;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.GradedIn;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
+import dev.assay.exam.WorkloadPart;
 import dev.assay.labs.hotel.HotelSolution;
 import dev.assay.labs.hotel.testbed.CardBank;
 import dev.assay.labs.hotel.testbed.Hotel;
@@ -31,6 +33,15 @@ final class Crowds {
             title = "Many guests at the same time",
             schedules = 5,
             hint = "Another request may run between any two of your calls. Retry when you lose a race.")
+    @GradedIn(part = "A", rules = "roll")
+    @GradedIn(
+            part = "B",
+            rules = {"start", "hold", "sold out", "adjust", "status"})
+    @GradedIn(part = "C", rules = "expiry")
+    @GradedIn(
+            part = "D",
+            rules = {"pay", "cancel", "I4", "I5"},
+            others = true)
     void rush(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("rush");
@@ -59,6 +70,15 @@ final class Crowds {
             schedules = 14,
             hint = "A call that times out may still take effect. Before you call, store what remains to be done, so"
                     + " that tick() can finish it.")
+    @GradedIn(part = "A", rules = "roll")
+    @GradedIn(
+            part = "B",
+            rules = {"start", "hold", "sold out", "adjust", "status"})
+    @GradedIn(part = "C", rules = "expiry")
+    @GradedIn(
+            part = "D",
+            rules = {"pay", "cancel", "I4", "I5"},
+            others = true)
     void faults(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("faults");
@@ -103,7 +123,7 @@ final class Crowds {
     private static void requireIdle(Hotel hotel) {
         hotel.runFor(120_000);
         int asked = hotel.psp().asked().size();
-        hotel.requireCheapTicks();
+        WorkloadPart.run("C", hotel::requireCheapTicks);
         Require.equal(
                 "pay",
                 "The number of provider calls after every payment had finished",

@@ -1,9 +1,11 @@
 package dev.assay.labs.hotel.stress;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.GradedIn;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
+import dev.assay.exam.WorkloadPart;
 import dev.assay.kit.port.PspPayment;
 import dev.assay.kit.port.PspStatus;
 import dev.assay.labs.hotel.CancelReply;
@@ -42,6 +44,15 @@ final class OneAtATime {
             title = "Random requests, one at a time",
             schedules = 4,
             hint = "Nothing runs concurrently and nothing fails here. Compare the answer with BookingService.")
+    @GradedIn(part = "A", rules = "roll")
+    @GradedIn(
+            part = "B",
+            rules = {"start", "hold", "sold out", "adjust", "status"})
+    @GradedIn(part = "C", rules = "expiry")
+    @GradedIn(
+            part = "D",
+            rules = {"pay", "cancel", "I4", "I5"},
+            others = true)
     void requests(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomChain chain =
@@ -73,15 +84,18 @@ final class OneAtATime {
             approachDeadline(hotel, random, row);
         }
         switch (row == null && random.chance(800) ? 0 : random.nextInt(14)) {
-            case 0, 1 -> hold(chain, server, stay);
+            case 0, 1 -> WorkloadPart.run("B", () -> hold(chain, server, stay));
             case 2, 3, 4, 5 -> pay(chain, server, id, RandomChain.card(random));
             case 6, 7, 8 -> hotel.answer(chain.desk.cancel(server, id));
-            case 9 -> hotel.answer(chain.desk.hold(server, RandomChain.namesake(random, stay)));
-            case 10, 11 -> hotel.answer(chain.adjust(random, server, ROOMS));
-            case 12 -> hotel.answer(chain.tick(server));
-            default -> chain.rollAlone(server, Hotel.TODAY.plusDays(Draw.oneOf(random, 0, 1, 38, 50)));
+            case 9 ->
+                WorkloadPart.run("B", () -> hotel.answer(chain.desk.hold(server, RandomChain.namesake(random, stay))));
+            case 10, 11 -> WorkloadPart.run("B", () -> hotel.answer(chain.adjust(random, server, ROOMS)));
+            case 12 -> WorkloadPart.run("C", () -> hotel.answer(chain.tick(server)));
+            default ->
+                WorkloadPart.run(
+                        "A", () -> chain.rollAlone(server, Hotel.TODAY.plusDays(Draw.oneOf(random, 0, 1, 38, 50))));
         }
-        hotel.answer(chain.desk.status(random.nextInt(2), id));
+        WorkloadPart.run("B", () -> hotel.answer(chain.desk.status(random.nextInt(2), id)));
         hotel.runFor(0);
     }
 
@@ -176,10 +190,10 @@ final class OneAtATime {
                     new CancelReply.NotFound(),
                     hotel.answer(hotel.cancel(0, id)));
             if (id != null) {
-                hotel.answer(chain.desk.status(0, id));
+                WorkloadPart.run("B", () -> hotel.answer(chain.desk.status(0, id)));
             }
         }
-        hotel.answer(chain.desk.hold(0, stay));
+        WorkloadPart.run("B", () -> hotel.answer(chain.desk.hold(0, stay)));
         for (String blank : Arrays.asList(null, "", " \t")) {
             requests.add(new HoldRequest("bad", blank, 1, 1, in, out, 1));
             Require.equal(
@@ -199,6 +213,12 @@ final class OneAtATime {
                     "bad", "g", 1, 1, in, in.plusDays(hotel.config().maxNights() + (long) excess), 1));
         }
         Calculations.invalidDates(random, (from, to) -> requests.add(new HoldRequest("bad", "g", 1, 1, from, to, 1)));
+        WorkloadPart.run("B", () -> requireRefused(hotel, random, stay, negative, requests));
+    }
+
+    private static void requireRefused(
+            Hotel hotel, RandomStream random, HoldRequest stay, long negative, List<HoldRequest> requests) {
+        LocalDate in = stay.checkIn();
         for (HoldRequest request : requests) {
             Require.equal(
                     "refusal",

@@ -346,7 +346,7 @@ public final class Hotel {
                     "I6",
                     "A hold still had its rooms more than ten seconds after its end.",
                     "The hold " + id + " ended " + (now() - row.expiresAt()) / 1_000 + " s ago and still has its"
-                            + " rooms.");
+                            + " rooms.").inPart("C");
         }
     }
 
@@ -373,12 +373,13 @@ public final class Hotel {
     /** A request may fail when a port does, but not because it lost a race. */
     public static void requireNotAborted(Request<?> request) {
         if (request.failure() instanceof TxAborted aborted) {
+            boolean isAboutRooms = request.what().startsWith("hold") || request.what().startsWith("adjust");
             throw Violation.of(
                     "I8",
                     "A request let TxAborted escape. The service must retry a transaction that loses a race or a"
                             + " deadlock.",
                     "The request '" + request.what() + "' threw " + aborted.getClass().getSimpleName()
-                            + ": take row locks in one order or try again.");
+                            + ": take row locks in one order or try again.").inPart(isAboutRooms ? "B" : "");
         }
     }
 

@@ -63,9 +63,19 @@ public final class Witness {
             try {
                 judge(changes);
             } catch (Violation violation) {
-                first = violation;
+                first = violation.inPart(partOf(changes));
             }
         }
+    }
+
+    /** Every part must keep the invariants, so a violation belongs to the part whose work the commit was. */
+    private static String partOf(List<Change> changes) {
+        for (Change change : changes) {
+            if (change.after() != null && change.after().value() instanceof ReservationRow row) {
+                return change.before() == null ? "B" : row.status() == Status.EXPIRED ? "C" : "D";
+            }
+        }
+        return changes.stream().allMatch(change -> change.before() == null) ? "A" : "B";
     }
 
     private void judge(List<Change> changes) {

@@ -1,5 +1,6 @@
 package dev.assay.labs.leaderboard.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -222,6 +223,7 @@ final class Counting {
             schedules = 16,
             hint = "A commit that times out may or may not have stored the rows. Check what is stored, or retry in a"
                     + " way that is idempotent.")
+    @AlsoRuns(stress = "LiveBoards#counting", schedules = 8, submitted = "service")
     void storeFails(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("traffic");

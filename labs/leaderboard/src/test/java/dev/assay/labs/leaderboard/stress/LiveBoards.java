@@ -1,9 +1,11 @@
 package dev.assay.labs.leaderboard.stress;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.GradedIn;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
+import dev.assay.exam.WorkloadPart;
 import dev.assay.labs.leaderboard.LeaderboardConfig;
 import dev.assay.labs.leaderboard.LeaderboardPorts;
 import dev.assay.labs.leaderboard.LeaderboardService;
@@ -60,6 +62,8 @@ final class LiveBoards {
             schedules = 10,
             hint = "Store the rows and the position in one transaction, count each id once in memory, and repeat a"
                     + " batch whose outcome is unknown.")
+    @GradedIn(part = "C", others = true)
+    @GradedIn(part = "D")
     void counting(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("counting");
@@ -147,11 +151,13 @@ final class LiveBoards {
                     Truth.ask(arena, server, "around", service -> service.around(month, user, above, k)));
         }
         Truth.ask(arena, server, "invalid queries", Misuse::ofService);
-        Require.equal(
-                "current",
-                "current() on an instance that has never pushed",
-                new Snapshot(0, Truth.month(arena.now()), List.of()),
-                Truth.ask(arena, server, "current", LeaderboardService::current));
+        WorkloadPart.run(
+                "D",
+                () -> Require.equal(
+                        "current",
+                        "current() on an instance that has never pushed",
+                        new Snapshot(0, Truth.month(arena.now()), List.of()),
+                        Truth.ask(arena, server, "current", LeaderboardService::current)));
     }
 
     @Test

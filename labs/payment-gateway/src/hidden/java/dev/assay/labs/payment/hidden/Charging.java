@@ -1,5 +1,6 @@
 package dev.assay.labs.payment.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -45,6 +46,7 @@ final class Charging {
             schedules = 10,
             hint = "An invalid request must store nothing. A repeated request for finished orders only reads the"
                     + " database and does not call the provider.")
+    @AlsoRuns(stress = "Gateway#quiet", schedules = 2, submitted = "service")
     void quiet(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("checkouts");
@@ -443,6 +445,8 @@ final class Charging {
             schedules = 40,
             hint = "A commit that times out may or may not have taken effect. Check what is stored before you repeat"
                     + " it.")
+    @AlsoRuns(stress = "Gateway#retries", schedules = 4, submitted = "service")
+    @AlsoRuns(stress = "Gateway#faults", schedules = 8, submitted = "service")
     void database(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("checkouts");

@@ -1,5 +1,6 @@
 package dev.assay.labs.payment.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -272,6 +273,8 @@ final class Events {
             points = 2,
             schedules = 24,
             hint = "Reply OK only when the effect is stored, because the event is never sent again after an OK.")
+    @AlsoRuns(stress = "Gateway#quiet", schedules = 2, submitted = "service")
+    @AlsoRuns(stress = "Gateway#faults", schedules = 8, submitted = "service")
     void redelivered(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("checkouts");

@@ -1,5 +1,6 @@
 package dev.assay.labs.payment.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -112,6 +113,9 @@ final class Retrying {
             schedules = 2,
             hint = "Let w = min(cap, base * 2^(n-1)). The next attempt must start at least w / 2 after attempt n"
                     + " started, and at most w plus one tick after it ended.")
+    @AlsoRuns(stress = "Gateway#quiet", schedules = 2, submitted = "service")
+    @AlsoRuns(stress = "Gateway#retries", schedules = 4, submitted = "service")
+    @AlsoRuns(stress = "Gateway#faults", schedules = 8, submitted = "service")
     void backoff(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             backoff(solution, schedule, new Fault.Refused(), 0, "was refused");

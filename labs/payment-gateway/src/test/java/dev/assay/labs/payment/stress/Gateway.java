@@ -1,6 +1,7 @@
 package dev.assay.labs.payment.stress;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.GradedIn;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
@@ -50,6 +51,16 @@ final class Gateway {
             title = "Random requests, one at a time",
             schedules = 2,
             hint = "No fault is injected here. Compare the answer with PaymentService.")
+    @GradedIn(
+            part = "B",
+            rules = {"B", "I3", "I4", "name", "order", "invalid", "reason"})
+    @GradedIn(
+            part = "C",
+            rules = {"webhook", "redirect"})
+    @GradedIn(
+            part = "D",
+            rules = {"D", "tries", "backoff", "letters"})
+    @GradedIn(part = "E", others = true)
     void quiet(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             QuietDay day = new QuietDay(solution, schedule);
@@ -137,6 +148,13 @@ final class Gateway {
             schedules = 6,
             hint = "Before you call, store the number of attempts and the time of the next one. Take the limit and the"
                     + " waits from PaymentConfig.")
+    @GradedIn(
+            part = "B",
+            rules = {"B", "I3", "I4", "name", "order", "invalid", "reason"})
+    @GradedIn(part = "D", others = true)
+    @GradedIn(
+            part = "E",
+            rules = {"I1", "I2", "I6"})
     void retries(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("retries");
@@ -242,6 +260,16 @@ final class Gateway {
             schedules = 10,
             hint = "A call that times out may still take effect. Before you call, store what remains to be done."
                     + " Before you write, check the stored state again.")
+    @GradedIn(
+            part = "B",
+            rules = {"B", "I3", "I4", "name", "order", "invalid", "reason"})
+    @GradedIn(
+            part = "C",
+            rules = {"webhook", "redirect"})
+    @GradedIn(
+            part = "D",
+            rules = {"D", "tries", "backoff", "letters"})
+    @GradedIn(part = "E", others = true)
     void faults(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("faults");

@@ -1,6 +1,7 @@
 package dev.assay.labs.payment.stress;
 
 import dev.assay.exam.Require;
+import dev.assay.exam.WorkloadPart;
 import dev.assay.kit.port.Money;
 import dev.assay.kit.port.PspTransfer;
 import dev.assay.kit.port.Row;
@@ -198,6 +199,10 @@ final class QuietDay {
                 .skip(before)
                 .filter(call -> call.instance().equals("a"))
                 .toList();
+        WorkloadPart.run("B", () -> requireCost(request, calls, maxStatements, maxProviderCalls));
+    }
+
+    private void requireCost(PaymentRequest request, List<PortCall> calls, int maxStatements, int maxProviderCalls) {
         long provider = calls.stream().filter(call -> call.port().equals("psp")).count();
         String what = (checkouts.contains(request) ? "A repeated pay" : "pay") + " for "
                 + request.orders().size() + " orders made ";
@@ -240,7 +245,16 @@ final class QuietDay {
         for (OrderSpec order : request.orders()) {
             OrderView view = view(request, order);
             String what = "order " + order.orderId() + ", paid with the card '" + request.cardToken() + "',";
-            Require.equal("status", "The status of an order", "The status of " + what, outcome(request), view.status());
+            // The provider decides at once for these two cards. For the others, a webhook brings the outcome.
+            boolean isImmediate = List.of(Cards.GOOD, Cards.DECLINED).contains(request.cardToken());
+            WorkloadPart.run(
+                    isImmediate ? "B" : "C",
+                    () -> Require.equal(
+                            "status",
+                            "The status of an order",
+                            "The status of " + what,
+                            outcome(request),
+                            view.status()));
             if (request.cardToken().equals(Cards.DECLINED)) {
                 Require.equal("reason", "The reason of a declined order", Cards.CODE, view.reason());
             }

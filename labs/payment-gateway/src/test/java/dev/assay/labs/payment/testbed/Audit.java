@@ -350,7 +350,7 @@ public final class Audit {
             return isUnknown ? null : Violation.of(
                     "I5",
                     "status() returned null for an order that had been accepted, charged or booked.",
-                    "status(" + name + ") is null, but the order was accepted, charged or booked.");
+                    "status(" + name + ") is null, but the order was accepted, charged or booked.").inPart("B");
         }
         OrderStatus status = order.last.status();
         Money amount = amount(order.spec);
@@ -358,7 +358,7 @@ public final class Audit {
             return Violation.of(
                     "I5",
                     "An order was still NOT_STARTED or EXECUTING long after the last fault.",
-                    "Order " + name + " is still " + status + ", long after the last fault.");
+                    "Order " + name + " is still " + status + ", long after the last fault.").inPart("D");
         }
         boolean isMismatch = captured.stream().anyMatch(payment -> !payment.amount().equals(amount));
         if (isMismatch && status != OrderStatus.NEEDS_REVIEW) {
@@ -367,20 +367,20 @@ public final class Audit {
                     "The provider captured an amount or currency other than the order's, and the order is not"
                             + " NEEDS_REVIEW.",
                     "The provider captured " + text(captured.getFirst().amount()) + ", order " + name + " says "
-                            + text(amount) + ", and is " + status + ".");
+                            + text(amount) + ", and is " + status + ".").inPart("C");
         }
         if (!captured.isEmpty() && status != OrderStatus.SUCCESS && status != OrderStatus.NEEDS_REVIEW) {
             return Violation.of(
                     "I5",
                     "The provider captured an order's money, but the order ended as FAILED or PENDING.",
                     "Order " + name + " is " + status + " but the provider captured "
-                            + text(captured.getFirst().amount()) + ".");
+                            + text(captured.getFirst().amount()) + ".").inPart("C");
         }
         if (captured.isEmpty() && status == OrderStatus.SUCCESS) {
             return Violation.of(
                     "I5",
                     "An order is SUCCESS although the provider captured nothing for it.",
-                    "Order " + name + " is SUCCESS but the provider captured nothing: " + statuses(all) + ".");
+                    "Order " + name + " is SUCCESS but the provider captured nothing: " + statuses(all) + ".").inPart("B");
         }
         boolean isOpen = all.stream().anyMatch(payment -> payment.status() == PspStatus.PROCESSING
                 || payment.status() == PspStatus.REQUIRES_ACTION);
@@ -388,19 +388,19 @@ public final class Audit {
             return Violation.of(
                     "I5",
                     "An order is FAILED although its payment can still be captured.",
-                    "Order " + name + " is FAILED but its payment can still be captured: " + statuses(all) + ".");
+                    "Order " + name + " is FAILED but its payment can still be captured: " + statuses(all) + ".").inPart("B");
         }
         if (!isOpen && status == OrderStatus.PENDING) {
             return Violation.of(
                     "I5",
                     "An order is still PENDING although the provider has no open payment for it.",
-                    "Order " + name + " is PENDING and its payment is not: " + statuses(all) + ".");
+                    "Order " + name + " is PENDING and its payment is not: " + statuses(all) + ".").inPart("C");
         }
         if (all.isEmpty() && status == OrderStatus.FAILED) {
             return Violation.of(
                     "I5",
                     "An order is FAILED although the provider never declined it.",
-                    "Order " + name + " is FAILED and the provider has never refused it.");
+                    "Order " + name + " is FAILED and the provider has never refused it.").inPart("B");
         }
         boolean hasLetter = shop.log().entries(Schema.DLQ, 0).stream().anyMatch(entry -> name.equals(entry.value()
                 .orderId()));
@@ -408,17 +408,17 @@ public final class Audit {
             return Violation.of(
                     "I5",
                     "An order is NEEDS_REVIEW, but there is no dead letter for it.",
-                    "Order " + name + " is NEEDS_REVIEW and no dead letter tells of it.");
+                    "Order " + name + " is NEEDS_REVIEW and no dead letter tells of it.").inPart("D");
         }
         if (status == OrderStatus.SUCCESS && !isBooked) {
             return Violation.of(
-                    "I5", "A SUCCESS order has no journal entry.", "SUCCESS order " + name + " has no ledger entry.");
+                    "I5", "A SUCCESS order has no journal entry.", "SUCCESS order " + name + " has no ledger entry.").inPart("E");
         }
         if (status != OrderStatus.SUCCESS && isBooked) {
             return Violation.of(
                     "I5",
                     "An order that is not SUCCESS has a journal entry.",
-                    "Order " + name + " is " + status + " and has a ledger entry.");
+                    "Order " + name + " is " + status + " and has a ledger entry.").inPart("E");
         }
         return isBooked ? books.sale(name, order.request.buyer(), order.spec.seller(), amount, shop.config().feeBps())
                 : null;

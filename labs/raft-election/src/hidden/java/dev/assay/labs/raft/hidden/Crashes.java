@@ -1,5 +1,6 @@
 package dev.assay.labs.raft.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Feedback;
 import dev.assay.exam.Part;
@@ -41,6 +42,7 @@ final class Crashes {
             feedback = Feedback.TRACE,
             hint = "Term and vote must be on disk before any message that depends on them leaves.",
             keeps = "random restarts, for crash mistakes that nobody thought of")
+    @AlsoRuns(stress = "ElectionStress#oneServer", schedules = 30)
     void storm(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster = new RaftCluster(solution, 5, schedule).boot();

@@ -1,5 +1,6 @@
 package dev.assay.labs.raft.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
@@ -184,6 +185,7 @@ final class OneServer {
             schedules = 2,
             hint = "Any message with a higher term makes a candidate or leader a follower. A heartbeat of the same"
                     + " term also ends a campaign, but does not free the vote.")
+    @AlsoRuns(stress = "ElectionStress#oneServer", schedules = 30)
     void stepDown(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Bench bench = new Bench(solution, 3, schedule, new HardState(500, NONE)).boot();

@@ -2,6 +2,7 @@ package dev.assay.labs.raft.stress;
 
 import dev.assay.exam.Check;
 import dev.assay.exam.Explore;
+import dev.assay.exam.GradedIn;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.raft.AppendEntries;
@@ -33,6 +34,9 @@ final class ElectionStress {
             title = "One server receives random messages and crashes at random points",
             schedules = 40,
             hint = "Replay the steps, and compare the last one with the rules in RaftNode.")
+    @GradedIn(part = "A")
+    @GradedIn(part = "D", rules = "disk")
+    @GradedIn(part = "E", others = true)
     void oneServer(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new RandomPeers(solution, schedule).run());
     }

@@ -1,5 +1,6 @@
 package dev.assay.labs.raft.stress;
 
+import dev.assay.exam.WorkloadPart;
 import dev.assay.labs.raft.AppendEntries;
 import dev.assay.labs.raft.AppendEntriesReply;
 import dev.assay.labs.raft.HardState;
@@ -54,6 +55,7 @@ final class RandomPeers {
     private final Set<Long> termsWithHeartbeats = new HashSet<>();
     private final List<Long> campaigns = new ArrayList<>();
     private RandomStream random;
+    private boolean hasCrashed;
 
     RandomPeers(RaftSolution solution, Schedule schedule) {
         this.schedule = schedule;
@@ -71,10 +73,20 @@ final class RandomPeers {
                     campaigns.add(message.term());
                 }
             }
+
+            @Override
+            public void crashed(int id) {
+                hasCrashed = true;
+            }
         });
     }
 
+    /** Until its first crash, the server only has to follow the rules of part A. */
     void run() {
+        WorkloadPart.run(() -> hasCrashed ? "E" : "A", this::takeSteps);
+    }
+
+    private void takeSteps() {
         bench.boot();
         for (int number = 0; number < STEPS; number++) {
             random = schedule.stream("step", number);

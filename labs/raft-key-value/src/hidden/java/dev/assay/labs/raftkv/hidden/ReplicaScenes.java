@@ -1,5 +1,6 @@
 package dev.assay.labs.raftkv.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
@@ -37,6 +38,8 @@ final class ReplicaScenes {
     @Check(id = "A2", title = "Many requests wait at once, some with equal commands", points = 5,
             hint = "Only the client and the id together identify a request. Ids can be any numbers, in any order.",
             keeps = "It shows requests that are confused without any fault around them.")
+    @AlsoRuns(stress = "KeyValueStress#replicas", schedules = 8, submitted = "replica")
+    @AlsoRuns(stress = "KeyValueStress#store", schedules = 3, submitted = "replica")
     void crowd(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule).scrambleIds();

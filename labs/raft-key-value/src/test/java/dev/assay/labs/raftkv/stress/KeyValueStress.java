@@ -1,6 +1,7 @@
 package dev.assay.labs.raftkv.stress;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.GradedIn;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.play.ClientMoves;
@@ -41,6 +42,10 @@ final class KeyValueStress {
             title = "Replicas get bursts of requests while leaders are cut off, replaced and crashed",
             schedules = 10,
             hint = "Only index and term together identify an entry. A deposed leader's entries may still be committed.")
+    @GradedIn(part = "A", others = true)
+    @GradedIn(
+            part = "D",
+            rules = {"log", "size", "speed"})
     void replicas(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             ReplicaGroup<Plus, Long> group = totals(solution, schedule);
@@ -59,6 +64,10 @@ final class KeyValueStress {
             title = "Reads and writes are executed in the order of the log while leaders change",
             schedules = 4,
             hint = "Reads and refused writes go through the log too: a leader's own state may be out of date.")
+    @GradedIn(part = "A", others = true)
+    @GradedIn(
+            part = "D",
+            rules = {"log", "size", "speed"})
     void store(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             ReplicaGroup<KeyCommand, KeyAnswer> group =

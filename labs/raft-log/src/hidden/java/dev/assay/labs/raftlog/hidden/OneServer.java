@@ -1,5 +1,6 @@
 package dev.assay.labs.raftlog.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
@@ -242,6 +243,7 @@ final class OneServer {
             hint = "Delete entries only if the terms differ at an index. A request that contains only entries that"
                     + " you already have is just a late one.",
             keeps = "names what is wrong with a follower's log; others show it as a late symptom")
+    @AlsoRuns(stress = "ReplicationStress#follower", schedules = 15)
     void lateRequests(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Bench bench = new Bench(solution, 3, schedule, new HardState(3, NONE)).boot();
@@ -275,6 +277,7 @@ final class OneServer {
             schedules = 2,
             hint = "Count a reply only in the term that it carries. Within a term a follower's matchIndex never"
                     + " decreases, but every new leader starts again with a matchIndex of 0.")
+    @AlsoRuns(stress = "ReplicationStress#leader", schedules = 12)
     void lateAnswers(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Bench bench = new Bench(solution, 5, schedule, new HardState(4, NONE), 1, 4).boot();

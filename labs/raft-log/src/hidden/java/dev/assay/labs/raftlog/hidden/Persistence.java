@@ -1,5 +1,6 @@
 package dev.assay.labs.raftlog.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Feedback;
 import dev.assay.exam.Part;
@@ -313,6 +314,9 @@ final class Persistence {
             hint = "A failure here is usually caused by a bug that an earlier test also shows. Fix those failures"
                     + " first.",
             keeps = "MIT's TestUnreliableChurn")
+    @AlsoRuns(stress = "ReplicationStress#follower", schedules = 15)
+    @AlsoRuns(stress = "ReplicationStress#leader", schedules = 12)
+    @AlsoRuns(stress = "ReplicationStress#faults", schedules = 3)
     void churnUnreliable(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             LinkOptions links = schedule.stream("links").chance(500) ? LOSSY : REORDERING;

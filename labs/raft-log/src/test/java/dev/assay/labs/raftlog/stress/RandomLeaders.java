@@ -1,6 +1,7 @@
 package dev.assay.labs.raftlog.stress;
 
 import dev.assay.exam.Require;
+import dev.assay.exam.WorkloadPart;
 import dev.assay.labs.raftlog.AppendEntries;
 import dev.assay.labs.raftlog.HardState;
 import dev.assay.labs.raftlog.InstallSnapshot;
@@ -55,6 +56,8 @@ final class RandomLeaders {
     private long term;
     private int leader = 1;
     private RandomStream random;
+    /** The part that a failure belongs to: F, then G from the first crash on, and H from the first snapshot on. */
+    private String part = "F";
 
     RandomLeaders(RaftSolution solution, Schedule schedule) {
         this.schedule = schedule;
@@ -66,6 +69,10 @@ final class RandomLeaders {
     }
 
     void run() {
+        WorkloadPart.run(() -> part, this::takeSteps);
+    }
+
+    private void takeSteps() {
         for (int number = 0; number < STEPS; number++) {
             random = schedule.stream("step", number);
             take(Step.values()[schedule.choose(Step.values().length, "step", number)]);
@@ -90,6 +97,7 @@ final class RandomLeaders {
                 if (index > 0
                         && (index >= compacted
                                 || index <= bench.disk().snapshot().index())) {
+                    part = "H";
                     compacted = Math.max(compacted, index);
                     follower.compact(index, stateAfter(index));
                 }
@@ -132,6 +140,7 @@ final class RandomLeaders {
         advance();
         int index = committed - random.nextInt(3);
         if (index > 0) {
+            part = "H";
             send(new InstallSnapshot(term, index, termAt(index), 0, stateAfter(index), true));
         }
     }
@@ -173,6 +182,7 @@ final class RandomLeaders {
     }
 
     private void crashOver(Request request) {
+        part = part.equals("F") ? "G" : part;
         bench.cluster().world().crashInNextHandler(0, random.nextInt(6));
         bench.deliver(request.leader(), request.message());
         follower.boot();

@@ -1,9 +1,11 @@
 package dev.assay.labs.raftlog.stress;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.GradedIn;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
+import dev.assay.exam.WorkloadPart;
 import dev.assay.exam.play.ClientMoves;
 import dev.assay.labs.raftlog.HardState;
 import dev.assay.labs.raftlog.RaftNode;
@@ -32,6 +34,9 @@ final class ReplicationStress {
             title = "A follower receives random requests and snapshots, and crashes at random points",
             schedules = 20,
             hint = "Replay the steps, and compare the last one with the rules in RaftNode.")
+    @GradedIn(part = "F")
+    @GradedIn(part = "G")
+    @GradedIn(part = "H", others = true)
     void follower(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new RandomLeaders(solution, schedule).run());
     }
@@ -42,6 +47,9 @@ final class ReplicationStress {
             title = "A leader receives late and repeated answers, is deposed, and is elected again",
             schedules = 15,
             hint = "Count an answer only in its own term, and reset what you know about followers at each election.")
+    @GradedIn(part = "F", others = true)
+    @GradedIn(part = "G", rules = "disk")
+    @GradedIn(part = "H")
     void leader(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new RandomFollowers(solution, schedule).run());
     }
@@ -52,33 +60,38 @@ final class ReplicationStress {
             title = "A cluster of any size survives random faults while clients submit commands",
             schedules = 6,
             hint = "Messages can be lost, late or duplicated, and a crash can follow any write or send.")
+    @GradedIn(part = "G")
+    @GradedIn(part = "H", others = true)
     void faults(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("cluster");
             Swarm swarm = Swarm.draw(schedule);
-            RaftCluster cluster = new RaftCluster(solution, 1 + random.nextInt(7), schedule)
-                    .compactEvery(Draw.oneOf(random, 0, 1, 3, 10, 30))
-                    .links(swarm.links());
-            if (random.chance(400)) {
-                divergeLogs(cluster, random);
-            }
-            ClientMoves moves = ClientMoves.unattended();
-            Plays.offer(cluster.checkEachServer().boot(), moves);
-            Plan plan = swarm.plan(schedule, cluster.size());
-            long millis = Math.max(
-                    3_000,
-                    plan.steps().stream().mapToLong(Plan.Step::afterMillis).sum());
-            planClients(cluster, moves, schedule, millis);
-            plan.run(cluster.world());
-            cluster.runFor(millis + 1 - cluster.world().nowMillis());
-
-            cluster.links(LinkOptions.LAN).world().calm();
-            int[] minority = IntStream.range(0, (cluster.size() - 1) / 2).toArray();
-            IntStream.of(minority).forEach(cluster.world()::crash);
-            cluster.agree("the network was repaired and a minority crashed", cluster.allBut(minority));
-            cluster.boot();
-            moves.runChecks();
+            RaftCluster cluster = new RaftCluster(solution, 1 + random.nextInt(7), schedule);
+            int entriesPerSnapshot = Draw.oneOf(random, 0, 1, 3, 10, 30);
+            cluster.compactEvery(entriesPerSnapshot).links(swarm.links());
+            WorkloadPart.run(entriesPerSnapshot == 0 ? "G" : "H", () -> disturb(cluster, swarm, schedule, random));
         });
+    }
+
+    private static void disturb(RaftCluster cluster, Swarm swarm, Schedule schedule, RandomStream random) {
+        if (random.chance(400)) {
+            divergeLogs(cluster, random);
+        }
+        ClientMoves moves = ClientMoves.unattended();
+        Plays.offer(cluster.checkEachServer().boot(), moves);
+        Plan plan = swarm.plan(schedule, cluster.size());
+        long millis = Math.max(
+                3_000, plan.steps().stream().mapToLong(Plan.Step::afterMillis).sum());
+        planClients(cluster, moves, schedule, millis);
+        plan.run(cluster.world());
+        cluster.runFor(millis + 1 - cluster.world().nowMillis());
+
+        cluster.links(LinkOptions.LAN).world().calm();
+        int[] minority = IntStream.range(0, (cluster.size() - 1) / 2).toArray();
+        IntStream.of(minority).forEach(cluster.world()::crash);
+        cluster.agree("the network was repaired and a minority crashed", cluster.allBut(minority));
+        cluster.boot();
+        moves.runChecks();
     }
 
     /** Bursts of commands to random servers. Some are followed by a short outage of the leader. */
