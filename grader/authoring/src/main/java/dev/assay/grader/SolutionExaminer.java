@@ -16,6 +16,7 @@ import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -121,6 +122,16 @@ public final class SolutionExaminer {
      */
     public PreparedSolution prepare(SubmittedSources program) {
         return admitted(compile(program));
+    }
+
+    /** Admits a program that has been compiled. */
+    public PreparedSolution prepare(Compiled program) {
+        return admitted(program);
+    }
+
+    /** The jars that programs are compiled against. */
+    public List<Path> classPath() {
+        return contract.classPath();
     }
 
     private PreparedSolution admitted(Compiled compiled) {

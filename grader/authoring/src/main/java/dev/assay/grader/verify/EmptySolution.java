@@ -101,7 +101,7 @@ final class EmptySolution {
         code.invokespecial(owner, ConstantDescs.INIT_NAME, constructor);
     }
 
-    private static void zero(CodeBuilder code, ClassDesc type) {
+    static void zero(CodeBuilder code, ClassDesc type) {
         switch (TypeKind.from(type)) {
             case VOID -> {}
             case REFERENCE -> code.aconst_null();

@@ -37,6 +37,7 @@ final class OutcomeCheck {
         boolean holds = switch (candidate.role()) {
             case REFERENCE, UNUSUAL -> passesAll(candidate, outcomes);
             case SKELETON -> scores(candidate, score);
+            case DEFAULTS -> throw new IllegalArgumentException("DefaultsCheck grades this solution");
             case FLAWED -> isCaught(candidate, outcomes);
         };
         return new VerifyReport.Result(

@@ -132,7 +132,7 @@ final class SolutionReader {
             return candidates;
         }
         for (String name : options.only()) {
-            if (candidates.stream().noneMatch(one -> one.name().equals(name))) {
+            if (!name.equals(Role.DEFAULTS.word()) && candidates.stream().noneMatch(one -> one.name().equals(name))) {
                 findings.problems.add("%s: has no solution \"%s\"; use the file name of a solution, or `reference`"
                         .formatted(solutions, name));
             }

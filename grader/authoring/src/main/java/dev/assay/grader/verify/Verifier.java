@@ -125,12 +125,21 @@ public final class Verifier {
             return new VerifyReport(
                     manifest.id(), manifest.title(), List.of(), Optional.empty(), Optional.empty(), findings.uncaught,
                     findings.problems, findings.troubles, (System.nanoTime() - begin) / 1_000_000, line,
-                    findings.advice);
+                    findings.advice, findings.warnings);
         }
         SortedMap<String, byte[]> reference = solutions.reference().map(examiner::classes).orElseGet(TreeMap::new);
 
         SolutionCheck check = new SolutionCheck(lab, solutions, examiner, reference, options, findings);
-        List<VerifyReport.Result> results = check.run(progress);
+        List<VerifyReport.Result> results = new ArrayList<>(check.run(progress));
+        if (isProven(results) && options.seedFactor() == 1
+                && (options.only().isEmpty() || options.only().contains(Role.DEFAULTS.word()))) {
+            // Packs that passed with an earlier release must still pass, so only Assay's own labs can fail this check.
+            boolean isRequired = installation.packOf(manifest.id()).isEmpty() && lab.overrides().isEmpty();
+            DefaultsCheck.run(manifest, solutions, examiner,
+                            all -> all.withReference(reference).withSeed(options.rootSeeds().getFirst(), 1),
+                            isRequired ? findings.problems : findings.warnings)
+                    .ifPresent(results::add);
+        }
         Map<String, Set<String>> killers = check.killers();
 
         List<KnownSolution> flawed = solutions.all().stream().filter(one -> one.role() == Role.FLAWED).toList();
@@ -162,7 +171,8 @@ public final class Verifier {
                 : Optional.empty();
         return new VerifyReport(
                 manifest.id(), manifest.title(), results, matrix, mutants, findings.uncaught, findings.problems,
-                findings.troubles, (System.nanoTime() - begin) / 1_000_000, Optional.empty(), findings.advice);
+                findings.troubles, (System.nanoTime() - begin) / 1_000_000, Optional.empty(), findings.advice,
+                findings.warnings);
     }
 
     /** The request as {@code check} makes it in a project with open tests, which has no reference solution. */

@@ -14,4 +14,7 @@ final class VerifyFindings {
 
     /** What makes a lab harder for students than it has to be. Packs written for earlier versions may have it. */
     final List<String> advice = new ArrayList<>();
+
+    /** What the author of a pack should know, but what never fails its verification, not even a strict one. */
+    final List<String> warnings = new ArrayList<>();
 }

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param wallMillis how long it took
  * @param stress how many flawed solutions students can find by themselves, if that was asked
  * @param advice what the author could improve; it does not fail the lab
+ * @param warnings like advice, but they do not fail a strict verification either
  */
 public record VerifyReport(
         String labId,
@@ -32,7 +33,8 @@ public record VerifyReport(
         List<String> troubles,
         long wallMillis,
         Optional<String> stress,
-        List<String> advice) {
+        List<String> advice,
+        List<String> warnings) {
     /** A report without stress runs and advice. */
     public VerifyReport(
             String labId, String labTitle, List<Result> results, Optional<KillMatrix> matrix,
@@ -40,7 +42,7 @@ public record VerifyReport(
             long wallMillis) {
         this(
                 labId, labTitle, results, matrix, mutants, uncaught, problems, troubles, wallMillis, Optional.empty(),
-                List.of());
+                List.of(), List.of());
     }
 
     /** A report on a lab whose solutions could not be run because of these problems. */
@@ -54,7 +56,7 @@ public record VerifyReport(
         return new VerifyReport(
                 labId, labTitle, results, matrix, mutants, uncaught,
                 Stream.concat(problems.stream(), moreProblems.stream()).toList(), troubles, wallMillis, stress,
-                Stream.concat(advice.stream(), moreAdvice.stream()).toList());
+                Stream.concat(advice.stream(), moreAdvice.stream()).toList(), warnings);
     }
 
     /** Copies the lists. */
@@ -64,6 +66,7 @@ public record VerifyReport(
         problems = List.copyOf(problems);
         troubles = List.copyOf(troubles);
         advice = List.copyOf(advice);
+        warnings = List.copyOf(warnings);
     }
 
     /** What a solution is for. */
@@ -72,6 +75,8 @@ public record VerifyReport(
         REFERENCE("reference"),
         /** Scores what the lab states. */
         SKELETON("skeleton"),
+        /** The skeleton with stubs that return default values. It earns no more than the skeleton may. */
+        DEFAULTS("defaults"),
         /** Scores everything, in another way. */
         UNUSUAL("unusual"),
         /** Is caught by the test that it names. */
@@ -129,6 +134,7 @@ public record VerifyReport(
                     "not caught", uncaught.size(), String.join(", ", uncaught)));
         }
         matrix.ifPresent(table -> text.append('\n').append(table.text().indent(2)));
+        list(text, "warnings:", warnings);
         list(text, "advice:", advice);
         list(text, "problems:", problems);
         list(text, "internal errors:", troubles);
@@ -141,7 +147,7 @@ public record VerifyReport(
 
     private static String label(Role role) {
         return switch (role) {
-            case REFERENCE, SKELETON -> role.word();
+            case REFERENCE, SKELETON, DEFAULTS -> role.word();
             case UNUSUAL -> "alternative";
             case FLAWED -> "buggy";
         };
@@ -150,7 +156,7 @@ public record VerifyReport(
     private static String summary(Role role, List<Result> of) {
         long hold = of.stream().filter(Result::holds).count();
         return switch (role) {
-            case REFERENCE, SKELETON -> "%s points".formatted(
+            case REFERENCE, SKELETON, DEFAULTS -> "%s points".formatted(
                     of.getFirst().score().map(VerifyReport::points).orElse("no"));
             case UNUSUAL -> "%d of %d solutions get full points".formatted(hold, of.size());
             case FLAWED -> "%d of %d solutions fail their expected test".formatted(hold, of.size());

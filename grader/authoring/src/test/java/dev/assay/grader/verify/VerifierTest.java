@@ -187,6 +187,7 @@ class VerifierTest {
                 tiny: Tiny
                   reference    100 points
                   skeleton     0 points
+                  defaults     0 points
                   alternative  1 of 1 solutions get full points
                   buggy        2 of 2 solutions fail their expected test
                   all checks passed in T s
@@ -241,7 +242,7 @@ class VerifierTest {
         verify(VerifyOptions.QUICK);
         assertEquals(1, Collections.frequency(papers, "[A1] x1"));
         assertEquals(1, Collections.frequency(papers, "[A2] x1"));
-        assertEquals(3, Collections.frequency(papers, "[P1, A1, A2] x1"));
+        assertEquals(4, Collections.frequency(papers, "[P1, A1, A2] x1"));
     }
 
     @Test
@@ -267,6 +268,16 @@ class VerifierTest {
         assertTrue(problems.contains(
                 "solutions/tiny/unusual/Odd.edit: should pass every test, but fails\nA2 (schedule 7): M1 It broke."));
         assertEquals(2, problems.size(), problems.toString());
+    }
+
+    @Test
+    void points_for_stubs_that_return_defaults_are_a_problem() throws IOException {
+        write("skeletons/tiny/src/main/java/tiny/Solution.java",
+                TinyLab.SOLUTION.replace("return 2 * number", "throw new IllegalStateException(\"fails A2\")"));
+        VerifyReport report = verify(VerifyOptions.QUICK.withOnly(List.of("defaults")));
+        assertEquals(1, report.problems().size(), report.text());
+        assertTrue(report.problems().getFirst().contains("earns 60 points in A1."), report.text());
+        assertTrue(report.text().contains("defaults     60 points"), report.text());
     }
 
     @Test

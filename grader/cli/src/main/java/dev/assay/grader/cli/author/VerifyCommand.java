@@ -42,6 +42,8 @@ import picocli.CommandLine.Parameters;
             "The reference solution and every alternative solution must get full points. The skeleton must get the"
                     + " score that the lab declares for it. Every buggy solution must fail the test that is named in"
                     + " its file. The tests listed in lab.json must match their annotations.",
+            "The skeleton is also graded with stubs that return default values. If that earns points, a built-in lab"
+                    + " fails, and a lab in a pack gets a warning, which is not a failure even with --strict.",
             "For a lab in a pack, this command first compiles what has changed. It also regenerates the tests and parts"
                     + " in lab.json, the skeleton, and the transcripts in the handout."
         },
@@ -75,7 +77,8 @@ public final class VerifyCommand extends LabCommand {
     @Option(
             names = "--only",
             paramLabel = "NAME",
-            description = "Verify only this solution. Repeat the option to select several solutions.")
+            description = "Verify only this solution: its file name, `reference`, `skeleton` or `defaults`. Repeat the"
+                    + " option to select several solutions.")
     private List<String> only = List.of();
 
     @Option(

@@ -1,0 +1,126 @@
+package dev.assay.grader.verify;
+
+import dev.assay.grader.SolutionExaminer;
+import dev.assay.grader.SolutionResult;
+import dev.assay.grader.compile.Compiled;
+import dev.assay.grader.examine.ExaminationRequest;
+import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.verify.DefaultsSolution.Defaults;
+import dev.assay.grader.verify.SolutionReader.Solutions;
+import dev.assay.grader.verify.VerifyReport.Role;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** Grades each {@link DefaultsSolution} of a lab, to find the tests that give points for doing nothing. */
+final class DefaultsCheck {
+    private DefaultsCheck() {}
+
+    /**
+     * Grades them.
+     *
+     * @param request adds the reference solution and the seed to a request
+     * @param findings gets a message for each solution that earns more than the lab allows, or that cannot be graded
+     * @return the highest score; empty if the skeleton or the reference does not compile, which other checks report
+     */
+    static Optional<VerifyReport.Result> run(
+            LabManifest lab,
+            Solutions solutions,
+            SolutionExaminer examiner,
+            UnaryOperator<ExaminationRequest> request,
+            List<String> findings) {
+        Optional<Compiled> skeleton = solutions.all().stream()
+                .filter(one -> one.role() == Role.SKELETON)
+                .findFirst()
+                .map(one -> examiner.compile(one.submission()));
+        if (!(skeleton.orElse(null) instanceof Compiled.Classes stubs)
+                || !(solutions.reference().map(examiner::compile).orElse(null) instanceof Compiled.Classes reference)) {
+            return Optional.empty();
+        }
+        List<Compiled.Classes> programs;
+        try {
+            programs = programs(stubs, reference, examiner.classPath());
+        } catch (IllegalArgumentException e) {
+            // The class file API throws this if it cannot find a class that the skeleton uses.
+            findings.add("a solution that does nothing could not be derived from the skeleton: " + e.getMessage());
+            return Optional.empty();
+        }
+        List<String> messages = new ArrayList<>();
+        Set<List<LabManifest.Test>> reported = new HashSet<>();
+        List<Integer> scores = new ArrayList<>();
+        for (int i = 0; i < programs.size(); i++) {
+            String subject = "a solution whose unwritten methods do nothing and return 0, false or "
+                    + (Defaults.values()[i] == Defaults.NULL ? "null" : "an empty value");
+            switch (examiner.examine(examiner.prepare(programs.get(i)), request)) {
+                case SolutionResult.Unfit unfit -> messages.add(subject + " was not graded: it " + unfit.why());
+                case SolutionResult.Unknown unknown -> messages.add(subject + " was not graded: " + unknown.why());
+                case SolutionResult.Examined examined -> {
+                    List<LabManifest.Test> passed = examined.outcomes().stream()
+                            .filter(Outcome::hasPassed)
+                            .map(outcome -> lab.test(outcome.testId()).orElseThrow())
+                            .filter(test -> test.points() > 0)
+                            .toList();
+                    int score =
+                            passed.stream().mapToInt(LabManifest.Test::points).sum();
+                    // An unchanged skeleton is compared with its floor elsewhere. JUnit labs have no floor, and in an
+                    // exercise on refactoring their starter code passes every test.
+                    boolean isExempt = isSame(programs.get(i), stubs)
+                            && (!lab.isJUnit()
+                                    || KnownSolution.notPassed(examined.outcomes())
+                                            .isEmpty());
+                    if (score > lab.skeletonFloor() && !isExempt && reported.add(passed)) {
+                        messages.add(earned(subject, score, passed));
+                    }
+                    scores.add(score);
+                }
+            }
+        }
+        findings.addAll(messages);
+        return Optional.of(new VerifyReport.Result(
+                Role.DEFAULTS, Role.DEFAULTS.word(), scores.stream().max(Integer::compare), messages.isEmpty()));
+    }
+
+    private static String earned(String subject, int score, List<LabManifest.Test> passed) {
+        return ("%s earns %s points in %s. Make each of these tests also require a result that takes work, or list"
+                        + " such a test in its `needs`")
+                .formatted(
+                        subject,
+                        VerifyReport.points(score),
+                        passed.stream().map(LabManifest.Test::id).collect(Collectors.joining(", ")));
+    }
+
+    /** One program for each kind of defaults, in their order; only the first if no stub returns an object. */
+    private static List<Compiled.Classes> programs(
+            Compiled.Classes stubs, Compiled.Classes reference, List<Path> jars) {
+        try {
+            List<URL> urls = new ArrayList<>();
+            for (Path jar : jars) {
+                urls.add(jar.toUri().toURL());
+            }
+            try (URLClassLoader classPath =
+                    new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+                Compiled.Classes nulls = new DefaultsSolution(stubs, reference, classPath, Defaults.NULL).classes();
+                Compiled.Classes empty = new DefaultsSolution(stubs, reference, classPath, Defaults.EMPTY).classes();
+                return isSame(nulls, empty) ? List.of(nulls) : List.of(nulls, empty);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the lab's contract", e);
+        }
+    }
+
+    private static boolean isSame(Compiled.Classes one, Compiled.Classes other) {
+        return Arrays.deepEquals(
+                one.bytes().values().toArray(), other.bytes().values().toArray());
+    }
+}
