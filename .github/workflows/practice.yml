@@ -2,6 +2,7 @@
 # hidden is needed for it: the repository has its own Assay, as `assay publish students` has written it.
 #
 # A student's repository calls it with
+#   on: push
 #   jobs:
 #     practice:
 #       uses: OWNER/REPOSITORY/.github/workflows/practice.yml@main
@@ -40,8 +41,10 @@ jobs:
           java-version: 25
       # By sh, for a project that came from Windows or from a browser has lost the mark that it can be started.
       # What student code says is made inert before it is printed, so it is never a command to the runner.
-      - name: Annotations, summary and report
-        run: sh ./assay grade --public "$LAB" . --formats github,html || [ $? = 3 ]
+      - name: Public tests
+        run: |
+          sh ./assay grade --public "$LAB" . --formats github,html
+          jq -e 'all(.tests[]; .status == "passed")' assay-out/score.json > /dev/null
       - uses: actions/upload-artifact@v7
         if: always()
         with:
@@ -51,5 +54,3 @@ jobs:
             assay-out/report.html
             assay-out/traces
           if-no-files-found: ignore
-      - name: Public tests
-        run: sh ./assay check "$LAB" .

@@ -191,6 +191,11 @@ public final class ClassStore implements AutoCloseable {
         return readings;
     }
 
+    /** The repositories and pushes on GitHub. */
+    public Pushes pushes() {
+        return new Pushes(database);
+    }
+
     /** The final grades that the last update printed. */
     public ReportedGrades reportedGrades() {
         return new ReportedGrades(database);

@@ -49,7 +49,7 @@ final class Deliveries {
         Map<List<Object>, Delivered> latest = new LinkedHashMap<>();
         for (Run run : runs.stream().filter(one -> one.labId().equals(labId)).toList()) {
             boolean counts = !withdrawn.contains(run.number()) && !replaced.contains(run.number());
-            if (counts) {
+            if (counts && !run.is(Source.Role.PUSHES)) {
                 ReplacedRuns.ofSameFile(run.source(), runs).stream()
                         .map(Run::number)
                         .filter(number -> number < run.number())

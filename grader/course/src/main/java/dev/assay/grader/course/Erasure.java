@@ -19,7 +19,8 @@ import java.util.function.UnaryOperator;
 /** Deletes everything that a store has about one person. */
 final class Erasure {
     private static final List<String> BY_STUDENT = List.of("handin", "latest", "correction");
-    private static final List<String> BY_ACCOUNT = List.of("fact", "delivery", "delivery_place");
+    private static final List<String> BY_ACCOUNT =
+            List.of("fact", "delivery", "delivery_place", "github_repository", "github_push");
     private static final List<String> BY_SUBMISSION = List.of("grade", "failure", "recordings");
 
     private final StoreDatabase database;

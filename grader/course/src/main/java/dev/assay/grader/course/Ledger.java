@@ -227,6 +227,19 @@ public final class Ledger {
                 : Set.of();
     }
 
+    /** The repositories with pushes that could not be read, by the ids of the students whom they would count for. */
+    public Map<String, List<Pushes.Repository>> unreadRepositories(String labId) {
+        Map<String, List<Pushes.Repository>> unread = new HashMap<>();
+        for (Pushes.Repository repository : new Pushes(database).repositories(labId)) {
+            if (!repository.failure().isEmpty()) {
+                recipients(labId, repository.account())
+                        .forEach(person -> unread.computeIfAbsent(person.id(), _ -> new ArrayList<>())
+                                .add(repository));
+            }
+        }
+        return unread;
+    }
+
     /** The people for whom the submissions of an account count in a lab. */
     public List<Person> recipients(String labId, String account) {
         return labs.containsKey(labId)

@@ -162,7 +162,7 @@ public final class Readings {
                 row.getLong(6));
     }
 
-    private static List<StoreDatabase.Batch> inserts(long run, long revision, Reading reading) {
+    static List<StoreDatabase.Batch> inserts(long run, long revision, Reading reading) {
         Source source = reading.source();
         List<List<Object>> deliveries = new ArrayList<>();
         List<List<Object>> places = new ArrayList<>();

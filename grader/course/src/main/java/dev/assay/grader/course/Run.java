@@ -18,6 +18,11 @@ public record Run(
         return source.labId();
     }
 
+    /** Whether it read submissions from a place that the course file names. */
+    public boolean hasCourseSubmissions() {
+        return is(Source.Role.ROSTER) || is(Source.Role.DOWNLOAD) || is(Source.Role.PUSHES);
+    }
+
     /** Whether its source has a role. */
     public boolean is(Source.Role role) {
         return source.role() == role;

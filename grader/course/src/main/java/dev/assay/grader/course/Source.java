@@ -18,6 +18,8 @@ public record Source(String labId, Role role, String name, String zone, Digests 
         COMMAND,
         /** A download that the course file names. Its attempts accumulate. */
         DOWNLOAD,
+        /** The new pushes that one update found on GitHub. They accumulate, and their times are GitHub's. */
+        PUSHES,
         /** The course file itself. This and the following roles count in their latest {@link Revision}. */
         COURSE,
         CLASS_LIST,

@@ -37,7 +37,7 @@ import org.sqlite.SQLiteException;
  */
 final class StoreDatabase implements AutoCloseable {
     /** Rises with every change of store.sql: who has an older Assay must not overlook what a newer one has written. */
-    static final int VERSION = 5;
+    static final int VERSION = 6;
     private static final String SQLITE = "jdbc:sqlite:";
     private static final String POSTGRES = "jdbc:postgresql:";
     private static final int PATIENCE_MILLIS = 30_000;
@@ -99,6 +99,11 @@ final class StoreDatabase implements AutoCloseable {
             return Optional.empty();
         }
         return Optional.of((url.startsWith(SQLITE) ? file(url) : server(url)).getConnection());
+    }
+
+    /** The file of a SQLite database; empty for a server. */
+    static Optional<Path> fileOf(String place) {
+        return Optional.of(url(place)).filter(url -> url.startsWith(SQLITE)).map(url -> Path.of(url.substring(SQLITE.length())));
     }
 
     private static String url(String place) {
@@ -366,7 +371,8 @@ final class StoreDatabase implements AutoCloseable {
     void compact() {
         if (file.isEmpty()) {
             update("vacuum full student, handin, latest, correction, similarity, run, fact, delivery, action,"
-                    + " submission, grade, failure, recordings, delivery_place, revision, setting, reported_grade");
+                    + " submission, grade, failure, recordings, delivery_place, revision, setting, reported_grade,"
+                    + " github_repository, github_push");
             return;
         }
         update("vacuum");

@@ -179,6 +179,26 @@ create table if not exists reported_grade (
     grade text not null,
     primary key (lab, student));
 
+-- The students' repositories on GitHub and the pushes to them, since version 6; see Pushes.
+create table if not exists github_repository (
+    lab text not null,
+    id bigint not null,
+    account text not null,
+    read_version text not null,
+    failure text not null,
+    primary key (lab, id));
+
+create table if not exists github_push (
+    lab text not null,
+    repository bigint not null,
+    account text not null,
+    commit_id text not null,
+    pushed_at bigint not null,
+    sequence integer not null,
+    submission text not null,
+    posted text not null,
+    primary key (lab, repository, commit_id, pushed_at));
+
 -- One row for each committed append, so that a retry adds nothing twice.
 create table if not exists append_token (
     token text primary key,

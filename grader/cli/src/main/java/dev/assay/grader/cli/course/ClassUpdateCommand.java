@@ -11,6 +11,7 @@ import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.GradingSettings;
 import dev.assay.grader.course.Received;
 import dev.assay.grader.course.StoreCopy;
+import dev.assay.grader.course.StoreLock;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.folder.CourseFolder;
 import dev.assay.grader.course.folder.LabSubmissions;
@@ -47,11 +48,12 @@ import picocli.CommandLine.Option;
             "0:The grades are up to date.",
             "1:A problem blocks at least one grade.",
             "2:The course file, or a file that it names, cannot be used.",
-            "4:Some submissions have no result because of an internal error. Run the command again."
+            "4:Some submissions have no result because of an internal error, or a request to GitHub failed. Run the command again."
         },
         footer = {
             "  assay class update",
             "  assay class update --dry-run",
+            "  assay class update --github --require-level 2",
             "  assay class update --accept 3fa9c1 --reason \"The bonus is intended.\""
         })
 final class ClassUpdateCommand extends LabCommand {
@@ -73,6 +75,9 @@ final class ClassUpdateCommand extends LabCommand {
             paramLabel = "TEXT",
             description = "Why the problem is acceptable, shown by `assay class history`.")
     private String reason = "";
+
+    @Mixin
+    private GitHubOptions github;
 
     @Mixin
     private StoreOption store;
@@ -97,18 +102,33 @@ final class ClassUpdateCommand extends LabCommand {
         CourseFile course = store.course()
                 .orElseThrow(() ->
                         usage("there is no course.json here; create it with `assay class init`, or pass --course"));
-        if (course.labs().values().stream().allMatch(lab -> lab.submissions().isEmpty())) {
+        github.select(course, store);
+        if (course.labs().values().stream().noneMatch(CourseFile.LabSettings::namesSubmissions)) {
             store.say("no lab in %s names its submissions; add \"submissions\": \"PATH\" to each lab"
                     .formatted(course.file()));
         }
         if (!isDryRun) {
-            return update(course, store.place());
+            return github.isOn ? updateAlone(course, store.place()) : update(course, store.place());
         }
+        github.postsNothing = true;
         execution.isForWorkers = false;
         try (TemporaryFolder temporary = new TemporaryFolder()) {
             Path copy = temporary.folder().resolve("class.db");
             StoreCopy.write(store.place(), copy);
             return update(course, copy.toString());
+        }
+    }
+
+    /** Two runs at once would both post a result that neither has seen on GitHub yet. */
+    private int updateAlone(CourseFile course, String place) throws IOException, InterruptedException {
+        ClassStore.open(place).close();
+        Optional<StoreLock> lock = StoreLock.tryTake(place);
+        if (lock.isEmpty()) {
+            store.say("another `assay class update --github` is using this grade database, so this one does nothing");
+            return ExitCode.HOLDS;
+        }
+        try (StoreLock _ = lock.get()) {
+            return update(course, place);
         }
     }
 
@@ -135,6 +155,7 @@ final class ClassUpdateCommand extends LabCommand {
             folder.recordStatements(() -> {});
             for (Lab lab : labs.values()) {
                 grade(lab, folder.submissions(lab.manifest().id()), grades, grader, line, program);
+                failIf(!github.post(lab.manifest(), grades, store), ExitCode.TROUBLE);
             }
             Term found = report.term();
             accepted.forEach(id -> accept(id, found, grades));
@@ -181,6 +202,7 @@ final class ClassUpdateCommand extends LabCommand {
         int threads = jobs.count(spec);
         submissions.read(new LabSubmissions.Receiver(
                 new Intake().forLab(lab.manifest()), deliveries -> grading.receive(deliveries, threads)));
+        failIf(!github.fetch(labId, grades, grading, store), ExitCode.TROUBLE);
         List<Received> work = submissions.needingScore();
         if (!work.isEmpty()) {
             store.say("%s: grading %s".formatted(labId, Wording.count(work.size(), "submission")));

@@ -43,8 +43,7 @@ final class GradeEffect {
     void print(GradeChanges.Key... named) {
         Term term = MarksOption.termAsLastUsed(options, store);
         Set<GradeChanges.Key> changed = printChanges(term);
-        if (changed.stream()
-                .anyMatch(key -> !term.settings(key.labId()).submissions().isEmpty())) {
+        if (changed.stream().anyMatch(key -> term.settings(key.labId()).namesSubmissions())) {
             options.say("run `assay class update` to rewrite the feedback");
         }
         List<GradeChanges.Key> unchanged = Stream.of(named)

@@ -15,6 +15,7 @@ import picocli.CommandLine.Command;
             StudentsCommand.class,
             PublishHandoutsCommand.class,
             PublishProgramCommand.class,
+            GitHubCommand.class,
             GradescopeCommand.class,
             PrairieLearnCommand.class,
             Classroom50Command.class

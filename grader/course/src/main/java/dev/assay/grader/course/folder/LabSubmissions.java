@@ -106,7 +106,7 @@ public final class LabSubmissions {
     public void checkIsCurrent(List<Path> packs) throws IOException {
         Optional<Path> recorded = store.history()
                 .setting(labId, LAB_FOLDER)
-                .filter(path -> !path.isEmpty() && !lab.submissions().isEmpty())
+                .filter(path -> !path.isEmpty() && lab.namesSubmissions())
                 .map(course.file()::resolveSibling);
         Optional<Path> sources = recorded.flatMap(last -> Stream.concat(
                         packs.stream().map(pack -> pack.resolve("labs").resolve(labId)), Stream.of(last))

@@ -2,7 +2,7 @@ package dev.assay.grader.course.folder;
 
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.Ledger;
-import dev.assay.grader.course.Source;
+import dev.assay.grader.course.Run;
 import dev.assay.grader.course.gradebook.GradeChanges;
 import dev.assay.grader.course.gradebook.Term;
 import java.util.Collection;
@@ -23,8 +23,7 @@ public final class UpdateReport {
         this.store = store;
         this.installedLabs = installedLabs;
         atStart = GradeChanges.of(term());
-        boolean isFirstUpdate = store.readings().runs().stream()
-                .noneMatch(run -> run.is(Source.Role.ROSTER) || run.is(Source.Role.DOWNLOAD));
+        boolean isFirstUpdate = store.readings().runs().stream().noneMatch(Run::hasCourseSubmissions);
         if (isFirstUpdate && store.reportedGrades().read().isEmpty()) {
             store.reportedGrades().write(atStart);
         }

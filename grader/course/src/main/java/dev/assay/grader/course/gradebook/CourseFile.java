@@ -79,6 +79,7 @@ public record CourseFile(
      * @param repositoryPrefix what precedes the account in the names of git repositories
      * @param submissions downloads and rosters
      * @param items the rubric's columns that hold points; empty if their titles decide
+     * @param github where on GitHub its submissions are; empty if they are not there
      * @param withholdsDoubtful whether the lab uses a field that version 0.1.0 did not have, so that exports may
      *     withhold its doubtful grades without breaking a released workflow
      */
@@ -93,6 +94,7 @@ public record CourseFile(
             Optional<Path> worksheet,
             List<Path> rubric,
             List<String> items,
+            Optional<GitHubSettings> github,
             boolean withholdsDoubtful) {
         /** For a lab that no course file lists. */
         public static final LabSettings DEFAULT = new LabSettings(
@@ -106,7 +108,13 @@ public record CourseFile(
                 Optional.empty(),
                 List.of(),
                 List.of(),
+                Optional.empty(),
                 false);
+
+        /** Whether {@code class update} has a place to read submissions from. */
+        public boolean namesSubmissions() {
+            return !submissions.isEmpty() || github.isPresent();
+        }
     }
 
     /**
@@ -248,6 +256,7 @@ public record CourseFile(
                 "column",
                 "repositoryPrefix",
                 "submissions",
+                "github",
                 "worksheet",
                 "rubric",
                 "items");
@@ -267,6 +276,7 @@ public record CourseFile(
                 && submissions.stream().filter(path -> !Handins.isRoster(path)).count() != 1) {
             lab.get("worksheet").reject("needs exactly one Moodle download in submissions");
         }
+        Optional<GitHubSettings> github = lab.get("github").optional().map(GitHubSettings::read);
         return new LabSettings(
                 text(lab, "overrides").map(file::resolveSibling),
                 paths(file, lab, "groups"),
@@ -278,7 +288,8 @@ public record CourseFile(
                 worksheet,
                 rubric,
                 texts(lab, "items"),
-                maxPoints.isPresent() || !submissions.isEmpty() || !rubric.isEmpty());
+                github,
+                maxPoints.isPresent() || !submissions.isEmpty() || !rubric.isEmpty() || github.isPresent());
     }
 
     private static StudentSettings student(JsonValue student) {

@@ -9,6 +9,7 @@ import dev.assay.grader.course.GradingSettings;
 import dev.assay.grader.course.Ledger;
 import dev.assay.grader.course.PlatformStatus;
 import dev.assay.grader.course.Provenance;
+import dev.assay.grader.course.Pushes;
 import dev.assay.grader.course.Reading;
 import dev.assay.grader.course.Revision;
 import dev.assay.grader.course.Run;
@@ -84,7 +85,10 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
             problems.add(ProblemType.NOTHING_GRADABLE, labId, all.size() + " submissions");
         }
         boolean hasRoster = runs.stream().anyMatch(run -> run.is(Source.Role.ROSTER));
+        Map<String, List<Pushes.Repository>> unread = ledger.unreadRepositories(labId);
         for (Mark mark : marks) {
+            unread.getOrDefault(mark.student().id(), List.of())
+                    .forEach(repository -> add(ProblemType.UNREAD_PUSHES, mark, repository.failure()));
             checkCompleteness(mark);
             checkActions(mark);
             checkCorrections(mark, corrections.getOrDefault(mark.student().id(), List.of()));
@@ -205,7 +209,9 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
             if (names.isEmpty() || names.getFirst().isLate()) {
                 add(names.isEmpty() ? ProblemType.NO_TIME : ProblemType.LATE_IN_CANVAS, mark, "", counted.digest());
             }
-        } else if (isCommit(counted) && counted.retiming().isEmpty()) {
+        } else if (isCommit(counted)
+                && counted.retiming().isEmpty()
+                && !counted.provenance().run().is(Source.Role.PUSHES)) {
             counted.provenance()
                     .absentAt()
                     .filter(counted.submittedAt().get()::isBefore)

@@ -166,7 +166,7 @@ final class ManualPoints {
                                     student,
                                     String.join(" and ", new TreeSet<>(List.of(item, other))))));
             if (!items.isEmpty()
-                    && (graded > 0 || !lab.submissions().isEmpty())
+                    && (graded > 0 || lab.namesSubmissions())
                     && !mark.isWaiting()
                     && mark.basis().standing().submissions().isEmpty()) {
                 problems.add(

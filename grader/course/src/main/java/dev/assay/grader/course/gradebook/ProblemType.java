@@ -17,6 +17,15 @@ public enum ProblemType {
             Kind.STALE,
             Reach.LAB_ATTEMPTS,
             "the latest submissions have not been read; run `assay class update`, after fixing any error in the file"),
+    UNLISTED_REPOSITORIES(
+            Kind.STALE,
+            Reach.LAB_ATTEMPTS,
+            "GitHub did not list all repositories, so pushes may be missing; run `assay class update --github` again"),
+    UNREAD_PUSHES(
+            Kind.INCOMPLETE,
+            Reach.ATTEMPTS,
+            "a push has not been read; run `assay class update --github` again, or accept the problem if the commit or"
+                    + " its repository was deleted"),
     UNREAD_GROUPS(
             Kind.STALE, Reach.LAB_ATTEMPTS, "the groups cannot be read; fix the file, or its path in the course file"),
     UNREAD_RUBRIC(

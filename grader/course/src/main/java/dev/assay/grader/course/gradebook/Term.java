@@ -7,7 +7,7 @@ import dev.assay.grader.course.Fact;
 import dev.assay.grader.course.Ledger;
 import dev.assay.grader.course.Membership;
 import dev.assay.grader.course.PlatformStatus;
-import dev.assay.grader.course.Source;
+import dev.assay.grader.course.Run;
 import dev.assay.grader.course.StoredScore;
 import dev.assay.grader.course.Student;
 import dev.assay.grader.course.Submission;
@@ -62,9 +62,7 @@ public final class Term {
         Map<String, List<Attempt>> attempts = new TreeMap<>();
         Map<String, ManualPoints> manual = new HashMap<>();
         for (String lab : labsWithPoints(rules)) {
-            if (!listed.containsKey(lab)
-                    && ledger.runs(lab).stream()
-                            .anyMatch(run -> run.is(Source.Role.ROSTER) || run.is(Source.Role.DOWNLOAD))) {
+            if (!listed.containsKey(lab) && ledger.runs(lab).stream().anyMatch(Run::hasCourseSubmissions)) {
                 found.add(ProblemType.REMOVED_LAB, "", lab);
             } else {
                 attempts.put(lab, ledger.attempts(lab));

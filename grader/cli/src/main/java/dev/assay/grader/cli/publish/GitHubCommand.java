@@ -1,0 +1,225 @@
+package dev.assay.grader.cli.publish;
+
+import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.LabCommand;
+import dev.assay.grader.cli.support.LabNames;
+import dev.assay.grader.course.github.LabRepositories;
+import dev.assay.grader.course.gradebook.CourseFile;
+import dev.assay.grader.course.gradebook.Policy;
+import dev.assay.grader.lab.CourseKey;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.Overrides;
+import dev.assay.grader.publish.PublishedFolder;
+import dev.assay.grader.publish.github.GitHubRepositories;
+import dev.assay.grader.publish.student.StudentPackage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code assay publish github}: the repositories with which each push gets a score. */
+@Command(
+        name = "github",
+        description = {
+            "Build a template repository and a grading repository for GitHub.",
+            "The template runs the public tests on each push. The grading repository grades new pushes on a schedule,"
+                    + " and posts each score and its feedback on the commit. The command prints the git and gh commands"
+                    + " that put both online.",
+            "The grading repository contains the hidden tests, so keep it from students. Run the command again with"
+                    + " the same --out to add a lab or to update one."
+        },
+        exitCodeList = {
+            "0:The repositories were written.",
+            "2:The lab does not exist, a file cannot be used, or other files in the output folder would be overwritten.",
+            ExitCode.ERROR_HELP
+        },
+        footer = {
+            "  assay publish github raft-election --org my-course --out github",
+            "  assay publish github chat --org my-course --course course.json --daily-limit 3 --out github"
+        })
+final class GitHubCommand extends LabCommand {
+    @Parameters(paramLabel = "LAB", arity = "1..*", description = "Lab ids.")
+    private List<String> labIds;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            required = true,
+            description = "Folder for LAB-template/ and grading/.")
+    private Path out;
+
+    @Option(
+            names = "--org",
+            paramLabel = "NAME",
+            description = "The GitHub organization with the students' repositories (default: the owner of the grading"
+                    + " repository).")
+    private String organization;
+
+    @Option(
+            names = "--course",
+            paramLabel = "FILE",
+            description = "A course file to copy into the grading repository, with its class lists, groups, rubrics and"
+                    + " overrides. It replaces the one that is there.")
+    private Path courseFile;
+
+    @Option(
+            names = "--overrides",
+            paramLabel = "FILE",
+            description = "JSON file that changes the weights of parts or turns tests off. It needs exactly one LAB.")
+    private Path overrides;
+
+    @Option(
+            names = "--course-key",
+            paramLabel = "FILE",
+            description = "File with the course key (default: ASSAY_COURSE_KEY, or the key that --course names). It is"
+                    + " not copied; one of the printed commands stores it as a secret.")
+    private Path courseKey;
+
+    @Option(
+            names = "--daily-limit",
+            paramLabel = "N",
+            description = "Show a student at most N hidden test results in any 24 hours (default: no limit). Further"
+                    + " pushes are graded and count.")
+    private Integer dailyLimit;
+
+    @Option(
+            names = "--every",
+            paramLabel = "MINUTES",
+            defaultValue = "60",
+            description =
+                    "Minutes between scheduled runs: 5, 10, 15, 20, 30 or 60 (default: ${DEFAULT-VALUE}). Each run"
+                            + " costs at least one Actions minute.")
+    private int intervalMinutes;
+
+    @Override
+    public Integer call() throws IOException {
+        if (!GitHubRepositories.INTERVALS.contains(intervalMinutes)) {
+            throw usage("--every must be one of " + GitHubRepositories.INTERVALS);
+        }
+        if (overrides != null && labIds.size() != 1) {
+            throw usage("--overrides needs exactly one LAB, because overrides apply to one lab");
+        }
+        try {
+            publish(program());
+            return ExitCode.HOLDS;
+        } catch (Policy.Unfit | CourseKey.Unfit | InvalidLab unfit) {
+            throw usage(unfit.getMessage());
+        } catch (NoSuchFileException missing) {
+            throw usage("%s does not exist; fix its path".formatted(missing.getFile()));
+        }
+    }
+
+    private void publish(Installation program) throws IOException, Policy.Unfit, CourseKey.Unfit {
+        List<String> ids = LabNames.meant(program.labFolders(), labIds);
+        Optional<Path> source = Optional.ofNullable(courseFile)
+                .map(path -> Files.isDirectory(path) ? path.resolve(CourseFile.NAME) : path);
+        Optional<CourseFile> original =
+                source.isPresent() ? Optional.of(CourseFile.read(source.get())) : Optional.empty();
+        GradingCourseFile settings = new GradingCourseFile(grading(), source);
+        Optional<Path> key = Optional.ofNullable(courseKey)
+                .or(() -> Optional.ofNullable(System.getenv("ASSAY_COURSE_KEY"))
+                        .filter(name -> !name.isBlank())
+                        .map(Path::of))
+                .or(() -> original.flatMap(CourseFile::courseKey));
+        if (key.isPresent()) {
+            CourseKey.read(key.get());
+            settings.useKey();
+        }
+        original.ifPresent(course -> course.labs()
+                .forEach((id, lab) -> lab.overrides()
+                        .ifPresent(file -> Overrides.read(
+                                file, program.labFolders().lab(id).manifest()))));
+        for (String id : ids) {
+            settings.addLab(id, Optional.ofNullable(organization), Optional.ofNullable(dailyLimit));
+            if (overrides != null) {
+                Overrides.read(overrides, program.labFolders().lab(id).manifest());
+                settings.setOverrides(id, overrides);
+            }
+            writable(template(id), StudentPackage.HOME);
+        }
+        CourseFile course = settings.parsed();
+        List<Lab> labs =
+                course.labs().keySet().stream().map(program.labFolders()::lab).toList();
+
+        GitHubRepositories repositories = new GitHubRepositories(program);
+        writable(grading(), GitHubRepositories.PROGRAM).write(repositories.grading(labs, intervalMinutes));
+        settings.files().writeFolder(grading());
+        for (String id : ids) {
+            PublishedFolder folder = writable(template(id), StudentPackage.HOME);
+            folder.clear(StudentPackage.HOME);
+            folder.write(repositories.template(announced(program.labFolders().lab(id))));
+        }
+        printCommands(course, ids, key);
+    }
+
+    private Path grading() {
+        return out.resolve("grading");
+    }
+
+    private Path template(String labId) {
+        return out.resolve(labId + "-template");
+    }
+
+    private PublishedFolder writable(Path repository, String programFolder) throws IOException {
+        PublishedFolder folder = new PublishedFolder(repository, programFolder + "/published");
+        Optional<String> objection = folder.objection();
+        if (objection.isPresent()) {
+            throw usage("--out: " + objection.get());
+        }
+        return folder;
+    }
+
+    /** Standard output is a shell script, and everything else goes to standard error. */
+    private void printCommands(CourseFile course, List<String> ids, Optional<Path> key) {
+        Optional<String> named =
+                course.labs().get(ids.getFirst()).github().orElseThrow().organization();
+        String owner = named.orElse("ORGANIZATION") + "/";
+        terminal.say("wrote the repositories to %s. Run these commands to put them online%s:"
+                .formatted(out, named.isPresent() ? "" : ", with your organization's name for ORGANIZATION"));
+        for (String id : ids) {
+            String name = owner + LabRepositories.prefix(course, id) + "template";
+            if (printUpload(template(id), name)) {
+                terminal.out().println("gh repo edit %s --template".formatted(name));
+            }
+        }
+        boolean isNew = printUpload(grading(), owner + LabRepositories.prefix(course, ids.getFirst()) + "grading");
+        key.ifPresent(file -> terminal.out()
+                .println("(cd %s && gh secret set COURSE_KEY) < %s".formatted(quoted(grading()), quoted(file))));
+        if (isNew) {
+            // Last, because it prompts, and would take a pasted command for the token.
+            terminal.out().println("(cd %s && gh secret set SUBMISSIONS_TOKEN)".formatted(quoted(grading())));
+        }
+        terminal.out().flush();
+        terminal.say("SUBMISSIONS_TOKEN is a fine-grained token for all repositories of the organization, with read and"
+                + " write access to Contents and to Commit statuses.");
+        terminal.say("set the organization's base permission to \"No permission\" first, or its members can read the"
+                + " hidden tests.");
+        ids.forEach(id -> terminal.say("name each student's private copy of the template %s%sACCOUNT"
+                .formatted(owner, LabRepositories.prefix(course, id))));
+    }
+
+    /** Returns whether the commands create the repository, and do not just update it. */
+    private boolean printUpload(Path folder, String name) {
+        boolean isNew = !Files.exists(folder.resolve(".git"));
+        String commit = "git add -A && git commit -qm 'Publish with Assay'";
+        String steps = isNew
+                ? "git init -qb main && %s && gh repo create %s --private --source . --push".formatted(commit, name)
+                : commit + " && git push";
+        terminal.out().println("(cd %s && %s)".formatted(quoted(folder), steps));
+        return isNew;
+    }
+
+    private static String quoted(Path path) {
+        String text = path.toString();
+        return text.matches("[\\w./][\\w./-]*")
+                ? text
+                : "'" + path.toAbsolutePath().toString().replace("'", "'\\''") + "'";
+    }
+}

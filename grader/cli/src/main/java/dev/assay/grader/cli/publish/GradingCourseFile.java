@@ -1,0 +1,125 @@
+package dev.assay.grader.cli.publish;
+
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import dev.assay.grader.course.github.LabRepositories;
+import dev.assay.grader.course.gradebook.CourseFile;
+import dev.assay.grader.course.gradebook.Policy;
+import dev.assay.grader.lab.TextFile;
+import dev.assay.grader.publish.Bundle;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The course file of a grading repository while it is being written, with copies of the files that it names. */
+final class GradingCourseFile {
+    private final Path file;
+    private final JsonObject json;
+    private final Map<String, byte[]> copies = new TreeMap<>();
+
+    /** Starts from {@code source}, or else from the repository's own course file, which the instructor may have edited. */
+    GradingCourseFile(Path repository, Optional<Path> source) throws IOException, Policy.Unfit {
+        file = repository.resolve(CourseFile.NAME);
+        Optional<Path> start = source.or(() -> Optional.of(file).filter(Files::exists));
+        if (start.isEmpty()) {
+            json = new JsonObject();
+            json.addProperty("schema", CourseFile.SCHEMA);
+        } else {
+            CourseFile course = CourseFile.read(start.get());
+            json = JsonParser.parseString(TextFile.read(start.get()).text()).getAsJsonObject();
+            if (!Files.exists(file) || !Files.isSameFile(file, start.get())) {
+                relocate(course);
+            }
+        }
+        json.addProperty("$schema", CourseFile.SCHEMA_FILE);
+    }
+
+    /** Downloads stay behind, and so does the database's URL, which may hold a password. */
+    private void relocate(CourseFile course) throws IOException {
+        json.remove("store");
+        course.courseKey().ifPresent(_ -> useKey());
+        copy(json, "classList", "class-list", course.classLists());
+        for (Map.Entry<String, CourseFile.LabSettings> entry : course.labs().entrySet()) {
+            String id = entry.getKey();
+            CourseFile.LabSettings settings = entry.getValue();
+            lab(id).remove("submissions");
+            lab(id).remove("worksheet");
+            copy(lab(id), "groups", id + "/groups", settings.groups());
+            copy(lab(id), "rubric", id + "/rubric", settings.rubric());
+            if (settings.overrides().isPresent()) {
+                setOverrides(id, settings.overrides().get());
+            }
+        }
+    }
+
+    private void copy(JsonObject parent, String field, String folder, List<Path> files) throws IOException {
+        JsonArray paths = new JsonArray();
+        for (Path one : files) {
+            String path = "files/%s/%s".formatted(folder, one.getFileName());
+            path = copies.containsKey(path)
+                    ? "files/%s/%d/%s".formatted(folder, paths.size(), one.getFileName())
+                    : path;
+            copies.put(path, Files.readAllBytes(one));
+            paths.add(path);
+            parent.add(field, paths);
+        }
+    }
+
+    void setOverrides(String labId, Path overrides) throws IOException {
+        String path = "files/%s/overrides.json".formatted(labId);
+        copies.put(path, Files.readAllBytes(overrides));
+        lab(labId).addProperty("overrides", path);
+    }
+
+    /** The workflow writes this file from a secret. The key itself is never copied. */
+    void useKey() {
+        json.addProperty("courseKey", "course.key");
+    }
+
+    /** Makes a lab's submissions come from GitHub, except from its template and the grading repository. */
+    void addLab(String labId, Optional<String> organization, Optional<Integer> dailyLimit) throws Policy.Unfit {
+        JsonObject github = object(lab(labId), "github");
+        organization.ifPresent(name -> github.addProperty("organization", name));
+        dailyLimit.ifPresent(limit -> github.addProperty("dailyLimit", limit));
+        if (!github.has("ignore")) {
+            JsonArray names = new JsonArray();
+            names.add(LabRepositories.prefix(parsed(), labId) + "template");
+            names.add(LabRepositories.prefix(parsed(), labId) + "grading");
+            github.add("ignore", names);
+        }
+    }
+
+    CourseFile parsed() throws Policy.Unfit {
+        return CourseFile.parse(file, json.toString());
+    }
+
+    /** The course file, its schema and the copies. */
+    Bundle files() throws IOException {
+        Bundle bundle = new Bundle().add(CourseFile.SCHEMA_FILE, CourseFile.schema());
+        copies.forEach(bundle::add);
+        String text = new GsonBuilder()
+                .setPrettyPrinting()
+                .serializeNulls()
+                .disableHtmlEscaping()
+                .create()
+                .toJson(json);
+        return bundle.add(CourseFile.NAME, text + "\n");
+    }
+
+    private JsonObject lab(String id) {
+        return object(object(json, "labs"), id);
+    }
+
+    private static JsonObject object(JsonObject parent, String name) {
+        if (!(parent.get(name) instanceof JsonObject)) {
+            parent.add(name, new JsonObject());
+        }
+        return parent.getAsJsonObject(name);
+    }
+}

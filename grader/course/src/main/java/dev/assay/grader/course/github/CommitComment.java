@@ -1,0 +1,50 @@
+package dev.assay.grader.course.github;
+
+import dev.assay.grader.io.Sha256;
+import dev.assay.grader.report.ReportContent;
+import dev.assay.grader.report.ReportFormat;
+import dev.assay.grader.score.Audience;
+import dev.assay.grader.score.Scorecard;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The feedback as a comment on a commit. The Markdown report keeps all text from a submission in code blocks. */
+final class CommitComment {
+    /** GitHub accepts 65,536 characters, which leaves room for the footer. */
+    private static final int MAX_REPORT_CHARS = 60_000;
+
+    private CommitComment() {}
+
+    /** The invisible first line, by which a later run recognizes the comment for a status. */
+    static String marker(GitHub.Status status) {
+        byte[] identity = (status.context() + "\n" + status.description()).getBytes(StandardCharsets.UTF_8);
+        return "<!-- assay %s -->".formatted(Sha256.hex(identity));
+    }
+
+    /** @param card as this audience may see it */
+    static String of(GitHub.Status status, Scorecard card, Audience audience, String pushedAt) {
+        byte[] report = ReportFormat.MARKDOWN.bytes(
+                new ReportContent(card, List.of(), Map.of(), audience, "", Optional.empty()));
+        return "%s\n\n%s\nPushed at %s. This is the test score, before any late penalty or adjustment.\n"
+                .formatted(marker(status), shortened(new String(report, StandardCharsets.UTF_8)), pushedAt);
+    }
+
+    /** Cuts between lines, and closes the code block that the cut falls into. */
+    static String shortened(String markdown) {
+        StringBuilder kept = new StringBuilder();
+        String fence = "";
+        for (String line : markdown.lines().toList()) {
+            String next = fence.isEmpty() && line.startsWith("```")
+                    ? line.replaceFirst("[^`].*", "")
+                    : line.equals(fence) ? "" : fence;
+            if (kept.length() + line.length() + next.length() > MAX_REPORT_CHARS) {
+                return kept + fence + "\n\nThe rest of the report is too long for a comment.\n";
+            }
+            kept.append(line).append('\n');
+            fence = next;
+        }
+        return kept.toString();
+    }
+}

@@ -1,0 +1,211 @@
+package dev.assay.grader.course.github;
+
+import dev.assay.grader.Parallel;
+import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.Delivery;
+import dev.assay.grader.course.Handin;
+import dev.assay.grader.course.Pushes;
+import dev.assay.grader.course.Pushes.Push;
+import dev.assay.grader.course.Reading;
+import dev.assay.grader.course.Received;
+import dev.assay.grader.course.Student;
+import dev.assay.grader.course.Submission;
+import dev.assay.grader.course.github.GitHub.Activity;
+import dev.assay.grader.course.gradebook.ProblemType;
+import dev.assay.grader.course.handins.TemporaryFolder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Stores the new pushes to a lab's repositories. Each push that changes the sources is an attempt at the time that
+ * GitHub recorded, so no grade depends on when this runs. A repository that cannot be read is recorded as a problem.
+ *
+ * @param receive stores the sources of submissions; called from several threads
+ */
+public record PushCollector(
+        GitHub github,
+        LabRepositories lab,
+        ClassStore store,
+        Function<List<Delivery>, List<Received>> receive,
+        Consumer<String> say) {
+    private static final int THREADS = 4;
+
+    /** For one repository, so that no student holds up a run. The next run continues. */
+    private static final int MAX_NEW_PUSHES = 50;
+
+    /** GitHub's times are in whole seconds, so a second push within this time might not change the listing. */
+    private static final Duration SETTLING_TIME = Duration.ofSeconds(1);
+
+    private record Changed(GitHub.Repository remote, Pushes.Repository stored) {}
+
+    private record Read(Pushes.Repository repository, List<Push> pushes, List<Reading.Row> attempts) {}
+
+    /** Returns false if the listing failed, or if a repository has a new failure. */
+    public boolean collect() {
+        GitHub.Listing listing = github.repositories(lab.organization());
+        String failure = listing.failure().isEmpty() ? "" : lab.organization() + ": " + listing.failure();
+        if (!failure.isEmpty()) {
+            say.accept("cannot list the repositories of %s. Check the organization and GH_TOKEN.".formatted(failure));
+        }
+        List<Changed> changed = changed(listing);
+        Map<Long, List<Push>> known =
+                store.pushes().all(lab.labId()).stream().collect(Collectors.groupingBy(Push::repository));
+        List<Read> all = Parallel.map(
+                changed,
+                THREADS,
+                one -> read(one, known.getOrDefault(one.remote().id(), List.of())));
+        List<Pushes.Repository> before = store.pushes().repositories(lab.labId());
+        List<Read> news = all.stream()
+                .filter(one -> !one.pushes().isEmpty() || !before.contains(one.repository()))
+                .toList();
+        if (!news.isEmpty()) {
+            store.pushes()
+                    .add(
+                            lab.labId(),
+                            news.stream().map(Read::repository).toList(),
+                            news.stream().flatMap(one -> one.pushes().stream()).toList(),
+                            news.stream()
+                                    .flatMap(one -> one.attempts().stream())
+                                    .toList());
+        }
+        store.history().record(lab.labId(), ProblemType.UNLISTED_REPOSITORIES.setting(), failure);
+        return failure.isEmpty()
+                && news.stream().allMatch(one -> one.repository().failure().isEmpty());
+    }
+
+    private List<Changed> changed(GitHub.Listing listing) {
+        Map<Long, Pushes.Repository> stored = new HashMap<>();
+        store.pushes().repositories(lab.labId()).forEach(one -> stored.put(one.id(), one));
+        Map<Long, Changed> found = new TreeMap<>();
+        for (GitHub.Repository remote : listing.repositories()) {
+            Optional<Pushes.Repository> own = Optional.ofNullable(stored.get(remote.id()))
+                    .or(() -> lab.account(remote).map(account -> new Pushes.Repository(remote.id(), account, "", "")))
+                    .filter(_ -> !lab.isIgnored(remote));
+            if (own.isPresent() && remote.isTemplate() && !stored.containsKey(remote.id())) {
+                say.accept("%s is a template, so it is not graded".formatted(remote.name()));
+            } else {
+                own.ifPresent(one -> found.put(one.id(), new Changed(remote, one)));
+            }
+        }
+        if (found.isEmpty() && listing.failure().isEmpty()) {
+            say.accept("the token sees no student repository named %s/%sACCOUNT"
+                    .formatted(lab.organization(), lab.prefix()));
+        }
+        return found.values().stream()
+                .filter(one -> !one.stored().readVersion().equals(one.remote().version()))
+                .toList();
+    }
+
+    private Read read(Changed changed, List<Push> known) {
+        List<Push> pushes = new ArrayList<>();
+        List<Reading.Row> attempts = new ArrayList<>();
+        Pushes.Repository stored = changed.stored();
+        String failure;
+        try (TemporaryFolder temporary = new TemporaryFolder()) {
+            Map<Activity, String> digests = new HashMap<>();
+            known.forEach(push -> digests.put(new Activity(push.commit(), push.pushedAt()), push.submission()));
+            List<Activity> history = history(changed.remote(), known);
+            List<Activity> fresh = history.stream()
+                    .filter(one -> !digests.containsKey(one))
+                    .limit(MAX_NEW_PUSHES)
+                    .toList();
+            Map<String, String> fetched = sources(changed, fresh, temporary.folder());
+            String previous = "";
+            for (int sequence = 0; sequence < history.size(); sequence++) {
+                Activity one = history.get(sequence);
+                String digest = fetched.get(one.commit());
+                if (digest != null && digests.putIfAbsent(one, digest) == null) {
+                    pushes.add(new Push(stored.id(), stored.account(), one.commit(), one.time(), sequence, digest, ""));
+                    // A late edit of the README must not make the work late.
+                    if (!digest.equals(previous)) {
+                        String origin = changed.remote().name() + "@" + Submission.abbreviate(one.commit());
+                        attempts.add(new Reading.Row(
+                                stored.account(), digest, Optional.of(one.time()), origin, sequence, 0));
+                    }
+                }
+                previous = digests.get(one);
+            }
+            failure = history.stream()
+                    .filter(one -> !digests.containsKey(one))
+                    .map(one -> "commit %s, pushed at %s".formatted(Submission.abbreviate(one.commit()), one.time()))
+                    .collect(Collectors.joining("; "));
+        } catch (GitHubException e) {
+            say.accept("cannot read %s: %s".formatted(changed.remote().name(), e.getMessage()));
+            failure = "last push: " + changed.remote().version();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot create a temporary folder", e);
+        }
+        String version = failure.isEmpty() ? changed.remote().version() : "";
+        return new Read(new Pushes.Repository(stored.id(), stored.account(), version, failure), pushes, attempts);
+    }
+
+    /** All pushes, oldest first. The branch's current commit is among them even if GitHub has no record of its push. */
+    private List<Activity> history(GitHub.Repository remote, List<Push> known) throws GitHubException {
+        if (remote.pushedAt().isPresent()) {
+            Duration left =
+                    Duration.between(Instant.now(), remote.pushedAt().get().plus(SETTLING_TIME));
+            Subprocess.pause(Math.min(left.toMillis(), SETTLING_TIME.toMillis()));
+        }
+        Optional<String> head = github.head(remote);
+        List<Activity> history = new ArrayList<>(github.activity(remote));
+        if (head.isPresent() && history.stream().noneMatch(one -> one.commit().equals(head.get()))) {
+            Optional<Instant> time = known.stream()
+                    .filter(push -> push.commit().equals(head.get()))
+                    .map(Push::pushedAt)
+                    .findFirst();
+            // Read after the commit, so it is never earlier than that commit's push.
+            time = time.isPresent() ? time : github.lastPush(remote);
+            history.add(new Activity(head.get(), time.orElseThrow(() -> new GitHubException("its push has no time"))));
+        }
+        return history;
+    }
+
+    /** Stores the sources of pushes, and returns their digests by commit. A commit that fails is left out. */
+    private Map<String, String> sources(Changed changed, List<Activity> pushes, Path folder) {
+        List<String> commits = pushes.stream().map(Activity::commit).distinct().toList();
+        Student student = Student.of(changed.stored().account());
+        Map<String, String> digests = new HashMap<>();
+        for (String commit : fetch(changed.remote(), commits, folder)) {
+            Handin handin = new Handin(student, "git:%s@%s".formatted(folder, commit), Optional.empty());
+            Received received =
+                    receive.apply(List.of(new Delivery(handin, "", 0, 0))).getFirst();
+            received.failure()
+                    .ifPresentOrElse(
+                            why -> say.accept("cannot read %s: %s"
+                                    .formatted(changed.remote().name(), why.message())),
+                            () -> digests.put(commit, received.row().submission()));
+        }
+        return digests;
+    }
+
+    /** Returns the commits that arrived. After a force push, GitHub may no longer have one of them. */
+    private List<String> fetch(GitHub.Repository remote, List<String> commits, Path folder) {
+        try {
+            if (!commits.isEmpty()) {
+                github.fetch(remote, commits, folder);
+            }
+            return commits;
+        } catch (GitHubException e) {
+            if (commits.size() == 1 || e.getCause() instanceof TimeoutException) {
+                say.accept("cannot fetch from %s: %s".formatted(remote.name(), e.getMessage()));
+                return List.of();
+            }
+            return commits.stream()
+                    .flatMap(commit -> fetch(remote, List.of(commit), folder).stream())
+                    .toList();
+        }
+    }
+}

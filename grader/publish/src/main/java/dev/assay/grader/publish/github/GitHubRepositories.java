@@ -1,0 +1,71 @@
+package dev.assay.grader.publish.github;
+
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.publish.Bundle;
+import dev.assay.grader.publish.ProgramFiles;
+import dev.assay.grader.publish.student.Launcher;
+import dev.assay.grader.publish.student.StudentPackage;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** The generated files of the template and grading repositories. */
+public record GitHubRepositories(Installation installation) {
+    /** The program's folder in the grading repository. */
+    public static final String PROGRAM = "assay";
+
+    /** The intervals in minutes that a schedule can have. */
+    public static final List<Integer> INTERVALS = List.of(5, 10, 15, 20, 30, 60);
+
+    /** GitHub delays scheduled runs most at the full hour. The workflow's resource has this minute. */
+    private static final int MINUTE_OFFSET = 17;
+
+    /** The student project with a workflow that runs the public tests. It has no hidden tests and uses no secret. */
+    public Bundle template(Lab lab) throws IOException {
+        return new StudentPackage(installation, lab)
+                .bundle()
+                .add(
+                        ".github/workflows/public-tests.yml",
+                        text("public-tests.yml")
+                                .replace("@lab.id@", lab.manifest().id()));
+    }
+
+    /**
+     * The grading repository without its course file. It has the hidden tests of these labs.
+     *
+     * @param intervalMinutes one of {@link #INTERVALS}
+     */
+    public Bundle grading(List<Lab> labs, int intervalMinutes) throws IOException {
+        Bundle bundle = new Bundle();
+        ProgramFiles program = new ProgramFiles(bundle, PROGRAM + "/");
+        program.addAllJars(installation);
+        labs.forEach(program::addWhole);
+        String launcher = Launcher.forProgram(
+                "assay", Files.readString(installation.checkout().resolve("assay")), "\n");
+        String minutes = IntStream.iterate(MINUTE_OFFSET % intervalMinutes, at -> at < 60, at -> at + intervalMinutes)
+                .mapToObj(Integer::toString)
+                .collect(Collectors.joining(","));
+        return bundle.addProgram(PROGRAM + "/bin/assay", launcher.getBytes(StandardCharsets.UTF_8))
+                .add(
+                        PROGRAM + "/LICENSE",
+                        Files.readAllBytes(installation.checkout().resolve("LICENSE")))
+                .addProgram("database", text("database.sh").getBytes(StandardCharsets.UTF_8))
+                .add(
+                        ".github/workflows/grade.yml",
+                        text("grade.yml").replace("cron: '" + MINUTE_OFFSET, "cron: '" + minutes))
+                .add(".gitignore", text("gitignore.template"))
+                .add(".gitattributes", "* -text\n")
+                .add("README.md", text("README.md.template"));
+    }
+
+    private static String text(String name) throws IOException {
+        try (InputStream in = GitHubRepositories.class.getResourceAsStream(name)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
+        }
+    }
+}
