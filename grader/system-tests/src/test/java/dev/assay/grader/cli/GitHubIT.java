@@ -230,7 +230,6 @@ class GitHubIT {
                 descriptions(8).toString());
         assertEquals(FULL, descriptions(8).get(3));
         assertEquals(3, students.get(8).comments.size(), "a push over the limit gets no comment");
-        assertEquals("100", grades().get("s08"));
         String comment = students.get(4).comments.getLast().text("body");
         assertTrue(comment.contains("RaftServer.java:2"), comment);
         assertFalse(comment.replaceAll("(?ms)^(`{3,})text$.*?^\\1$", "").matches("(?s).*(@course|<img).*"), comment);

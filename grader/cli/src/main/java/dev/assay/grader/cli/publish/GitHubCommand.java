@@ -92,15 +92,14 @@ final class GitHubCommand extends LabCommand {
     @Option(
             names = "--every",
             paramLabel = "MINUTES",
-            defaultValue = "60",
             description =
-                    "Minutes between scheduled runs: 5, 10, 15, 20, 30 or 60 (default: ${DEFAULT-VALUE}). Each run"
+                    "Minutes between scheduled runs: 5, 10, 15, 20, 30 or 60 (default: as before, or 60). Each run"
                             + " costs at least one Actions minute.")
-    private int intervalMinutes;
+    private Integer intervalMinutes;
 
     @Override
     public Integer call() throws IOException {
-        if (!GitHubRepositories.INTERVALS.contains(intervalMinutes)) {
+        if (intervalMinutes != null && !GitHubRepositories.INTERVALS.contains(intervalMinutes)) {
             throw usage("--every must be one of " + GitHubRepositories.INTERVALS);
         }
         if (overrides != null && labIds.size() != 1) {
@@ -137,6 +136,9 @@ final class GitHubCommand extends LabCommand {
                         .ifPresent(file -> Overrides.read(
                                 file, program.labFolders().lab(id).manifest()))));
         for (String id : ids) {
+            if (program.sources(id).isEmpty()) {
+                throw usage("the template needs the sources of %s; pass its pack's project folder to --labs".formatted(id));
+            }
             settings.addLab(id, Optional.ofNullable(organization), Optional.ofNullable(dailyLimit));
             if (overrides != null) {
                 Overrides.read(overrides, program.labFolders().lab(id).manifest());
@@ -148,8 +150,9 @@ final class GitHubCommand extends LabCommand {
         List<Lab> labs =
                 course.labs().keySet().stream().map(program.labFolders()::lab).toList();
 
+        int minutes = intervalMinutes != null ? intervalMinutes : GitHubRepositories.intervalIn(grading());
         GitHubRepositories repositories = new GitHubRepositories(program);
-        writable(grading(), GitHubRepositories.PROGRAM).write(repositories.grading(labs, intervalMinutes));
+        writable(grading(), GitHubRepositories.PROGRAM).write(repositories.grading(labs, minutes));
         settings.files().writeFolder(grading());
         for (String id : ids) {
             PublishedFolder folder = writable(template(id), StudentPackage.HOME);

@@ -10,7 +10,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -24,6 +27,17 @@ public record GitHubRepositories(Installation installation) {
 
     /** GitHub delays scheduled runs most at the full hour. The workflow's resource has this minute. */
     private static final int MINUTE_OFFSET = 17;
+
+    private static final String WORKFLOW = ".github/workflows/grade.yml";
+    private static final Pattern MINUTES = Pattern.compile("cron: '([\\d,]+) ");
+
+    /** The interval in minutes with which a grading repository was last written; 60 for a new one. */
+    public static int intervalIn(Path grading) throws IOException {
+        Path file = grading.resolve(WORKFLOW);
+        Matcher minutes = MINUTES.matcher(Files.exists(file) ? Files.readString(file) : "");
+        int interval = minutes.find() ? 60 / minutes.group(1).split(",", -1).length : 60;
+        return INTERVALS.contains(interval) ? interval : 60;
+    }
 
     /** The student project with a workflow that runs the public tests. It has no hidden tests and uses no secret. */
     public Bundle template(Lab lab) throws IOException {
@@ -56,7 +70,7 @@ public record GitHubRepositories(Installation installation) {
                         Files.readAllBytes(installation.checkout().resolve("LICENSE")))
                 .addProgram("database", text("database.sh").getBytes(StandardCharsets.UTF_8))
                 .add(
-                        ".github/workflows/grade.yml",
+                        WORKFLOW,
                         text("grade.yml").replace("cron: '" + MINUTE_OFFSET, "cron: '" + minutes))
                 .add(".gitignore", text("gitignore.template"))
                 .add(".gitattributes", "* -text\n")
