@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.assay.grader.cli.LoopbackGitHub.Post;
 import dev.assay.grader.cli.LoopbackGitHub.Reply;
 import dev.assay.grader.cli.LoopbackGitHub.Repository;
+import dev.assay.grader.course.ClassStore;
+import dev.assay.grader.course.Pushes;
 import dev.assay.grader.publish.Bundle;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -90,6 +92,7 @@ class GitHubIT {
         secondRound();
         thirdRound();
         assertNothingIsPostedTwice();
+        growToThreeHundredStudents();
         assertIdleRunOnlyLists();
 
         assertTrue(github.requests.stream().noneMatch(request -> request.contains(LoopbackGitHub.TOKEN)));
@@ -243,6 +246,19 @@ class GitHubIT {
         }
         assertTrue(update(0).contains("posted 300 results"));
         assertIdleRunOnlyLists();
+    }
+
+    /** Stores the further repositories as read, because reading them takes minutes. The nightly test does read them. */
+    private void growToThreeHundredStudents() {
+        List<Pushes.Repository> read = new ArrayList<>();
+        for (Repository other : github.repositories.subList(0, 272)) {
+            other.name = LAB + "-" + other.name;
+            read.add(new Pushes.Repository(other.id, "github:" + other.id, "main never", ""));
+        }
+        try (ClassStore store = ClassStore.open(grading.resolve("class.db").toString())) {
+            store.pushes().add(LAB, read, List.of(), List.of());
+        }
+        github.repositories.removeIf(other -> other.name.startsWith("other-"));
     }
 
     private void assertIdleRunOnlyLists() throws Exception {

@@ -13,6 +13,7 @@ import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.nio.file.Files;
@@ -60,6 +61,7 @@ final class LoopbackGitHub implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final String host;
 
+    @SuppressWarnings("ArrayRecordComponent") // Replies are never compared.
     record Reply(int status, Map<String, String> headers, byte[] body) {
         static Reply error(int status, String message, Map<String, String> headers) {
             return new Reply(
@@ -88,6 +90,7 @@ final class LoopbackGitHub implements AutoCloseable {
         final List<Post> statuses = new CopyOnWriteArrayList<>();
         final List<Post> comments = new CopyOnWriteArrayList<>();
         final Path gitDir;
+        final long id;
         volatile String name;
         volatile boolean isTemplate;
         volatile boolean isPrivate = true;
@@ -96,6 +99,7 @@ final class LoopbackGitHub implements AutoCloseable {
 
         private Repository(String name) {
             this.name = name;
+            id = 5_000_000_000L + name.hashCode();
             gitDir = folder.resolve(name + ".git");
         }
 
@@ -155,9 +159,7 @@ final class LoopbackGitHub implements AutoCloseable {
         private Map<String, Object> json() {
             Map<String, Object> json = new HashMap<>(Map.of(
                     "id",
-                    5_000_000_000L
-                            + Integer.toUnsignedLong(
-                                    gitDir.getFileName().toString().hashCode()),
+                    id,
                     "name",
                     name,
                     "full_name",
@@ -196,7 +198,7 @@ final class LoopbackGitHub implements AutoCloseable {
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(managers.getKeyManagers(), null, null);
         System.setProperty("sun.net.httpserver.nodelay", "true");
-        server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(tls));
         server.setExecutor(threads);
         server.createContext("/", this::serve);
