@@ -99,7 +99,7 @@ class GitHubIT {
         shell(1, "grep -rq %s .".formatted(LoopbackGitHub.TOKEN));
         // The published program exports the same grades, and a stale copy cannot replace the saved database.
         assertTrue(shell(0, "assay/bin/assay class status").contains("s05"));
-        shell(0, "./database push && git update-ref -d refs/assay/database");
+        shell(0, "./database push && git update-ref -d refs/assay/database && echo changed >> class.db");
         assertTrue(shell(1, "./database push").contains("was not saved"));
     }
 

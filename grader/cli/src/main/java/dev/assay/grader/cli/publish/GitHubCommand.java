@@ -137,7 +137,8 @@ final class GitHubCommand extends LabCommand {
                                 file, program.labFolders().lab(id).manifest()))));
         for (String id : ids) {
             if (program.sources(id).isEmpty()) {
-                throw usage("the template needs the sources of %s; pass its pack's project folder to --labs".formatted(id));
+                throw usage(
+                        "the template needs the sources of %s; pass its pack's project folder to --labs".formatted(id));
             }
             settings.addLab(id, Optional.ofNullable(organization), Optional.ofNullable(dailyLimit));
             if (overrides != null) {

@@ -69,9 +69,7 @@ public record GitHubRepositories(Installation installation) {
                         PROGRAM + "/LICENSE",
                         Files.readAllBytes(installation.checkout().resolve("LICENSE")))
                 .addProgram("database", text("database.sh").getBytes(StandardCharsets.UTF_8))
-                .add(
-                        WORKFLOW,
-                        text("grade.yml").replace("cron: '" + MINUTE_OFFSET, "cron: '" + minutes))
+                .add(WORKFLOW, text("grade.yml").replace("cron: '" + MINUTE_OFFSET, "cron: '" + minutes))
                 .add(".gitignore", text("gitignore.template"))
                 .add(".gitattributes", "* -text\n")
                 .add("README.md", text("README.md.template"));
