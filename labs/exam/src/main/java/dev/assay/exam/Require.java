@@ -41,9 +41,10 @@ public final class Require {
      */
     public static void equal(String rule, String subject, String what, Object expected, Object actual) {
         if (!Objects.equals(expected, actual)) {
+            // The statement does not say "too high" or "too low": repeated submissions could then find a hidden value.
             throw Violation.of(
                     rule,
-                    FixedText.of(subject, " was not what the contract requires."),
+                    FixedText.of(subject, " did not have the expected value."),
                     Difference.sentence(what, expected, actual));
         }
     }

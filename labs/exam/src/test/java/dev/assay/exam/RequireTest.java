@@ -17,7 +17,7 @@ class RequireTest {
     void valuesGoIntoTheSentenceOnly() {
         Violation violation =
                 assertThrows(Violation.class, () -> Require.equal("rank", "A rank", "The rank of " + hidden, 1, 2));
-        assertEquals("A rank was not what the contract requires.", violation.statement());
+        assertEquals("A rank did not have the expected value.", violation.statement());
         assertEquals("The rank of 4711 must be 1, but is 2.", violation.sentence());
     }
 

@@ -33,7 +33,8 @@ final class MonotoneTerm<M> implements Monitor<M> {
                     "M3",
                     "A server sent a message with a lower term than one that it had sent before. Terms never"
                             + " decrease, even across a crash.",
-                    "S" + from + " sends term " + term + " after it had sent term " + sent[from] + ".");
+                    "S" + from + " sent a message with term " + term + " after one with term " + sent[from]
+                            + ". A term must never decrease.");
         }
         sent[from] = term;
     }
@@ -50,7 +51,8 @@ final class MonotoneTerm<M> implements Monitor<M> {
             throw Violation.of(
                     "M3",
                     "The term of a running server decreased.",
-                    "S" + id + " went back from term " + shown[id] + " to term " + term + ".");
+                    "S" + id + " went back from term " + shown[id] + " to term " + term
+                            + ". A term must never decrease.");
         }
         shown[id] = term;
     }
