@@ -94,7 +94,8 @@ final class Endpoint {
                 Request<ClickResponse> other =
                         entrance.judged(entrance.handle(0, entrance.click("imp-2", "ad-3")), "imp-2", "ad-3");
                 Require.that(
-                        "tracked", other.result().tracked() && calls > 0, "A click without any fault is not tracked.");
+                        "tracked", other.result().tracked() && calls > 0,
+                                "A valid click was not tracked, although no fault was injected.");
             }
         } catch (Violation violation) {
             if (world.calls().size() <= k) {
@@ -303,13 +304,14 @@ final class Endpoint {
     private static void nobody(Entrance entrance, ClickRequest click) {
         Request<ClickResponse> request = entrance.handle(0, click);
         entrance.world().runUntil(() -> request.state() != Request.State.RUNNING, 10_000);
-        Require.that("answer", request.isAnswered(), "A click on an ad that is not there gets no answer.");
+        Require.that("answer", request.isAnswered(), "handle() did not return a response for a click on an unknown"
+                + " ad.");
         Require.equal(
                 "answer",
-                "The answer for an ad that is not there",
+                "The response of handle() to a click on an unknown ad",
                 new ClickResponse(404, null, false),
                 request.result());
-        Require.that("answer", entrance.all().isEmpty(), "A click on an ad that is not there was logged.");
+        Require.that("answer", entrance.all().isEmpty(), "A click on an unknown ad must not be logged, but was.");
     }
 
     @Test
@@ -328,7 +330,8 @@ final class Endpoint {
                 String impression = "imp-" + i % 10;
                 Request<ClickResponse> request = entrance.judged(
                         entrance.handle(i % 3, entrance.click(impression, "ad-4")), impression, "ad-4");
-                Require.that("tracked", request.result().tracked(), "A click without any fault is not tracked.");
+                Require.that("tracked", request.result().tracked(), "A valid click was not tracked, although no fault"
+                        + " was injected.");
                 world.runFor(60_000);
             }
             world.runFor(23 * 3_600_000); // tokens are good for a day
@@ -346,7 +349,7 @@ final class Endpoint {
             Require.that(
                     "tracked",
                     again.result().tracked(),
-                    "When the cache has forgotten, a click is not tracked any more.");
+                    "After the cache had lost its entries, a valid click was not tracked.");
             together(entrance);
             retries(solution, schedule);
         });
@@ -360,7 +363,8 @@ final class Endpoint {
         }
         requests.forEach(request -> entrance.judged(request, "both", "ad-5"));
         long before = entrance.logged("both");
-        Require.that("tracked", before >= 1, "Of six clicks at the same moment none is in the log.");
+        Require.that("tracked", before >= 1, "Six clicks on one impression arrived at the same time. At least one"
+                + " must be logged, but none was.");
         entrance.judged(entrance.handle(2, entrance.click("both", "ad-5")), "both", "ad-5");
         Require.equal(
                 "appends",
@@ -401,6 +405,6 @@ final class Endpoint {
         Require.that(
                 "tracked",
                 conversation.answer().isPresent() && conversation.tries().size() == 1,
-                "A browser had to ask again although nothing went wrong.");
+                "A click must be answered at the first try when no fault is injected, but was not.");
     }
 }

@@ -200,7 +200,7 @@ final class HotAds {
         refused("A null click", () -> solution.partitioner(4, List.of()).partitionOf(null));
         Require.equal(
                 "range",
-                "The partition when there is only one",
+                "partitionOf() with a single partition",
                 0,
                 solution.partitioner(1, List.of(new Split("ad-1", 0, 1))).partitionOf(shown("i", "ad-1", 1)));
     }

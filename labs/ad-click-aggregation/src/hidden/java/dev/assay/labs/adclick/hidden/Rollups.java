@@ -145,7 +145,7 @@ final class Rollups {
                 List.of(new AdCount("ad-10", 50), new AdCount("ad-9", 50)),
                 first);
         Require.equal("top", "The result of top() for n = 0", List.of(), cube.top(BEGIN, BEGIN + 5 * MINUTE, 0, 0));
-        Require.equal("top", "The list of an empty range", List.of(), cube.top(BEGIN, BEGIN, 3, 0));
+        Require.equal("top", "top() for an empty range", List.of(), cube.top(BEGIN, BEGIN, 3, 0));
         cube.set("ad-10", BEGIN, 0, 0);
         Require.equal(
                 "top",
@@ -156,7 +156,7 @@ final class Rollups {
         cube.set("ad-2", BEGIN, 3, 3_000_000_000L);
         Require.equal(
                 "top",
-                "The list of two ads whose counts differ by more than an int holds",
+                "top() for two ads whose counts differ by more than an int holds",
                 List.of(new AdCount("ad-2", 3_000_000_000L), new AdCount("ad-1", 1)),
                 cube.top(BEGIN, BEGIN + MINUTE, 2, 3));
     }
@@ -194,7 +194,7 @@ final class Rollups {
         Require.equal("count", "The count of the minute that begins at time 0", 7L, cube.count("ad-1", 0, MINUTE, 0));
         Require.equal(
                 "top",
-                "The list of the minute that begins at time 0",
+                "top() for the minute that begins at time 0",
                 List.of(new AdCount("ad-1", 7)),
                 cube.top(0, MINUTE, 1, 0));
     }

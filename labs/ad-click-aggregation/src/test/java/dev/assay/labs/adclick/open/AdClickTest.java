@@ -150,16 +150,16 @@ final class AdClickTest {
         first.accept(entry(0, click("a", "ad-1", NOON)));
         first.accept(entry(1, click("b", "ad-1", NOON + 30_000)));
         ClickAggregator second = solution.restored(config, 0, first.snapshot());
-        Require.equal("snapshot", "The watermark after it", NOON + 25_000, second.watermarkMs());
+        Require.equal("snapshot", "The watermark after the restore", NOON + 25_000, second.watermarkMs());
         Require.equal(
                 "snapshot",
-                "The verdict on a duplicate after it",
+                "The verdict on a duplicate after the restore",
                 Verdict.DUPLICATE,
                 second.accept(entry(2, click("a", "ad-1", NOON))).verdict());
         List<Effect> rest = List.of(second.accept(entry(3, new Heartbeat(NOON + 300_000))));
         Require.equal(
                 "snapshot",
-                "The final rows after it",
+                "The final rows after the restore",
                 List.of(new Row(0, new RowKey("ad-1", NOON, 0), Tier.FINAL, 2)),
                 rows(rest, Tier.FINAL));
     }
@@ -178,7 +178,7 @@ final class AdClickTest {
         int before = table.gets();
         Require.equal(
                 "count", "The clicks of an hour and a minute", 14L, cube.count("ad-1", NOON, NOON + 3_660_000, 0));
-        Require.equal("reads", "The number of reads for that", 2, table.gets() - before);
+        Require.equal("reads", "The number of table reads for one count()", 2, table.gets() - before);
         cube.set("ad-1", NOON, 0, 1);
         Require.equal(
                 "count",
@@ -197,7 +197,7 @@ final class AdClickTest {
         cube.set("ad-1", NOON + 60_000, 0, 2);
         Require.equal(
                 "top",
-                "The first two",
+                "The result of top() for the best two ads",
                 List.of(new AdCount("ad-2", 4), new AdCount("ad-3", 4)),
                 cube.top(NOON, NOON + 120_000, 2, 0));
     }
@@ -302,10 +302,12 @@ final class AdClickTest {
     void endpoint(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Entrance entrance = new Entrance(solution, new World(setup(solution, schedule)), 1, 4, click -> 2);
-            Require.equal("answer", "The answer", new ClickResponse(302, "https://shop.example/ad-1", true),
+            Require.equal("answer", "The response of handle() to a valid click", new ClickResponse(302,
+                    "https://shop.example/ad-1", true),
                     answer(entrance, entrance.handle(0, entrance.click("imp-1", "ad-1"))));
             Require.equal("log", "The number of clicks in the log", 1L, entrance.logged("imp-1"));
-            Require.equal("answer", "The answer for an ad that is not there", new ClickResponse(404, null, false),
+            Require.equal("answer", "The response of handle() to a click on an unknown ad", new ClickResponse(404,
+                    null, false),
                     answer(entrance, entrance.handle(0, entrance.click("imp-2", "ad-77"))));
             Require.equal("log", "The number of clicks in the log", 1, entrance.all().size());
         });
@@ -367,10 +369,11 @@ final class AdClickTest {
                 new Row(1, new RowKey("ad-2", NOON, 0), Tier.FINAL, 2))) {
             told.addAll(reducer.accept(result));
         }
-        Require.equal("complete", "What is told before the second partition has passed the window", List.of(), told);
+        Require.equal("complete", "The reducer's output before the second partition has passed the window",
+                List.of(), told);
         Require.equal(
                 "top",
-                "The window's list",
+                "The reducer's output when both partitions have passed the window",
                 List.of(new TopN(NOON, 0, List.of(new AdCount("ad-2", 4), new AdCount("ad-1", 3)))),
                 reducer.accept(new Progress(1, NOON + 115_000)));
     }
@@ -388,7 +391,7 @@ final class AdClickTest {
         RowKey key = new RowKey("ad-1", NOON, 0);
         Require.equal(
                 "corrections",
-                "The corrections",
+                "The result of reconcile()",
                 List.of(new Correction(key, 1, 2)),
                 solution.reconciler()
                         .reconcile(AdConfig.standard(List.of()), log, Map.of(key, 1L), NOON, NOON + 60_000));

@@ -83,13 +83,13 @@ public final class Compared {
             return Violation.of(
                     "results",
                     "The same result was produced twice.",
-                    "Among the results of " + where + " is " + describe(added.getFirst()) + " twice.");
+                    "The results of " + where + " must contain " + describe(added.getFirst()) + " once, not twice.");
         }
         if (!added.isEmpty()) {
             return Violation.of(
                     "results",
                     "A row or a Progress was produced for a record at which it was not due.",
-                    "Among the results of " + where + " is " + describe(added.getFirst()) + ", which is not due"
+                    "The results of " + where + " contain " + describe(added.getFirst()) + ", which is not due"
                             + " there.");
         }
         if (missing.isEmpty()) {

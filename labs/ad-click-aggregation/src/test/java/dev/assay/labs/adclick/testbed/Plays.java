@@ -30,7 +30,7 @@ public final class Plays implements Playground<AdClickSolution> {
                 world.checkInPlays(() -> Require.that(
                         "log",
                         !click.isAnswered() || !click.result().tracked() || entrance.logged(impression) > 0,
-                        "A click is said to be tracked, and is not in the log."));
+                        "A click was reported as tracked, but is not in the log."));
             });
         }
         clients.request("show the ad again", showing::incrementAndGet);
