@@ -95,8 +95,8 @@ final class Devices {
                 Tick tick = tick(messenger, g, message.seq());
                 Require.equal(
                         "ack",
-                        "Long after both phones had shown every message, the tick of a message",
-                        "Long after all was shown on both phones, the tick of message " + message.seq(),
+                        "Long after both phones had shown every message, receipt() for a message",
+                        "Long after all was shown on both phones, receipt() for message " + message.seq(),
                         Tick.DELIVERED,
                         tick);
             }
@@ -108,7 +108,7 @@ final class Devices {
             Tick tick = tick(messenger, g, transcript.size());
             Require.equal(
                     "read",
-                    "Long after both users have read it, one of them while offline, the tick of the last message",
+                    "Long after both users have read it, one of them while offline, receipt() for the last message",
                     Tick.READ,
                     tick);
         });
@@ -129,10 +129,10 @@ final class Devices {
         messenger.world().runFor(REST_MILLIS);
         complete(phone, g, 4, "reconnect", "A fresh connection opened while calls had no answer. The number of messages"
                 + " that the phone shows long after");
-        Require.equal("reconnect", "A fresh connection opened while calls had no answer. Long after, the tick of a"
-                + " message that was read before", Tick.READ, tick(messenger, g, 1));
-        Require.equal("reconnect", "A fresh connection opened while calls had no answer. Long after, the tick of a"
-                + " message that was shown since", Tick.DELIVERED, tick(messenger, g, 3));
+        Require.equal("reconnect", "A phone reconnected while its requests got no answer. Long afterwards, receipt()"
+                + " for a message that was read before the reconnection", Tick.READ, tick(messenger, g, 1));
+        Require.equal("reconnect", "A phone reconnected while its requests got no answer. Long afterwards, receipt()"
+                + " for a message that was shown after the reconnection", Tick.DELIVERED, tick(messenger, g, 3));
     }
 
     /** A phone of u1 that is pushed these of three messages, while all of its calls are lost. */
@@ -158,22 +158,23 @@ final class Devices {
             seed(messenger, g, size, size + 1);
             messenger.world().runFor(130);
         }
-        Require.equal("ack", "Messages come seven times a second. The tick of the first one after " + IN_TIME_MILLIS
+        Require.equal("ack", "Messages come seven times a second. receipt() for the first one after " + IN_TIME_MILLIS
                 + " ms", Tick.DELIVERED, tick(messenger, g, 1));
         long read = 0;
         for (long end = messenger.world().nowMillis() + IN_TIME_MILLIS; messenger.world().nowMillis() < end; ) {
             phone.reads(g, Math.min(++read, size));
             messenger.world().runFor(150);
         }
-        Require.equal("read", "A user reads a message every 150 ms. The tick of the first one after " + IN_TIME_MILLIS
+        Require.equal("read", "A user reads a message every 150 ms. receipt() for the first one after " + IN_TIME_MILLIS
                 + " ms", Tick.READ, tick(messenger, g, 1));
         for (int i = 0; i < 9; i++) {
             seed(messenger, g, size + i, size + i + 1);
             messenger.world().runFor(8_000);
         }
         Presence presence = messenger.now("presence", service -> service.presence("u1"));
-        Require.that("heartbeat", presence.online(), "A phone is online, and a message comes every 8 s: after 72 s its"
-                + " user is taken for gone, for no heartbeat has come for a minute.");
+        Require.that("heartbeat", presence.online(), "A connected phone received a message every 8 s, but presence()"
+                + " reported its user as offline after 72 s. The phone must keep sending heartbeats while messages"
+                + " arrive.");
     }
 
     @Test
@@ -323,7 +324,7 @@ final class Devices {
                         "ack",
                         size == 0 || tick == Tick.DELIVERED,
                         "Long after both phones had shown every message, the last one was still not acknowledged.",
-                        "Long after all was shown on both phones, the tick of message " + size + ", the last of "
+                        "Long after all was shown on both phones, receipt() for message " + size + ", the last of "
                                 + where + ", is " + tick + ".");
             }
         });
@@ -351,8 +352,8 @@ final class Devices {
         unheard(messenger, g, 1, 2, 3).crash(500);
         messenger.calm();
         messenger.world().runFor(REST_MILLIS);
-        Require.equal("ack", "A phone died before a server had heard what it shows. Long after its restart, the tick of"
-                + " the last message", Tick.DELIVERED, tick(messenger, g, 3));
+        Require.equal("ack", "A phone crashed before its acknowledgement reached a server. Long after its restart,"
+                + " receipt() for the last message", Tick.DELIVERED, tick(messenger, g, 3));
     }
 
     /** The edges of what a device takes from its user. */
@@ -409,9 +410,9 @@ final class Devices {
                 int last = phone.history(where).size() + (where.equals(g) && known == 0 ? 2 : 0);
                 Tick tick = tick(messenger, where, last);
                 Require.equal("ack",
-                        "Two seconds after a phone caught up, the tick of the last message of one of its"
+                        "Two seconds after a phone caught up, receipt() for the last message of one of its"
                                 + " conversations",
-                        "Two seconds later the tick of the last message of " + where, Tick.DELIVERED, tick);
+                        "Two seconds later receipt() for the last message of " + where, Tick.DELIVERED, tick);
             }
             messenger.now("remove", service -> service.remove("u0", g, "u1"));
             seed(messenger, g, 903, 905);
@@ -476,13 +477,13 @@ final class Devices {
             Tick tick = tick(messenger, g, transcript.size() + 1);
             Require.equal(
                     "retry",
-                    "The tick of a message whose reading was told when all requests were lost, long after",
+                    "A message was read while all requests were lost. Long afterwards, receipt() for that message",
                     Tick.READ,
                     tick);
             tick = tick(messenger, g, transcript.size() + 2);
             Require.equal(
                     "retry",
-                    "The tick of a message that was shown when all requests were lost, long after",
+                    "A message was shown while all requests were lost. Long afterwards, receipt() for that message",
                     Tick.DELIVERED,
                     tick);
         });
@@ -562,10 +563,11 @@ final class Devices {
             Require.that(
                     "closed",
                     !isPushed,
-                    "A closed connection was opened again by what came late, and a frame was pushed to it.");
+                    "A late request reopened a closed connection, and a frame was pushed to it. A closed connection"
+                            + " must stay closed.");
             Presence presence = messenger.now("presence", service -> service.presence("u1"));
             Require.that("closed", presence != null && !presence.online(),
-                    "A closed connection makes its user online.");
+                    "presence() must report a user whose connection is closed as offline, but did not.");
         });
     }
 

@@ -52,7 +52,7 @@ final class Groups {
     }
 
     private static void done(Messenger.Answer<Reply> answer) {
-        Require.that("answer", answer.isThere(), "An add or a remove has no answer.");
+        Require.that("answer", answer.isThere(), "A request to add or remove a member was never answered.");
         Require.equal("membership", "The reply to an add or a remove", new Reply.Done(), answer.value());
     }
 
@@ -115,7 +115,8 @@ final class Groups {
                         Require.that(
                                 "left",
                                 isTold,
-                                "Three seconds after u3 was removed, u3d0, which is online, does not show it.");
+                                "Three seconds after a member was removed from a group, that member's online phone"
+                                        + " still did not show the removal.");
                     }
                 }
             }
@@ -251,7 +252,8 @@ final class Groups {
             }
             for (Message message : page.messages()) {
                 Require.that("I6", !message.body().equals("secret"),
-                        "While u1 asked for a page, u1 was removed, and then a message was written: the page has it.");
+                        "A member was removed during their sync request, and the returned page contained a message"
+                                + " that was sent after the removal.");
             }
         });
     }
@@ -469,7 +471,8 @@ final class Groups {
         messenger.now(ASKED, "send", service -> service.send("u0", "d0", conversation, "after", "hello"));
         messenger.world().runFor(2_000);
         Require.that("fan-out", isPushed(phone, "after"),
-                "The store was down for 3 s; 9 s later a message is pushed to nobody any more.");
+                "Nine seconds after a store outage of 3 s, a message was not pushed to anyone. Pushing must resume"
+                        + " after an outage.");
         Require.that("fan-out", isPushed(phone, "during"),
                 "A message that was stored around an outage of the store was never pushed.",
                 "The store was down for 3 s; a message that was stored just before or after has not been pushed to "
@@ -677,10 +680,10 @@ final class Groups {
             Require.equal("I1", "The number of messages", 3, transcript.size());
             Message left = transcript.get(1);
             Message wanted = new Message(g, 2, "u1", "", "", Kind.LEFT, "u2", left.at());
-            Require.equal("membership", "The message that says that u1 has removed u2", wanted, left);
+            Require.equal("membership", "The LEFT message for a removed member", wanted, left);
             Message joined = transcript.get(2);
             wanted = new Message(g, 3, "u0", "", "", Kind.JOINED, "u2", joined.at());
-            Require.equal("membership", "The message that says that u0 has added u2", wanted, joined);
+            Require.equal("membership", "The JOINED message for an added member", wanted, joined);
             Reply again = messenger.now("send", service -> service.send("u2", "d0", g, "x2", "hello"));
             Require.that(
                     "refusal",

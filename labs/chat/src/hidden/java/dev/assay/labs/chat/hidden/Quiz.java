@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 final class Quiz {
     private static void about(String what, double expected, double actual) {
         boolean fits = Math.abs(actual - expected) <= expected * 0.03;
-        Require.that("estimate", fits, FixedText.of("The estimate of ", what, " is off."));
+        Require.that("estimate", fits, FixedText.of("The estimate of ", what, " is outside its tolerance."));
     }
 
     @Test
@@ -58,6 +58,7 @@ final class Quiz {
         about("cursorRowsPerMessage", 1, solution.estimates().cursorRowsPerMessage());
         double encryptions = solution.estimates().encryptionsPerMessage();
         Require.that(
-                "estimate", encryptions >= 297 && encryptions <= 300, "The estimate of encryptionsPerMessage is off.");
+                "estimate", encryptions >= 297 && encryptions <= 300,
+                        "The estimate of encryptionsPerMessage is wrong.");
     }
 }

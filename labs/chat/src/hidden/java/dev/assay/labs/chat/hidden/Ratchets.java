@@ -72,7 +72,7 @@ final class Ratchets {
 
     private static Session made(Session session) {
         if (session == null) {
-            throw Violation.of("API", "A session is null.");
+            throw Violation.of("API", "initiator, responder or restored returned null instead of a Session.");
         }
         return session;
     }
@@ -93,7 +93,7 @@ final class Ratchets {
     private static Envelope sealed(Session session, byte[] plaintext) {
         Envelope envelope = session.encrypt(plaintext.clone(), AD.clone());
         if (envelope == null || envelope.ratchetKey() == null || envelope.ciphertext() == null) {
-            throw Violation.of("API", "encrypt gives an envelope that is null or has something that is null.");
+            throw Violation.of("API", "encrypt returned null, or an envelope that contains null.");
         }
         return PlainData.copy(envelope);
     }
@@ -550,7 +550,7 @@ final class Ratchets {
             old.add(now);
             pair.open(0, pair.seal(1));
             byte[] saved = pair.sides.get(1).save();
-            Require.that("API", saved != null, "save gives null.");
+            Require.that("API", saved != null, "save() returned null instead of the session's state.");
             Require.refused("a saved session of 3 bytes", IllegalArgumentException.class,
                     () -> solution.restored(CRYPTO, new byte[3], keys(schedule, "nobody")));
             Require.refused("a saved session that is null", IllegalArgumentException.class,

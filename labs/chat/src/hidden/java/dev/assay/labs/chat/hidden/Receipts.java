@@ -167,8 +167,8 @@ final class Receipts {
                         String story = "Two devices of " + user + " said at the same moment how far they are, up to "
                                 + upTo + " and up to " + behind + ". The tick of message " + changed + " after that";
                         Require.equal("tick",
-                                "After two devices of one user reported different positions at the same moment, the"
-                                        + " tick of a message",
+                                "After two devices of one user reported different positions at the same moment,"
+                                        + " receipt() for a message",
                                 story, model.tick(changed), tick(messenger, g, changed));
                     }
                 } else if (step % 2 == 0 && model.isIn("u2")) {
@@ -185,7 +185,8 @@ final class Receipts {
                         String story = "u2 acknowledged up to " + upTo + " and was removed at the same moment. The"
                                 + " tick of message " + changed + " after that";
                         Require.equal("tick",
-                                "After a user acknowledged a message and was removed at the same moment, its tick",
+                                "After a user acknowledged a message and was removed at the same moment, receipt()"
+                                        + " for that message",
                                 story, model.tick(changed), tick(messenger, g, changed));
                     }
                 } else if (!model.isIn("u2")) {
@@ -215,12 +216,12 @@ final class Receipts {
     private static void newcomer(Messenger messenger) {
         String g = messenger.conversation("g", "u0");
         messenger.now("add", service -> service.add("u0", g, "u1"));
-        Require.equal("tick", "The tick of a JOINED that the newcomer has not acknowledged", Tick.SENT,
+        Require.equal("tick", "receipt() for a JOINED that the newcomer has not acknowledged", Tick.SENT,
                 tick(messenger, g, 1));
         marked(messenger, g, "u1", "d0", 1, true);
         messenger.now("remove", service -> service.remove("u0", g, "u1"));
         messenger.now("add", service -> service.add("u0", g, "u1"));
-        Require.equal("tick", "The tick of a message whose reader has left and come back", Tick.READ,
+        Require.equal("tick", "receipt() for a message whose reader has left and come back", Tick.READ,
                 tick(messenger, g, 1));
     }
 
@@ -264,12 +265,13 @@ final class Receipts {
             marked(messenger, g, members[i], "d0", 1, false);
             if (i % 17 == 16 || i == 118) {
                 Require.equal("tick",
-                        "In a group of more than 100 members, the tick of a message that some members do not have yet",
-                        "The tick of a message that " + i + " of 119 others have", Tick.SENT,
+                        "In a group of more than 100 members, receipt() for a message that some members do not have"
+                                + " yet",
+                        "receipt() for a message that " + i + " of 119 others have", Tick.SENT,
                         tick(messenger, g, 1));
             }
         }
-        Require.equal("tick", "The tick of a message that 119 others have", Tick.DELIVERED,
+        Require.equal("tick", "receipt() for a message that 119 others have", Tick.DELIVERED,
                 tick(messenger, g, 1));
     }
 
@@ -278,12 +280,12 @@ final class Receipts {
         messenger.now("send", service -> service.send("u0", "d0", h, "alone", "hello"));
         Require.equal(
                 "tick",
-                "The tick of a message in a conversation of one",
+                "receipt() for a message in a conversation of one",
                 Tick.READ,
                 tick(messenger, h, 1));
         Require.equal(
                 "tick",
-                "The tick in no conversation",
+                "receipt() for an unknown conversation",
                 Tick.NONE,
                 tick(messenger, "c-nobody", 1));
     }
@@ -327,8 +329,8 @@ final class Receipts {
     private static void check(Messenger messenger, String g, Model model, long seq) {
         Tick tick = tick(messenger, g, seq);
         Require.equal("tick",
-                "After a series of sends, acks, reads and membership changes, the tick of a message",
-                "The tick of message " + seq + " of " + model.last() + ", delivered up to "
+                "After a series of sends, acks, reads and membership changes, receipt() for a message",
+                "receipt() for message " + seq + " of " + model.last() + ", delivered up to "
                 + new TreeMap<>(model.delivered)
                 + ", read up to " + new TreeMap<>(model.read), model.tick(seq), tick);
     }
@@ -456,7 +458,7 @@ final class Receipts {
     private static Presence presence(Messenger messenger) {
         Presence presence = messenger.now("presence", service -> service.presence("u0"));
         if (presence == null) {
-            throw Violation.of("API", "presence answers null.");
+            throw Violation.of("API", "presence() returned null instead of a Presence.");
         }
         return presence;
     }
@@ -489,7 +491,7 @@ final class Receipts {
             ChatConfig limits = new ChatConfig(100, 50, 30_000, offlineMillis, 4_096);
             Messenger messenger = new Messenger(setup(solution).withConfig(limits), schedule);
             Presence never = presence(messenger);
-            Require.equal("presence", "The presence of a user who was never there", new Presence(false, 0), never);
+            Require.equal("presence", "presence() for a user who never connected", new Presence(false, 0), never);
             String talker = "d" + random.nextInt(2);
             String quiet = talker.equals("d0") ? "d1" : "d0";
             connect(messenger, quiet, "a1");
@@ -563,7 +565,7 @@ final class Receipts {
             service.disconnected("u0", "d0", "a1");
             return true;
         });
-        Require.equal("presence", "The presence of a user of whom nothing but a disconnected has come", never,
+        Require.equal("presence", "presence() for a user whose only event was a disconnected", never,
                 presence(messenger));
         beat(messenger, "d0", "no name");
         Require.equal("presence", "The presence of a user whose only heartbeat was INVALID", never,
@@ -649,7 +651,9 @@ final class Receipts {
             for (int server = 0; server < 2; server++) {
                 Presence presence = messenger.now(server, "presence", service -> service.presence("u0"));
                 Require.that(
-                        "presence", presence != null && !presence.online(), "No heartbeat for 65 s, and still online.");
+                        "presence", presence != null && !presence.online(),
+                                "presence() must report a user as offline after 65 s without a heartbeat, but did"
+                                        + " not.");
             }
         });
     }

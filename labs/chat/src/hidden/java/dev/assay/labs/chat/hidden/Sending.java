@@ -247,7 +247,7 @@ final class Sending {
                     + begin + " and " + messenger.world().nowMillis() + " ms was accepted at " + at + ".");
             for (Request<Reply> one : three) {
                 Require.that("answer", one.state() != Request.State.RUNNING,
-                        "One id three times at once: a request still runs after a second.");
+                        "The same message was sent three times at once, and one send had not returned after a second.");
                 if (one.isAnswered()) { // a port's exception may have escaped
                     Require.equal("I2", "The reply to the same request", first, one.result());
                 }
@@ -269,7 +269,7 @@ final class Sending {
             pages(messenger, g, transcript);
             Require.equal(
                     "sync",
-                    "sync of who was never a member, after 7",
+                    "The reply to sync for a user who was never a member",
                     new Reply.Page(List.of(), 7, false),
                     messenger.now("sync", service -> service.sync("u9", "d0", g, 7)));
             Reply beyond = messenger.now("sync", service -> service.sync("u0", "d0", g, Long.MAX_VALUE));

@@ -70,12 +70,12 @@ final class ChatTest {
                     "The first message gets " + first + ".");
             Require.equal(
                     "send",
-                    "The reply to the same request",
+                    "The reply to a repeated send with the same clientMessageId",
                     first,
                     messenger.now("send", service -> service.send("u0", "d0", g, "x1", "hello")));
             Require.equal(
                     "send",
-                    "The number of messages",
+                    "The number of stored messages after a repeated send",
                     1,
                     messenger.audit().transcript(g, "u1").size());
         });
@@ -125,7 +125,8 @@ final class ChatTest {
             messenger.now("send", service -> service.send("u2", "d0", g, "x1", "after"));
             Reply reply = messenger.now("sync", service -> service.sync("u2", "d0", g, 0));
             List<Message> transcript = messenger.audit().transcript(g, "u0");
-            Require.equal("sync", "What the third user sees", new Reply.Page(transcript.subList(1, 3), 3, false),
+            Require.equal("sync", "The page that sync returns to the member who was added later",
+                    new Reply.Page(transcript.subList(1, 3), 3, false),
                     reply);
         });
     }
@@ -143,24 +144,25 @@ final class ChatTest {
             messenger.now("send", service -> service.send("u0", "d0", g, "x1", "hello"));
             Require.equal(
                     "tick",
-                    "The tick of what nobody has",
+                    "receipt() for a message that no recipient has acknowledged",
                     Tick.SENT,
                     messenger.now("receipt", service -> service.receipt(g, 1)));
             messenger.now("ack", service -> service.ack("u1", "d0", g, 1));
             Require.equal(
                     "tick",
-                    "The tick of what was acknowledged",
+                    "receipt() for a message that was acknowledged",
                     Tick.DELIVERED,
                     messenger.now("receipt", service -> service.receipt(g, 1)));
             messenger.now("read", service -> service.read("u1", "d0", g, 1));
             Require.equal(
                     "tick",
-                    "The tick of what was read",
+                    "receipt() for a message that was read",
                     Tick.READ,
                     messenger.now("receipt", service -> service.receipt(g, 1)));
             messenger.now("beat", service -> service.beat("u1", "d0", "c1"));
             Presence presence = messenger.now("presence", service -> service.presence("u1"));
-            Require.that("presence", presence.online(), "After a heartbeat its user is not online.");
+            Require.that("presence", presence.online(), "presence() must report a user as online right after beat(),"
+                    + " but reported offline.");
         });
     }
 
@@ -233,26 +235,29 @@ final class ChatTest {
         byte[] ad = {1, 2, 3};
         Envelope first = alice.encrypt(text("hello"), ad);
         Envelope second = alice.encrypt(text("Bob"), ad);
-        Require.equal("vector", "The ciphertext of the first", "ebe3593a91beb968e3a638f7bf95f7f993be81c9d1",
+        Require.equal("vector", "The ciphertext of Alice's first message", "ebe3593a91beb968e3a638f7bf95f7f993be81c9d1",
                 HexFormat.of().formatHex(first.ciphertext()));
         Require.that(
                 "opens",
                 Arrays.equals(text("Bob"), bob.decrypt(second, ad)),
-                "The second message is not what was written.");
+                "Bob decrypted Alice's second message before her first. decrypt must return the bytes of \"Bob\", but"
+                        + " returned something else.");
         Require.that(
                 "opens",
                 Arrays.equals(text("hello"), bob.decrypt(first, ad)),
-                "The first message, late, is not what was written.");
+                "Bob decrypted Alice's first message after her second. decrypt must return the bytes of \"hello\","
+                        + " but returned something else.");
         Envelope reply = bob.encrypt(text("hello, Alice"), ad);
         Require.equal(
                 "vector",
-                "The ciphertext of the answer",
+                "The ciphertext of Bob's reply",
                 "9429975b3e033332b8c20937b5b2ca9d1afe6da3eb691a2dc338ba5d",
                 HexFormat.of().formatHex(reply.ciphertext()));
         Require.that(
                 "opens",
                 Arrays.equals(text("hello, Alice"), alice.decrypt(reply, ad)),
-                "The answer is not what was written.");
+                "Alice decrypted Bob's reply. decrypt must return the bytes of \"hello, Alice\", but returned"
+                        + " something else.");
     }
 
     private static byte[] text(String text) {

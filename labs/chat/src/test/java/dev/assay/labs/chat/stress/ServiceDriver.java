@@ -242,7 +242,8 @@ final class ServiceDriver {
         Require.that(
                 "reply",
                 fits(change, expected, reply),
-                "A reply was not what the contract requires after the requests before it.",
+                "With one request at a time and no faults, a request got a different reply than the earlier requests"
+                        + " imply.",
                 change + " answered " + reply + "; it should be "
                         + (expected instanceof Reply.Accepted accepted
                                 ? "Accepted with seq " + accepted.seq()
@@ -420,7 +421,7 @@ final class ServiceDriver {
                         && (more
                                 ? covered > after && visible.stream().anyMatch(isLater)
                                 : before.visible(user, conversation).stream().noneMatch(isLater)),
-                "A page did not have the messages, coveredUpTo and 'more' flag that the contract requires.",
+                "sync returned a page with the wrong messages, coveredUpTo or 'more' flag.",
                 what + " answered seqs " + messages.stream().map(Message::seq).toList() + ", coveredUpTo " + covered
                         + " and more = " + more + ". The user " + (isStranger ? "was never a member and " : "")
                         + "may see " + visible.stream().map(Message::seq).toList() + ", and pageSize is "
@@ -524,7 +525,7 @@ final class ServiceDriver {
         String what = "receipt" + Draws.inWords(Arrays.asList(conversation, seq));
         if (Names.isName(conversation) && seq >= 0) {
             Tick tick = ask(what, service -> service.receipt(conversation, seq), () -> {});
-            Require.equal("tick", "The tick of a message", what, model.tick(conversation, seq), tick);
+            Require.equal("tick", "receipt() for a message", what, model.tick(conversation, seq), tick);
         } else {
             requireRefused("receipt", what, service -> service.receipt(conversation, seq));
         }

@@ -62,7 +62,7 @@ public final class Audit {
 
     void received(String user, Message message) {
         if (message == null || message.conversation() == null) {
-            throw Violation.of("API", "A server pushes a message that is null.");
+            throw Violation.of("API", "A server pushed a frame whose message is null.");
         }
         sights.add(new Sight(user, message));
     }

@@ -121,7 +121,7 @@ public final class Messenger {
                         ChatService service = setup.servers()
                                 .service(new ChatPorts(store, log, push, instance.clock(), names, config));
                         if (service == null) {
-                            throw Violation.of("API", "ChatSolution.service answers null.");
+                            throw Violation.of("API", "ChatSolution.service returned null instead of a service.");
                         }
                         return service;
                     });

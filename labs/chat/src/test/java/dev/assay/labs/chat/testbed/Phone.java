@@ -229,7 +229,7 @@ public final class Phone {
     private void boot() {
         program = solution.device();
         if (program == null) {
-            throw Violation.of("API", "ChatSolution.device answers null.");
+            throw Violation.of("API", "ChatSolution.device returned null instead of a device.");
         }
         life = new Lease("life " + ++lives + " of the device " + name());
         Inside context = new Inside(life);
