@@ -195,7 +195,7 @@ final class BoundedLoads {
                     String key = outside.removeLast();
                     Require.equal("placement", "The node to which a new key was assigned",
                             "With " + book.places.size() + " keys on " + book.loads.size() + " nodes at " + percent
-                                    + " %, the place of one more",
+                                    + " %, the node that assign() returns for a new key",
                             book.assign(key), loads.assign(key));
                     inside.add(key);
                 } else {
@@ -241,13 +241,14 @@ final class BoundedLoads {
                 Map<String, String> expected = book.removeNode(leaver);
                 Require.that("membership", moves.keySet().equals(expected.keySet()),
                         "When a node left, the returned map did not contain exactly the keys of that node.",
-                        "A node with " + expected.size() + " keys leaves, and the answer tells of " + moves.size()
-                                + " keys, or of others: just the keys of that node move.");
+                        "A node with " + expected.size() + " keys was removed, and removeNode returned a map of "
+                                + moves.size()
+                                + " keys. The map must contain exactly the keys of the removed node.");
                 Require.that(
                         "membership",
                         moves.equals(expected),
-                        "A node leaves, and a key of it goes to another node than the first of its preference list"
-                                + " that is not full, the keys being placed in the order in which they were assigned.");
+                        "removeNode moved a key to the wrong node. It must move the keys in the order in which they"
+                                + " were assigned, each to the first node in its preference list that is not full.");
                 String joiner = round == 0 ? leaver : nodes.get(5 + round); // one that comes back, then new ones
                 loads.addNode(joiner);
                 book.addNode(joiner);
@@ -260,7 +261,7 @@ final class BoundedLoads {
                 for (String key : keys) {
                     Require.equal(
                             "membership",
-                            "After one node has left and one has joined, the place of a key",
+                            "After one node has left and one has joined, the node of an assigned key",
                             book.assign(key),
                             loads.assign(key));
                 }
@@ -287,8 +288,9 @@ final class BoundedLoads {
         Require.refused("Releasing an unknown key", NoSuchElementException.class, () -> loads.release("key"));
         Require.refused("The load of an unknown node", NoSuchElementException.class, () -> loads.load("n2"));
         Require.refused("Removing an unknown node", NoSuchElementException.class, () -> loads.removeNode("n2"));
-        Require.equal("placement", "The place of a key on a single node", "n1", loads.assign("key"));
-        Require.equal("placement", "The place of a key that is assigned again", "n1", loads.assign("key"));
+        Require.equal("placement", "The result of assign() with a single node", "n1", loads.assign("key"));
+        Require.equal("placement", "The result of assign() for a key that is already assigned", "n1",
+                loads.assign("key"));
         Require.equal("load", "The load after the same key was assigned twice", 1, loads.load("n1"));
         Require.refused("Adding a node twice", IllegalArgumentException.class, () -> loads.addNode("n1"));
         Require.equal("load", "The load of a node that was added twice", 1, loads.load("n1"));
@@ -306,12 +308,12 @@ final class BoundedLoads {
         loads.release("key");
         Require.equal("load", "The load after the key was released", 0, loads.load("n1"));
         Require.refused("Releasing a key twice", NoSuchElementException.class, () -> loads.release("key"));
-        Require.equal("membership", "The answer when the last node leaves without keys", Map.of(),
+        Require.equal("membership", "The result of removeNode() for the last node, which has no keys,", Map.of(),
                 Returned.map("The answer of removeNode", String.class, String.class, loads.removeNode("n1")));
         Require.refused("The load of a node that has left", NoSuchElementException.class, () -> loads.load("n1"));
         Require.refused(
                 "Assigning a key after the last node has left", IllegalStateException.class, () -> loads.assign("key"));
         loads.addNode("n3");
-        Require.equal("placement", "The place of a key after another node has joined", "n3", loads.assign("key"));
+        Require.equal("placement", "The result of assign() after another node has joined", "n3", loads.assign("key"));
     }
 }

@@ -71,13 +71,14 @@ final class MovedArcs {
                     FixedText.of(joins ? "Adding" : "Removing",
                             " a node did not return the right arc for a part of the circle that moved."),
                     when + ArcRules.shown(arc) + " changes from " + arc.source() + " to " + arc.target()
-                            + ". The answer does not say so.");
+                            + ", but the returned list does not have that arc.");
         }
         for (Arc arc : merged) {
             throw Violation.of(RULE,
                     FixedText.of(joins ? "Adding" : "Removing", " a node returned an arc that did not move."),
-                    when + "the answer says that " + ArcRules.shown(arc) + " changes from " + arc.source() + " to "
-                            + arc.target() + ". It does not.");
+                    when + "the returned list says that " + ArcRules.shown(arc) + " changes from " + arc.source()
+                            + " to "
+                            + arc.target() + ", but that arc did not move in this way.");
         }
     }
 

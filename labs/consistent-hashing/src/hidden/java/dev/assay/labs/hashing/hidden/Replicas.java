@@ -76,10 +76,10 @@ final class Replicas {
                 Require.equal(RULE, "The preference list for a count above the number of nodes",
                         "10 replicas on " + book.nodes().size() + " nodes", book.replicas(key, 10),
                         replicas(ring, key, 10));
-                Require.equal(RULE, "The single replica", List.of(book.owner(key)), replicas(ring, key, 1));
+                Require.equal(RULE, "The result of replicas(key, 1)", List.of(book.owner(key)), replicas(ring, key, 1));
                 Require.equal(
                         RULE,
-                        "A list of 2^31 - 1 replicas",
+                        "The result of replicas(key, 2^31 - 1)",
                         book.replicas(key, 10),
                         replicas(ring, key, Integer.MAX_VALUE));
             }
@@ -121,8 +121,8 @@ final class Replicas {
                 Require.that(
                         RULE,
                         after.size() == 3 && after.subList(0, survivors.size()).equals(survivors),
-                        "A node left, and the others of a key's three replicas are not the first of the new list, in"
-                                + " the same order.");
+                        "After a node was removed, replicas(key, 3) did not start with the key's remaining replicas"
+                                + " in their previous order.");
             }
         });
     }

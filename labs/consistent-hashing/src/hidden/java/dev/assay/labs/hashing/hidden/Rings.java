@@ -55,8 +55,8 @@ final class Rings {
     private static void owners(Ring ring, long[] positions, String... owners) {
         for (int i = 0; i < positions.length; i++) {
             Require.equal(OWNER, "The owner of a key on, next to or between points, or at an end of the circle,",
-                    "With nodes at 100 (A), 200 (B), 2^64 - 1 (C), as far as they are there, the key at "
-                            + Long.toUnsignedString(positions[i]) + ": its owner",
+                    "With some or all of the nodes A (at 100), B (at 200) and C (at 2^64 - 1), the owner of the key at "
+                            + Long.toUnsignedString(positions[i]),
                     owners[i], ring.owner("at " + positions[i]));
         }
     }

@@ -92,7 +92,7 @@ final class Rivals {
                     Require.that("jump", after == before || after == buckets - 1,
                             "When a bucket was added, a key moved to a bucket other than the new one.",
                             "From " + (buckets - 1) + " buckets to " + buckets + ", a key moves from bucket " + before
-                                    + " to " + after + ": only to the new one is allowed.");
+                                    + " to " + after + ", but it may move only to the new bucket.");
                     before = after;
                 }
             }
@@ -134,16 +134,16 @@ final class Rivals {
                 Require.that(
                         "hashes",
                         hasher.callsOf(() -> rendezvous.owner(key)) <= 7,
-                        "More than 7 strings are hashed for the owner of a key among 7 nodes.");
+                        "owner() hashed more than 7 strings with 7 nodes. It may hash one string per node.");
                 Require.that(
                         "hashes",
                         hasher.callsOf(() -> rendezvous.top(key, 3)) <= 7,
-                        "More than 7 strings are hashed for the 3 best of 7 nodes.");
+                        "top(key, 3) hashed more than 7 strings with 7 nodes. It may hash one string per node.");
             }
         });
         Require.refused("A count of 0 winners", IllegalArgumentException.class,
                 () -> solution.rendezvous(new Hash64(), List.of("a")).top("key", 0));
-        Require.refused("An empty list", IllegalArgumentException.class,
+        Require.refused("An empty list of nodes", IllegalArgumentException.class,
                 () -> solution.rendezvous(new Hash64(), List.of()));
         Require.refused("A null hasher", NullPointerException.class, () -> solution.rendezvous(null, List.of("a")));
         Require.refused("A null key", NullPointerException.class,
@@ -219,7 +219,8 @@ final class Rivals {
             Require.refused("A Maglev table whose size is not a prime", "A table of " + size,
                     IllegalArgumentException.class, () -> solution.maglev(hasher, List.of("a"), size));
         }
-        Require.refused("An empty list", IllegalArgumentException.class, () -> solution.maglev(hasher, List.of(), 7));
+        Require.refused("An empty list of nodes", IllegalArgumentException.class, () -> solution.maglev(hasher,
+                List.of(), 7));
         Require.refused("A null hasher", NullPointerException.class, () -> solution.maglev(null, List.of("a"), 7));
         Require.refused("A null key", NullPointerException.class,
                 () -> solution.maglev(hasher, List.of("a"), 7).owner(null));

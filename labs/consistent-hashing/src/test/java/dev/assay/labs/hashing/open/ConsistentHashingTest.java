@@ -64,7 +64,8 @@ final class ConsistentHashingTest {
         Ring ring = solution.ring(drawing(), 1);
         ring.add("A");
         ring.add("B");
-        Require.equal("arcs", "The answer when C joins at 300", List.of(new Arc(200, 300, "A", "C")), ring.add("C"));
+        Require.equal("arcs", "The result of add(\"C\"), whose point is at 300,", List.of(new Arc(200, 300, "A",
+                "C")), ring.add("C"));
     }
 
     @Test
@@ -76,11 +77,11 @@ final class ConsistentHashingTest {
     void collision(HashingSolution solution) {
         Ring ring = solution.ring(new TableHasher().place("A#0", 7).place("B#0", 7).place("key", 5), 1);
         ring.add("B");
-        Require.equal("owner", "The owner before A joins", "B", ring.owner("key"));
+        Require.equal("owner", "The key's owner before A joins", "B", ring.owner("key"));
         ring.add("A");
-        Require.equal("owner", "The owner after A has joined at B's position", "A", ring.owner("key"));
+        Require.equal("owner", "The key's owner after A has joined at B's position", "A", ring.owner("key"));
         ring.remove("A");
-        Require.equal("owner", "The owner after A has left", "B", ring.owner("key"));
+        Require.equal("owner", "The key's owner after A has left", "B", ring.owner("key"));
     }
 
     @Test
@@ -90,8 +91,9 @@ final class ConsistentHashingTest {
             hint = "Walk at most once around the circle.")
     void replicas(HashingSolution solution) {
         Ring ring = threeNodes(solution);
-        Require.equal("replicas", "Two replicas of the key at 150", List.of("B", "C"), ring.replicas("middle", 2));
-        Require.equal("replicas", "Nine replicas on three nodes", List.of("B", "C", "A"), ring.replicas("middle", 9));
+        Require.equal("replicas", "replicas(key, 2) for the key at 150", List.of("B", "C"), ring.replicas("middle", 2));
+        Require.equal("replicas", "replicas(key, 9) on a ring of three nodes", List.of("B", "C", "A"),
+                ring.replicas("middle", 9));
     }
 
     @Test
@@ -134,7 +136,7 @@ final class ConsistentHashingTest {
             hint = "The backends take turns. A backend that finds an entry taken advances by its own skip.")
     void maglev(HashingSolution solution) {
         List<String> table = solution.maglev(new Hash64(), List.of("c", "a", "b"), 7).table();
-        Require.equal("maglev", "The table", List.of("a", "c", "b", "c", "b", "a", "a"), table);
+        Require.equal("maglev", "The Maglev lookup table", List.of("a", "c", "b", "c", "b", "a", "a"), table);
     }
 
     @Test
@@ -143,9 +145,10 @@ final class ConsistentHashingTest {
         TableHasher hasher = new TableHasher().place("six", 6).place("eight", 8).place("last", -1);
         Partitioner two = solution.modulo(hasher, List.of("B", "A"));
         Partitioner three = solution.modulo(hasher, List.of("B", "A", "C"));
-        Require.equal("owner", "The owner of the key at 8 among B, A, C", "C", three.owner("eight"));
-        Require.equal("owner", "The owner of the key at 2^64 - 1 among B, A, C", "B", three.owner("last"));
-        Require.equal("moved", "The number of keys that move, of those at 6, 8 and 2^64 - 1,", 2,
+        Require.equal("owner", "With the nodes [B, A, C], the owner of a key with hash 8", "C", three.owner("eight"));
+        Require.equal("owner", "With the nodes [B, A, C], the owner of a key with hash 2^64 - 1", "B",
+                three.owner("last"));
+        Require.equal("moved", "moved() for the keys with hashes 6, 8 and 2^64 - 1", 2,
                 solution.moved(two, three, List.of("six", "eight", "last")));
     }
 
@@ -156,6 +159,6 @@ final class ConsistentHashingTest {
         TableHasher bids = new TableHasher().place("A/key", 5).place("B/key", 5).place("C/key", -1);
         Rendezvous rendezvous = solution.rendezvous(bids, List.of("B", "C", "A"));
         Require.equal("rendezvous", "The owner if A and B bid 5 and C bids 2^64 - 1", "C", rendezvous.owner("key"));
-        Require.equal("rendezvous", "The list of two winners", List.of("C", "A"), rendezvous.top("key", 2));
+        Require.equal("rendezvous", "The result of top(key, 2)", List.of("C", "A"), rendezvous.top("key", 2));
     }
 }

@@ -161,7 +161,11 @@ final class BoundedLoadStress {
             if (nodes.isEmpty()) {
                 Require.refused("Assigning a key without nodes", IllegalStateException.class, () -> loads.assign(key));
             } else if (places.containsKey(key)) {
-                Require.equal("placement", "The node of a key that has a place", places.get(key), loads.assign(key));
+                Require.equal(
+                        "placement",
+                        "The result of assign() for a key that is already assigned",
+                        places.get(key),
+                        loads.assign(key));
             } else {
                 requirePlace(key, loads.assign(key), places.size() + 1);
             }

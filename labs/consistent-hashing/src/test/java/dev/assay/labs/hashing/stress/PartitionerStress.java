@@ -125,7 +125,8 @@ final class PartitionerStress {
                         "rendezvous",
                         isRight,
                         "The winners were not the highest bidders, best first.",
-                        "With the bids " + bids + ", top(key, " + count + ") must not be " + top + ".");
+                        "With the bids " + bids + ", top(key, " + count
+                                + ") must list the highest bidders, best first, but is " + top + ".");
                 Require.equal(
                         "rendezvous",
                         "The owner of a key",

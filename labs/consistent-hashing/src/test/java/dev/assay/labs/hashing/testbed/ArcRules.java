@@ -26,8 +26,8 @@ public final class ArcRules {
                 RULE,
                 arcs.size() <= points,
                 "A change returned more arcs than the node has points.",
-                "A node of " + points + " points joins or leaves, and there are " + arcs.size()
-                        + " arcs; at most one for each point.");
+                "A node of " + points + " points was added or removed, and the call returned " + arcs.size()
+                        + " arcs. It may return at most one arc per point.");
     }
 
     /** Requires that a position lies in one arc from its old to its new owner if these differ, and else in none. */
