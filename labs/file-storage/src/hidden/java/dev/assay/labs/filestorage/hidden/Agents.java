@@ -27,7 +27,8 @@ final class Agents {
             hint = "Wait for an event, with a timeout of ten minutes.")
     void economy(FileStorageSolution solution) {
         Lounge lounge = new Lounge(solution, Schedule.of(1));
-        Require.that("agent", !lounge.during(SOON).isEmpty(), "A device that starts does not synchronise.");
+        Require.that("agent", !lounge.during(SOON).isEmpty(), "A device must call syncOnce when it starts, but did"
+                + " not.");
         List<Long> idle = lounge.during(HOUR);
         Require.that(
                 "agent", idle.size() <= 8,
@@ -48,7 +49,7 @@ final class Agents {
                 "Two seconds after a save on the device it has not synchronised.");
         lounge.during(SOON);
         Require.that("agent", lounge.during(HOUR).size() <= 8,
-                "After a few events, a connected device asks too often.");
+                "After a few events, a connected device synchronised more than eight times in an idle hour.");
     }
 
     @Test
@@ -86,7 +87,8 @@ final class Agents {
                     "Two seconds after the connection is back the device has not synchronised.");
             lounge.during(SOON);
             Require.that(
-                    "agent", lounge.during(HOUR).size() <= 8, "After the connection is back, a device asks too often.");
+                    "agent", lounge.during(HOUR).size() <= 8, "After its connection came back, a device kept"
+                            + " synchronising more often than a connected device may.");
         }
     }
 
@@ -104,7 +106,8 @@ final class Agents {
         lounge.event();
         for (int i = 0; i < 4; i++) {
             List<Long> tries = lounge.during(61_000);
-            Require.that("agent", !tries.isEmpty(), "When the engine fails, it is not asked again within a minute.");
+            Require.that("agent", !tries.isEmpty(), "After syncOnce failed, the device did not retry it within a"
+                    + " minute.");
             Require.that(
                     "agent",
                     tries.size() <= MOST_TRIES,
@@ -115,7 +118,7 @@ final class Agents {
         Require.that(
                 "agent",
                 !lounge.during(61_000).isEmpty(),
-                "When the engine works again, it is not asked within a minute.");
+                "After syncOnce had stopped failing, the device did not call it within a minute.");
         lounge.event(3);
         lounge.notifier().tell("device", "something else", new NamespaceChanged("x", 0));
         Require.that(
@@ -124,21 +127,23 @@ final class Agents {
                 "Two seconds after four events the device has not synchronised.");
         lounge.during(SOON);
         Require.that("agent", lounge.during(HOUR).size() <= 8,
-                "After events that came twice, a device asks too often.");
+                "After duplicate events, a device kept synchronising more often than a connected device may.");
         lounge.takes(3_000);
         lounge.event();
         lounge.during(1_000);
         lounge.event();
         long from = lounge.world().nowMillis();
         Require.that(
-                "agent", !lounge.during(2_000 + SOON).isEmpty(), "What came while the engine was busy was forgotten.");
+                "agent", !lounge.during(2_000 + SOON).isEmpty(), "An event arrived while syncOnce was running, and"
+                        + " the device did not synchronise again afterwards.");
         lounge.takes(0);
         lounge.during(20_000);
         lounge.notifier().disconnect("device");
         lounge.fails(1);
         lounge.notifier().reconnect("device");
         lounge.during(61_000);
-        Require.equal("agent", "The failures that are left a minute after the connection came back", 0,
+        Require.equal("agent", "A minute after the connection came back, the number of injected syncOnce failures"
+                + " that the device had not yet retried past", 0,
                 lounge.failures());
         Require.that("agent", lounge.longestGap(from, lounge.during(HOUR)) > 0, "Time stands still.");
     }

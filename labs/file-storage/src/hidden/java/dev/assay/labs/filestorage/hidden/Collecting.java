@@ -131,7 +131,7 @@ final class Collecting {
         collect(solution, cloud, "collector", SESSION_MS, 1, 0);
         cloud.world().runFor(SESSION_MS);
         Require.that("upload", cloud.store().committed(Schema.UPLOADS, "up").value().state() == UploadState.OPEN,
-                "An upload that is exactly as old as it may be is aborted.");
+                "The collector aborted an upload whose age equals the limit. It may abort only older uploads.");
     }
 
     /** One party is frozen before each of its calls, for a while in which the other works. */

@@ -293,8 +293,8 @@ final class Commits {
                 }
             }
             List<Change> changes = office.changes(ANN, 0, 500);
-            Require.equal("J5", "The entries of the journal after 20 commits", 20, changes.size());
-            Require.equal("J5", "The entries that commits were told of", 20, told.size());
+            Require.equal("J5", "The number of journal entries after 20 commits", 20, changes.size());
+            Require.equal("J5", "The number of different journal positions that commits returned", 20, told.size());
         });
         slower(solution);
     }
@@ -323,7 +323,8 @@ final class Commits {
         Require.that(
                 "answer",
                 asked.isAnswered() && asked.result() instanceof Committed,
-                "A commit does not come about because ten others were faster, one after the other.");
+                "commit lost ten races in a row against other commits, and then did not return Committed. It must"
+                        + " keep retrying.");
     }
 
     private static boolean isReadable(Office office, Caller who, String ns) {
@@ -413,7 +414,8 @@ final class Commits {
                 "commit",
                 store.committed(Schema.SHARES, share).value().role() == Role.EDITOR
                         || changes.stream().noneMatch(change -> change.table().equals(Schema.FILES.name())),
-                "An editor became a viewer, and what he had begun to commit was written after that."));
+                "A user was changed from editor to viewer during a commit, and the commit still wrote the file after"
+                        + " that change."));
         commit.apply(1);
         is(
                 "A commit of who was an editor, by the instance that knew him",
@@ -470,7 +472,7 @@ final class Commits {
                         "While others committed, the next change that a reader saw",
                         "The change that a reader sees after " + i, i + 1L, seen.get(i));
             }
-            Require.equal("changes", "The changes that a reader sees of twelve", 12, seen.size());
+            Require.equal("changes", "The number of changes that a reader received out of twelve", 12, seen.size());
         });
     }
 
@@ -524,7 +526,7 @@ final class Commits {
         }), 1_000);
         office[0].put(ANN, "f", 0, "x", "op");
         Require.that("commit", !isEarly[0],
-                "A change is published before it is committed: who asks then finds nothing.");
+                "A change was published before it was committed, so a device that reacts at once does not find it.");
     }
 
     @Test

@@ -120,7 +120,8 @@ final class Devices {
         trouble.switchOff();
         household.world().runFor(60_000);
         household.requireConverged();
-        Require.that("J4", household.copies() <= 12L * size, "There are more copies than edits.");
+        Require.that("J4", household.copies() <= 12L * size, "The devices created more conflict copies than their"
+                + " users made edits.");
     }
 
     @Test
@@ -148,7 +149,8 @@ final class Devices {
         }
         household.save(0, "f");
         household.syncAll(3);
-        Require.equal("J2", "The copies of two files that were edited on both sides", 2L, household.copies());
+        Require.equal("J2", "The number of conflict copies after two files were edited on both devices", 2L,
+                household.copies());
         for (int i = 0; i < 2; i++) {
             household.save(0, "f");
             household.sync(0);
@@ -350,7 +352,7 @@ final class Devices {
         Require.that(
                 "gone",
                 household.cloud().tree().get("f").equals(gone),
-                "A device does not commit what its user saved.");
+                "A user saved a file, and the device did not commit it.");
         for (int i = 0; i < 2; i++) {
             Request<?> sync = household.sync(1);
             Require.that(
@@ -363,7 +365,8 @@ final class Devices {
         Require.that(
                 "gone",
                 other.folder().shown("g") != null,
-                "A file whose chunks are there does not come, because a chunk of another one is gone.");
+                "A chunk of one file was missing, and the device did not download another file whose chunks are all"
+                        + " stored.");
         household.save(0, "f");
         household.syncAll(2);
         household.requireConverged();

@@ -55,10 +55,11 @@ final class Questions {
                 estimates.maxObjectBytes(5L << 30, 10_000));
         Require.equal(
                 "estimate",
-                "The least part for 1 TiB in 10,000",
+                "minPartBytes() for 1 TiB in 10,000 parts",
                 109_951_163L,
                 estimates.minPartBytes(1L << 40, 10_000));
-        Require.equal("estimate", "The least part for 1,000 bytes in 10", 100L, estimates.minPartBytes(1_000, 10));
+        Require.equal("estimate", "minPartBytes() for 1,000 bytes in 10 parts", 100L, estimates.minPartBytes(1_000,
+                10));
     }
 
     @Test

@@ -62,7 +62,8 @@ final class SyncScripts {
         household.save(1, PATH);
         household.sync(1);
         Require.that("order", household.cloud().tree().containsKey(PATH),
-                "A file was deleted there and edited here; after one undisturbed syncOnce the edit is not committed.");
+                "A file was deleted on one device and edited on another. One syncOnce without faults must commit the"
+                        + " edit, but did not.");
     }
 
     /** Meanwhile the device has something to commit, and so a reason to save its state. */

@@ -220,11 +220,11 @@ final class Transfer {
             }
             throw Violation.of(
                     "upload",
-                    "An upload does not come to an end, although every call after the first trouble is answered.");
+                    "upload() did not return, although every call after the first failure was answered.");
         }
 
         void require(Manifest manifest) {
-            Require.that("API", manifest != null, "upload answers null.");
+            Require.that("API", manifest != null, "upload() returned null instead of a manifest.");
             Require.equal("manifest", "The manifest's hash", Cloud.DIGEST.sha256(content), manifest.hash());
             Require.equal("manifest", "The manifest's size", (long) content.length, manifest.size());
             int from = 0;
@@ -289,7 +289,7 @@ final class Transfer {
         patient.require(patient.through());
         Require.equal(
                 "J7",
-                "The bytes sent of a file of ten chunks, of which five are the others again",
+                "The number of bytes uploaded for a file of ten chunks, five of which are duplicates,",
                 5_000L,
                 patient.line.bytesSent());
         patient.require(patient.through());
@@ -309,7 +309,7 @@ final class Transfer {
                         && first.world.runUntil(next::isAnswered, 60_000)
                 ? next.result()
                 : null;
-        Require.that("upload", after != null, "An upload does not come to an end.");
+        Require.that("upload", after != null, "upload() did not return.");
         Require.that("J7", first.line.bytesSent() - large.length <= 131_072,
                 "After one byte was inserted into a large file, an upload sent chunks that were already stored.",
                 "One byte was inserted into 512 KiB, and "
@@ -380,7 +380,8 @@ final class Transfer {
                         "An upload ends with " + thrown.getClass().getSimpleName()
                                 + " after each call went wrong twice.");
             }
-            Require.equal("upload", "The chunks stored after each call went wrong twice", 2, twice.stored.size());
+            Require.equal("upload", "The number of chunks stored after each call had failed twice", 2,
+                    twice.stored.size());
             Class<? extends PortException> told = isRefusing ? Unavailable.class : OutcomeUnknown.class;
             Moody asking = new Moody("missing", 3, isRefusing);
             Require.refused("An upload that cannot learn what is missing in three tries", told,

@@ -78,7 +78,8 @@ final class UnknownOutcomes {
         Request<CommitResult> asked = desk.instance().begin(
                 "commit", () -> desk.service().commit(ANN, Office.edit("f", 0, "one", "op", "up")));
         office.world().runUntil(() -> asked.state() != Request.State.RUNNING, 120_000);
-        Require.that("answer", asked.isAnswered(), "After seven calls that went wrong, a commit is not tried again.");
+        Require.that("answer", asked.isAnswered(), "commit gave up or did not return after seven failed port calls."
+                + " It must try again until the eighth failure.");
         List<Long> calls = new ArrayList<>();
         late(solution, setup, 60_000, calls);
         for (long at : calls) {
@@ -159,7 +160,8 @@ final class UnknownOutcomes {
             String nowhere = Cloud.DIGEST.sha256(Cloud.bytes("nowhere"));
             Set<String> missing = office.answer(desk.instance().begin(
                     "missing", () -> desk.service().missing(ANN, "up2", List.of(there, nowhere))));
-            Require.that("commit", missing.contains(nowhere), "A chunk that is not stored is not missing.");
+            Require.that("commit", missing.contains(nowhere), "missing() must list every requested chunk that is not"
+                    + " stored, but left one out.");
             List<Change> changes =
                     office.answer(desk.instance().begin("changes", () -> desk.service().changes(ANN, Cloud.NS, 0, 5)));
             Commits.is("The number of changes after one commit", 1, changes.size());
@@ -187,9 +189,10 @@ final class UnknownOutcomes {
                         "A commit let a port's exception escape after a single failed call. It must find out what"
                                 + " happened and try again.",
                         "After one call that went wrong, a commit ends with "
-                                + asked.failure().getClass().getSimpleName() + ": find out what has come of it.");
+                                + asked.failure().getClass().getSimpleName()
+                                + ". It must find out whether the call took effect, and try again.");
             }
         }
-        throw Violation.of("answer", "A commit is never answered.");
+        throw Violation.of("answer", "commit never returned.");
     }
 }

@@ -79,7 +79,7 @@ final class FileStorageTest {
                 "The cuts of 10 bytes in chunks of 4",
                 "[4, 8, 10]",
                 Arrays.toString(solution.fixedChunker(4).cuts(new byte[10])));
-        Require.equal("cuts", "The cuts of no bytes", "[]",
+        Require.equal("cuts", "The result of cuts() for empty data", "[]",
                 Arrays.toString(solution.fixedChunker(4).cuts(new byte[0])));
     }
 
@@ -117,7 +117,7 @@ final class FileStorageTest {
         List<FileChunk> after = List.of(new FileChunk("b", size), new FileChunk("n", size), new FileChunk("c", 100));
         Require.equal(
                 "plan",
-                "The parts",
+                "The result of plan()",
                 List.of(new CopyPart(size, size), new UploadPart(size, size), new CopyPart(2L * size, 100)),
                 solution.partPlanner().plan(before, after, new PartLimits(size, 5L << 30, 10_000)));
     }
@@ -156,9 +156,10 @@ final class FileStorageTest {
                 "The lengths of the chunks",
                 List.of(4, 4, 4, 2),
                 manifest.chunks().stream().map(FileChunk::length).toList());
-        Require.equal("manifest", "The hash", Cloud.DIGEST.sha256(content), manifest.hash());
-        Require.equal("upload", "The chunks that are stored", 3, stored.size());
-        Require.equal("upload", "The number of puts, of which two went wrong", 5, calls[0]);
+        Require.equal("manifest", "The hash in the manifest of an upload", Cloud.DIGEST.sha256(content),
+                manifest.hash());
+        Require.equal("upload", "The number of stored chunks", 3, stored.size());
+        Require.equal("upload", "The number of put calls, including two that failed,", 5, calls[0]);
     }
 
     @Test
@@ -183,7 +184,7 @@ final class FileStorageTest {
             List<Change> changes =
                     answer(cloud, cloud.world().instance("reader"), () -> service.changes(Cloud.owner(), Cloud.NS, 1,
                             10));
-            Require.equal("changes", "The changes after the first",
+            Require.equal("changes", "The result of changes() after the first change",
                     List.of(new Change(2, "a.txt", new FileEntry(2, Cloud.manifest(Cloud.bytes("two"))))), changes);
         });
     }
@@ -254,7 +255,8 @@ final class FileStorageTest {
             Require.that(
                     "J2",
                     one.folder().tree().containsValue(Cloud.DIGEST.sha256(Cloud.bytes("on the phone"))),
-                    "What was saved on the phone is nowhere, and nobody who saw it replaced it.");
+                    "The edit that was saved on the phone was lost. After a conflict, its content must be kept in a"
+                            + " file.");
             Require.equal(
                     "J3",
                     "After the conflict, the hash of a.txt, which keeps the content that was uploaded first,",

@@ -11,7 +11,7 @@ public final class Cuts {
     /** A chunker's cuts of a copy of the data. */
     public static int[] cuts(Chunker chunker, byte[] data) {
         int[] cuts = chunker.cuts(data.clone());
-        Require.that("API", cuts != null, "cuts answers null.");
+        Require.that("API", cuts != null, "cuts() returned null instead of an array.");
         return cuts.clone();
     }
 
@@ -39,7 +39,10 @@ public final class Cuts {
                             + " bytes, and at least " + min + " are asked for.");
             from = cuts[i];
         }
-        Require.that("partition", length > 0 || from == 0, "The cuts of no data must be none.");
+        Require.that(
+                "partition",
+                length > 0 || from == 0,
+                "cuts() must return no cuts for empty data, but returned" + " some.");
         Require.that(
                 "partition",
                 from == length,

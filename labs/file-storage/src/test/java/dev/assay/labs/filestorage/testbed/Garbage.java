@@ -33,7 +33,8 @@ public final class Garbage {
                 left == 0,
                 "Chunks that no current file has were left after two collections later than the grace period.",
                 "Garbage is left: " + left + " chunks, " + when + ".");
-        needed.forEach(key -> Require.that("J1", cloud.blobs().has(key), "A chunk of a current file is gone."));
+        needed.forEach(
+                key -> Require.that("J1", cloud.blobs().has(key), "A chunk that a current file needs was deleted."));
     }
 
     /** An upload may expire when it took longer than a session; before that it can always be committed. */

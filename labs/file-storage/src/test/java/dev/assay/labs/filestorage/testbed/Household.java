@@ -148,7 +148,7 @@ public final class Household {
         Request<?> request = devices.get(device).sync();
         world.runUntil(() -> request.state() != Request.State.RUNNING, 600_000);
         if (request.state() == Request.State.RUNNING) {
-            throw Violation.of("sync", "syncOnce does not end.");
+            throw Violation.of("sync", "syncOnce() did not return.");
         }
         return request;
     }
@@ -185,7 +185,8 @@ public final class Household {
                 throw Violation.of(
                         "J2",
                         "An edit was lost: its content is in no file, and no user who saw it replaced it.",
-                        name.replace("edit", "The edit") + " is nowhere, and nobody who saw it replaced it.");
+                        name.replace("edit", "The edit") + " was lost: its content is in no file, and no user who saw"
+                                + " it replaced it.");
             }
         });
     }
