@@ -99,8 +99,8 @@ final class HotelBookingTest {
                     new RoomTypeRow(9, 7_000));
             int made = hotel.answer(hotel.server(0).request("roll", service -> service.roll(Hotel.TODAY)));
             Require.equal("roll", "The count that roll returned when five of ten nights were missing", 5, made);
-            Require.equal("roll", "A night that is new", new NightRow(9, 0, 7_000), hotel.night(Hotel.TODAY));
-            Require.equal("roll", "A night that was there", new NightRow(3, 0, 10_050), hotel.night(FIRST));
+            Require.equal("roll", "A night that roll created", new NightRow(9, 0, 7_000), hotel.night(Hotel.TODAY));
+            Require.equal("roll", "A night that existed before roll", new NightRow(3, 0, 10_050), hotel.night(FIRST));
         });
     }
 
@@ -286,6 +286,6 @@ final class HotelBookingTest {
         Require.that(
                 "estimate",
                 Arrays.stream(answers).allMatch(answer -> answer > 0),
-                "The answer to a capacity question is not a positive number.");
+                "Every method of Estimates must return a positive, finite number, but one did not.");
     }
 }
