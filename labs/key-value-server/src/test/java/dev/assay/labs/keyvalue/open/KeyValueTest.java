@@ -108,8 +108,9 @@ final class KeyValueTest {
         });
         String first = server.execute(new Command("a", 1, "paint"));
         String again = server.execute(new Command("a", 1, "paint"));
-        Require.equal("once", "What was executed after one command has arrived twice", List.of("paint"), executed);
-        Require.equal("once", "The second answer", first, again);
+        Require.equal("once", "The list of executed commands after one command arrived twice", List.of("paint"),
+                executed);
+        Require.equal("once", "The answer to the repeated command", first, again);
     }
 
     @Test
