@@ -282,9 +282,9 @@ final class Counting {
             Truth truth = Truth.of(arena);
             truth.requireAtRest(arena, "3 s after the last event");
             Server<LeaderboardService> server = arena.servers().getFirst();
-            Require.equal("month", "The board of a month without wins", List.of(),
+            Require.equal("month", "top() for a month without wins", List.of(),
                     Truth.ask(arena, server, "top", s -> s.top("2026-03", 10)));
-            Require.equal("month", "A rank in a month without wins", -1L,
+            Require.equal("month", "rank() in a month without wins", -1L,
                     Truth.ask(arena, server, "rank", s -> s.rank("2026-03", "u1")));
             List<Ranked> leap = truth.board("2024-02");
             Require.equal(

@@ -120,7 +120,8 @@ final class RankedSets {
                 String done = operation(random, set, list, members, scores);
                 compare("op " + i + ": after " + done, random, set, list, members, scores);
             }
-            Require.equal("order", "The whole set after many random operations", list.range(0, 400), set.range(0, 400));
+            Require.equal("order", "The result of range() over the whole set after many random operations",
+                    list.range(0, 400), set.range(0, 400));
         });
     }
 
@@ -359,8 +360,8 @@ final class RankedSets {
         Require.equal("above", "The result of countAbove(Long.MIN_VALUE)", 1L, set.countAbove(Long.MIN_VALUE));
         Require.refused("A sum beyond the largest long", ArithmeticException.class, () -> set.add("max", 1));
         Require.refused("A sum below the smallest long", ArithmeticException.class, () -> set.add(longest, -1));
-        Require.equal("add", "The score after a sum that was refused", Long.MAX_VALUE, set.score("max"));
-        Require.equal("rank", "The rank after a sum that was refused", 1L, set.rank("max"));
+        Require.equal("add", "A member's score after a refused add()", Long.MAX_VALUE, set.score("max"));
+        Require.equal("rank", "A member's rank after a refused add()", 1L, set.rank("max"));
         for (String name : new String[] {null, "", longest + "x", "a b", "ä", "a:b", "a\u0000"}) {
             String what = "The name '" + name + "' in ";
             Require.refused(
@@ -398,6 +399,6 @@ final class RankedSets {
         Require.refused("A range of -1", IllegalArgumentException.class, () -> set.range(0, -1));
         Require.refused("-1 neighbours above", IllegalArgumentException.class, () -> set.around("max", -1, 1));
         Require.refused("-1 neighbours below", IllegalArgumentException.class, () -> set.around("max", 1, -1));
-        Require.equal("size", "The size after arguments that were refused", 2, set.size());
+        Require.equal("size", "size() after calls with invalid arguments", 2, set.size());
     }
 }

@@ -69,12 +69,12 @@ final class LeaderboardTest {
         set.set("cid", 20);
         set.set("dan", 20);
         set.set("eve", 10);
-        Require.equal("range", "The whole set", List.of(new Ranked("ann", 30, 1), new Ranked("dan", 20, 2),
+        Require.equal("range", "The result of range(0, 10)", List.of(new Ranked("ann", 30, 1), new Ranked("dan", 20, 2),
                 new Ranked("cid", 20, 2),
                 new Ranked("bob", 20, 2), new Ranked("eve", 10, 5)), set.range(0, 10));
         Require.equal("add", "eve's score after 15 more", 25L, set.add("eve", 15));
         Require.equal("rank", "eve's rank with 25", 2L, set.rank("eve"));
-        Require.equal("around", "eve and one neighbour on each side",
+        Require.equal("around", "The result of around(\"eve\", 1, 1)",
                 List.of(new Ranked("ann", 30, 1), new Ranked("eve", 25, 2),
                 new Ranked("dan", 20, 3)), set.around("eve", 1, 1));
     }
@@ -131,12 +131,14 @@ final class LeaderboardTest {
         long noon = day + 12 * hour;
         ScoreCodec codec = solution.codec(day, day + 24 * hour, 1_000);
         Require.that("order", codec.pack(7, noon) > codec.pack(7, noon + hour),
-                "(7, 12:00) must order above (7, 13:00).");
+                "pack(7, 12:00) must be greater than pack(7, 13:00), because the earlier of two equal scores wins,"
+                        + " but it is not.");
         Require.that("order", codec.pack(8, noon + hour) > codec.pack(7, noon),
-                "(8, 13:00) must order above (7, 12:00).");
-        Require.equal("round trip", "The score in (7, 12:00)", 7L, codec.score(codec.pack(7, noon)));
-        Require.equal("round trip", "The time in (7, 12:00:00.999)", noon, codec.reachedAt(codec.pack(7, noon + 999)));
-        Require.equal("limit", "The largest score beside 86,400 ticks, which take 17 bits", (1L << 36) - 1,
+                "pack(8, 13:00) must be greater than pack(7, 12:00), because the higher score wins, but it is not.");
+        Require.equal("round trip", "score(pack(7, 12:00))", 7L, codec.score(codec.pack(7, noon)));
+        Require.equal("round trip", "reachedAt(pack(7, 12:00:00.999))", noon, codec.reachedAt(codec.pack(7, noon
+                + 999)));
+        Require.equal("limit", "maxScore() for 86,400 ticks, which take 17 bits,", (1L << 36) - 1,
                 codec.maxScore());
     }
 
@@ -181,8 +183,10 @@ final class LeaderboardTest {
             }
             arena.world().runFor(3_000);
             List<Ranked> expected = List.of(new Ranked("u2", 30, 1), new Ranked("u1", 26, 2), new Ranked("u0", 22, 3));
-            Require.equal("board", "The board of a", expected, ask(arena, a, service -> service.top(JANUARY, 10)));
-            Require.equal("board", "The board of b", expected, ask(arena, b, service -> service.top(JANUARY, 10)));
+            Require.equal("board", "The result of top() on instance a", expected, ask(arena, a,
+                    service -> service.top(JANUARY, 10)));
+            Require.equal("board", "The result of top() on instance b", expected, ask(arena, b,
+                    service -> service.top(JANUARY, 10)));
         });
     }
 

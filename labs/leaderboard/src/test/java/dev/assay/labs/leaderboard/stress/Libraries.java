@@ -57,7 +57,7 @@ final class Libraries {
                         + change(set, list, random, Draw.from(random, names), scores.getAsLong()) + ": ";
                 compare(set, list, random, after, Draw.from(random, names), scores.getAsLong());
             }
-            Require.equal("order", "The whole set", list.range(0, 200), set.range(0, 200));
+            Require.equal("order", "The result of range(0, 10)", list.range(0, 200), set.range(0, 200));
         });
     }
 
