@@ -50,7 +50,8 @@ final class Caching {
         Require.refused("put(path, null)", IllegalArgumentException.class, () -> any.put("p", null));
         SegmentCache least = solution.cache(1);
         least.put("p", CacheRules.entry("e", 1));
-        Require.that("admit", least.get("p").isPresent(), "An empty cache of one byte refuses an entry of one byte.");
+        Require.that("admit", least.get("p").isPresent(), "An empty cache with a capacity of one byte must accept an"
+                + " entry of one byte, but refused it.");
         schedules.forEach(schedule -> CacheRules.exercise(solution, schedule.stream("cache")));
     }
 

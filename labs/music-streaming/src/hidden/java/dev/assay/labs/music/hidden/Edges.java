@@ -193,7 +193,8 @@ final class Edges {
                 origin.says(200);
                 Request<EdgeResponse> next = edge.get(SEGMENT);
                 world.runFor(2_000);
-                Require.equal("recovery", "The answer once the origin is well", ok("a", CacheStatus.MISS),
+                Require.equal("recovery", "The edge's response after the origin has recovered", ok("a",
+                        CacheStatus.MISS),
                         result(next));
             }
         }
@@ -261,7 +262,8 @@ final class Edges {
         world.runFor(10);
         Request<EdgeResponse> expired = edge.get(LIST);
         world.runFor(100);
-        Require.equal("etag", "The answer after 'not modified', when the cache has dropped the playlist meanwhile",
+        Require.equal("etag", "The edge's response after 'not modified', when the cache has dropped the playlist"
+                + " meanwhile,",
                 ok("a", CacheStatus.MISS), result(expired));
     }
 
@@ -313,14 +315,14 @@ final class Edges {
         world.runFor(1);
         says(world, edge, LIST, "The answer when it has expired 45 s ago", error);
         origin.says(200);
-        says(world, edge, LIST, "The answer once the origin is well", ok("a", CacheStatus.MISS));
+        says(world, edge, LIST, "The edge's response after the origin has recovered", ok("a", CacheStatus.MISS));
         // Now it gives no answer at all, which is known a second later.
         origin.isDown(world.nowMillis() + 1, world.nowMillis() + 200_000);
         world.runFor(73_000);
         Request<EdgeResponse> early = edge.get(LIST);
         Request<EdgeResponse> shared = edge.get(LIST);
         world.runFor(1_000);
-        Require.equal("stale", "The answer when the origin is silent and the playlist has expired 44 s ago",
+        Require.equal("stale", "The edge's response when the origin does not answer and the playlist expired 44 s ago",
                 ok("a", CacheStatus.STALE), result(early));
         Require.equal("stale", "The answer to a request that waited for a fetch that ended with a stale body", ok("a",
                 CacheStatus.COALESCED),
@@ -328,7 +330,8 @@ final class Edges {
         world.runFor(500);
         Request<EdgeResponse> late = edge.get(LIST);
         world.runFor(1_000);
-        Require.equal("stale", "The answer for an entry that became too stale while the origin was being asked", error,
+        Require.equal("stale", "The edge's response for an entry that became too stale during the fetch from the"
+                + " origin", error,
                 result(late));
     }
 
@@ -471,7 +474,7 @@ final class Edges {
         Request<OriginResponse> request = world.instance("child").begin("fetch", () -> shield.server().fetch(path,
                 etag.isEmpty() ? Optional.empty() : Optional.of(etag)));
         world.runFor(0);
-        Require.that("answer", request.isAnswered(), "A shield does not answer.");
+        Require.that("answer", request.isAnswered(), "A fetch from the shield was not answered.");
         Require.equal("shield", what, wanted, request.result());
     }
 }

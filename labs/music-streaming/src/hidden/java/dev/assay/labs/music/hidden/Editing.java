@@ -221,7 +221,8 @@ final class Editing {
             Require.that("answer", nothing.isAnswered(),
                     "A read was not answered while one replica was unreachable.",
                     "With one of two replicas out of reach, a read is not answered (" + nothing.state() + ").");
-            Require.equal("absent", "A playlist that is not there", new Playlist(0, List.of(), List.of()),
+            Require.equal("absent", "The result of read() for a playlist that does not exist", new Playlist(0,
+                    List.of(), List.of()),
                     nothing.result());
         }
     }
@@ -299,7 +300,7 @@ final class Editing {
         site.instance(0).begin("edit", () -> site.service(0).edit(session, "q", "more59", List.of(new Remove("a"))));
         world.runFor(10);
         Require.that("lost", site.primary().committed(Tables.PLAYLISTS, "q") != null,
-                "An edit of a second playlist is never applied; an edit of the first had the same id.");
+                "An edit was never applied, because an edit of another playlist had the same id.");
         Runnable[] bad = {
             () -> site.service(0).edit(null, "p", "x", List.of(new Remove("a"))),
                     () -> site.service(0).edit(session, null, "x", List.of(new Remove("a"))),
@@ -346,7 +347,8 @@ final class Editing {
         Request<Long> last = site.instance(0).begin("last",
                 () -> site.service(0).edit(session, "p", "last", List.of(new Add("z", "s", null))));
         world.runFor(10);
-        Require.that("limit", last.isAnswered(), "The 10,000th item is not added.");
+        Require.that("limit", last.isAnswered(), "An edit that adds the 10,000th item to a playlist must succeed, but"
+                + " did not.");
         refused(site, "The 10,001st item", () -> site.service(0).edit(session, "p", "more", List.of(new Add("y", "s",
                 null))));
         Require.equal("limit", "The revision after an edit that was refused", 1L,
@@ -356,7 +358,8 @@ final class Editing {
         Request<Long> exchanged = site.instance(0).begin("add one to 10,000 items and remove one",
                 () -> site.service(0).edit(session, "p", "exchange", exchange));
         world.runFor(10);
-        Require.that("limit", exchanged.isAnswered(), "In a full playlist an item cannot be exchanged for another.");
+        Require.that("limit", exchanged.isAnswered(), "An edit that adds one item to a full playlist and removes"
+                + " another must succeed, but did not.");
     }
 
     // -------------------------------------------------------------------------------------------------- D6 and D7
@@ -431,8 +434,9 @@ final class Editing {
         List<Integer> again = shuffle.of(tracks, shuffles(3));
         List<Integer> other = shuffle.of(tracks, shuffles(4));
         Require.equal("shuffle", "A second shuffle with the same random numbers", List.copyOf(one), List.copyOf(again));
-        Require.that("shuffle", !one.equals(other), "Other random numbers give the same order.");
-        Require.equal("shuffle", "The list that was given", before, tracks);
+        Require.that("shuffle", !one.equals(other), "Two shuffles with different random numbers returned the same"
+                + " order.");
+        Require.equal("shuffle", "The caller's list after the shuffle", before, tracks);
         Require.equal("shuffle", "A shuffled list in which every track is twice, sorted",
                 before.stream().sorted().toList(),
                 one.stream().sorted().toList());

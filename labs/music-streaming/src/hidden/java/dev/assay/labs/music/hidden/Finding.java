@@ -85,9 +85,10 @@ final class Finding {
                 List.of(first, last),
                 search.search("hit", 10, 0));
         for (String blank : new String[] {"", "  ", "-/-", "\u0301"}) {
-            Require.equal("search", "The result for a query without words", List.of(), search.search(blank, 10, 0));
+            Require.equal("search", "The result of search() for a query without words", List.of(),
+                    search.search(blank, 10, 0));
         }
-        Require.equal("search", "The result far behind the last", List.of(),
+        Require.equal("search", "The result of search() with an offset far past the last match", List.of(),
                 search.search("love", Integer.MAX_VALUE, Integer.MAX_VALUE));
         for (Runnable call : List.<Runnable>of(() -> search.search(null, 1, 0), () -> search.search("a", 0, 0),
                 () -> search.search("a", 1, -1),

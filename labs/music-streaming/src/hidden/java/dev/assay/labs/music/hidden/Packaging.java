@@ -152,10 +152,10 @@ final class Packaging {
             List<Variant> read = StrictPlaylist.master(writer.master(variants));
             List<Variant> wanted = new ArrayList<>(variants);
             wanted.sort((one, other) -> Integer.compare(one.bandwidthBps(), other.bandwidthBps()));
-            Require.equal("master", "What a player reads in the master playlist", wanted, read);
+            Require.equal("master", "The list of renditions parsed from the master playlist", wanted, read);
         });
         List<Variant> least = List.of(new Variant("a", 1, "c"));
-        Require.equal("master", "What a player reads in the master playlist of the least bandwidth", least,
+        Require.equal("master", "The list of renditions parsed from a master playlist with the lowest bandwidth", least,
                 StrictPlaylist.master(writer.master(least)));
         for (String text : List.of("\na", "\ra", "a\n", "a\r")) {
             Require.refused("A URI that begins or ends with a line break", IllegalArgumentException.class,
@@ -190,7 +190,7 @@ final class Packaging {
                 "The target duration of segments of "
                 + segments.stream().map(Segment::durationMicros).toList() + " us", target,
                 media.targetSeconds());
-        Require.equal("media", "What a player reads in the media playlist", segments, media.segments());
+        Require.equal("media", "The list of segments parsed from the media playlist", segments, media.segments());
     }
 
     // --------------------------------------------------------------------------------------------------- A3 to A5
@@ -259,7 +259,8 @@ final class Packaging {
         answered(again);
         boolean puts = world.calls().stream().skip(before)
                 .anyMatch(call -> call.port().equals("blobs") && call.operation().startsWith("put"));
-        Require.that("late", !puts, "The job of a revision that is ready comes again, and its blobs are put again.");
+        Require.that("late", !puts, "The job for a finished revision was delivered again, and the worker stored its"
+                + " blobs again instead of skipping it.");
     }
 
     @Test
@@ -351,7 +352,7 @@ final class Packaging {
             song(studio, 0, SongStatus.FAILED, sound == null
                     ? "The song after a source that is missing"
                     : "The song after noise");
-            Require.equal("master", "The master of a song that was never ready", "", studio.song("s").masterUri());
+            Require.equal("master", "The masterUri of a song that was never ready", "", studio.song("s").masterUri());
         }
         World world = new World(setup(solution));
         Studio studio = studio(solution, world);
@@ -375,7 +376,8 @@ final class Packaging {
         world.runToRest();
         answered(stranger);
         Require.that("catalog", studio.song("nobody") == null,
-                "A song that is not in the catalogue is made by a worker.");
+                "A worker got a job for a song that is not in the catalogue, and added the song. It must not create"
+                        + " songs.");
         lateGood(solution);
         lateNoise(solution);
         lateSource(solution);

@@ -189,7 +189,8 @@ final class Playing {
         Device device = device(solution, new Stubborn(2, -1), 3, BandwidthTrace.steady(300), Weather.FAIR);
         device.later(2_000, () -> device.seek(OFFER.segmentMs() << Integer.SIZE));
         device.beforeEvent(number -> Require.that("end", device.fetched() <= 1,
-                "After a jump far behind the end of the track, by more segments than an int counts, one is fetched."));
+                "After a seek more than 2^31 segments past the end of the track, the player fetched a segment. It"
+                        + " must fetch nothing."));
         device.listen(HOUR_MS);
     }
 
@@ -226,7 +227,8 @@ final class Playing {
         }
         device.listen(HOUR_MS);
         if (fetchedBefore[0] > 0 && device.fetched() > fetchedBefore[0]) {
-            throw Violation.of("end", "After a jump to the end of the track a segment is fetched.");
+            throw Violation.of("end", "After a seek to the end of the track, the player fetched a segment. It must"
+                    + " fetch nothing.");
         }
     }
 
@@ -286,7 +288,8 @@ final class Playing {
                 (number, rendition, segment) -> segment == 3 ? Optional.of(new Trouble(FetchError.NOT_FOUND, 40))
                 : Optional.empty());
         device.listen(HOUR_MS);
-        Require.equal("fail", "What the player says when segment 3 is nowhere", Optional.of("segment 3 unavailable"),
+        Require.equal("fail", "The reason that the player passed to fail when segment 3 was unavailable",
+                Optional.of("segment 3 unavailable"),
                 device.failure());
         int fetched = device.fetched();
         Require.equal("missing", "The number of fetches before the player gave up on a missing segment", 5, fetched);
@@ -409,7 +412,8 @@ final class Playing {
         public void onDownload(long bytes, long elapsedMs) {
             if (device != null && Math.abs(bytes - due(elapsedMs)) > BYTES_A_MS) {
                 throw Violation.of("abandon",
-                        "onDownload was told other bytes than had arrived in the time that it was told.",
+                        "The player called onDownload with a byte count that does not match what arrived in the"
+                                + " elapsed time that it passed.",
                         "onDownload() is told " + bytes + " bytes in " + elapsedMs + " ms; "
                         + due(elapsedMs) + " have come.");
             }
@@ -504,7 +508,7 @@ final class Playing {
 
     private static void worth(Score score, double least) {
         Require.that("worth", score.worth() >= least,
-                "What listeners heard was worth too little compared with perfect foresight.",
+                "The chosen bit rates scored too low, compared with the best choices for the same networks.",
                 String.format(Locale.ROOT,
                 "What listeners hear is worth %.2f of what perfect foresight makes of the networks; it must be %.2f.",
                 score.worth(), least));

@@ -191,12 +191,16 @@ final class MusicStreamingTest {
             Request<EdgeResponse> stranger = edge.get("/hls/s1/r1/64k/000.ts", null);
             world.runToRest();
             Body body = new Body("a", 48_000);
-            Require.equal("edge", "The first answer", new EdgeResponse(200, body, CacheStatus.MISS), first.result());
-            Require.equal("edge", "The answer at the same time", new EdgeResponse(200, body, CacheStatus.COALESCED),
+            Require.equal("edge", "The edge's response to the first request", new EdgeResponse(200, body,
+                    CacheStatus.MISS), first.result());
+            Require.equal("edge", "The edge's response to a concurrent request for the same path",
+                    new EdgeResponse(200, body, CacheStatus.COALESCED),
                     meanwhile.result());
-            Require.equal("edge", "The answer a moment later", new EdgeResponse(200, body, CacheStatus.HIT),
+            Require.equal("edge", "The edge's response to a later request for the same path", new EdgeResponse(200,
+                    body, CacheStatus.HIT),
                     second.result());
-            Require.equal("edge", "The answer without a cookie", new EdgeResponse(403, null, CacheStatus.NONE),
+            Require.equal("edge", "The edge's response to a request without a cookie", new EdgeResponse(403, null,
+                    CacheStatus.NONE),
                     stranger.result());
         });
     }
@@ -224,10 +228,10 @@ final class MusicStreamingTest {
             world.runToRest();
             Require.equal(
                     "playlist",
-                    "The playlist",
+                    "The playlist's items after the edits",
                     List.of(new Item("a", "s1"), new Item("c", "s3"), new Item("b", "s2")),
                     read.result().items());
-            Require.equal("playlist", "Its revision", 2L, read.result().revision());
+            Require.equal("playlist", "The playlist's revision after the edits", 2L, read.result().revision());
         });
     }
 
@@ -240,7 +244,7 @@ final class MusicStreamingTest {
         schedules.forEach(schedule -> {
             List<Integer> tracks = new ArrayList<>(List.of(1, 2, 3, 4, 5));
             List<Integer> order = new ArrayList<>(solution.shuffle().of(tracks, schedule.stream("shuffle")));
-            Require.equal("shuffle", "The list that was given", List.of(1, 2, 3, 4, 5), tracks);
+            Require.equal("shuffle", "The caller's list after the shuffle", List.of(1, 2, 3, 4, 5), tracks);
             order.sort(null);
             Require.equal("shuffle", "The shuffled list, sorted", tracks, order);
         });
@@ -254,8 +258,9 @@ final class MusicStreamingTest {
         Song song = new Song("1", "\u0110\u01b0\u1eddng v\u1ec1 nh\u00e0", "V\u00fc", 5);
         search.upsert(song);
         search.upsert(new Song("2", "Duong", "Somebody", 9));
-        Require.equal("search", "What is found for 'duong ve nh'", List.of(song), search.search("duong ve nh", 10, 0));
-        Require.equal("search", "What is found for 'VU DU'", List.of(song), search.search("VU DU", 10, 0));
+        Require.equal("search", "The result of a search for 'duong ve nh'", List.of(song),
+                search.search("duong ve nh", 10, 0));
+        Require.equal("search", "The result of a search for 'VU DU'", List.of(song), search.search("VU DU", 10, 0));
     }
 
     @Test
@@ -265,13 +270,14 @@ final class MusicStreamingTest {
             hint = "Add up the time during which the track is playing.")
     void counts(MusicSolution solution) {
         PlayCounter plays = solution.plays();
-        Require.equal("plays", "The first event", Optional.empty(),
+        Require.equal("plays", "accept() for a Started event", Optional.empty(),
                 plays.accept(new PlayEvent.Started("p", 1, 1_000, "u", "s", 200_000)));
-        Require.equal("plays", "A pause after 20 s", Optional.empty(),
+        Require.equal("plays", "accept() for a Paused event after 20 s", Optional.empty(),
                 plays.accept(new PlayEvent.Paused("p", 2, 21_000)));
-        Require.equal("plays", "Going on a minute later", Optional.empty(),
+        Require.equal("plays", "accept() for a Resumed event a minute later", Optional.empty(),
                 plays.accept(new PlayEvent.Resumed("p", 3, 81_000)));
-        Require.equal("plays", "The end 11 s later", Optional.of(new CountedPlay("p", "u", "s")),
+        Require.equal("plays", "accept() for an Ended event 11 s after resuming", Optional.of(new CountedPlay("p",
+                "u", "s")),
                 plays.accept(new PlayEvent.Ended("p", 4, 92_000)));
     }
 

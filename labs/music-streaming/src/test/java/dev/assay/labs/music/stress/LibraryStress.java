@@ -219,7 +219,7 @@ final class LibraryStress {
                     .toList();
             List<Integer> tracks = new ArrayList<>(given);
             List<Integer> order = List.copyOf(shuffle.of(tracks, schedule.stream("shuffle")));
-            Require.equal("shuffle", "The list that was given", given, tracks);
+            Require.equal("shuffle", "The caller's list after the shuffle", given, tracks);
             Require.equal(
                     "shuffle",
                     "The shuffled list, sorted,",

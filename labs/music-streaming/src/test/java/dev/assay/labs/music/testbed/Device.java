@@ -522,7 +522,7 @@ public final class Device implements PlayerContext {
         }
         if (!due.equals(reason)) {
             throw Violation.of("fail",
-                    "The reason given to fail did not have the form that the contract requires.",
+                    "The player called fail with the wrong reason, or with a reason in the wrong format.",
                     "The reason must be \"" + due + "\", but is \"" + reason + "\".");
         }
         hasFailed = true;

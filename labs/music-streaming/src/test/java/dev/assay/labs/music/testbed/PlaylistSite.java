@@ -207,7 +207,7 @@ public final class PlaylistSite {
         Require.that(
                 "absent",
                 playlist.revision() > 0 || isMadeEmpty,
-                "A playlist that is not at a replica yet is said not to be there.");
+                "A read reported a playlist as missing, although it exists and had only not yet reached the replica.");
         Require.equal(
                 "items",
                 "The list of items that a read returned for its revision",

@@ -64,7 +64,7 @@ public final class StrictPlaylist {
         playlist.line("The last line of a media playlist", "#EXT-X-ENDLIST");
         playlist.end();
         if (segments.isEmpty()) {
-            throw Violation.of("playlist", "In a media playlist there is no segment.");
+            throw Violation.of("playlist", "A media playlist must list at least one segment, but has none.");
         }
         return new Media(target, segments);
     }
