@@ -283,7 +283,8 @@ final class MoneyAndBooks {
             List<JournalEntry> before = ledger.entries();
             entries(ledger);
             JournalEntry reversal = ledger.reversal("e1", "e0", 9); // a name that sorts before e1
-            Require.equal("ledger", "The reversal", new JournalEntry("e0", List.of(leg("buyer:b", -amount, "USD"),
+            Require.equal("ledger", "The journal entry for a reversal", new JournalEntry("e0", List.of(leg("buyer:b",
+                    -amount, "USD"),
                     leg("seller:s1", amount - 1, "USD"), leg("platform:fees", 1, "USD")), 9), reversal);
             Require.equal("ledger", "The number of entries after asking for a reversal", 1, entries(ledger).size());
             Refusal.of("The reversal of an unknown entry", () -> ledger.reversal("e9", "e3", 0));
@@ -291,7 +292,8 @@ final class MoneyAndBooks {
             Refusal.of("A reversal without id (null)", () -> ledger.reversal("e1", null, 0));
             ledger.post(reversal);
             Require.equal("ledger", "The trial balance after a reversal", Map.of(), trial(ledger, "USD"));
-            Require.equal("ledger", "The order of entries", List.of("e1", "e0"), entries(ledger).stream()
+            Require.equal("ledger", "The order of the entries in the ledger", List.of("e1", "e0"),
+                    entries(ledger).stream()
                     .map(JournalEntry::id).toList());
             Require.equal("ledger", "The number of entries in a list from before the reversal", 1, before.size());
             Require.equal("ledger", "The balance of an unknown account", 0L, ledger.balance("nobody", "USD"));
@@ -302,7 +304,8 @@ final class MoneyAndBooks {
             cannotChange("the legs of entries()", () -> ledger.entries().getFirst().legs().clear());
             cannotChange("trialBalance()", () -> ledger.trialBalance("USD").put("x", 1L));
             Require.equal("ledger", "The number of entries at the end", 2, entries(ledger).size());
-            Require.equal("ledger", "The number of legs of the first entry at the end", 3, entries(ledger).getFirst()
+            Require.equal("ledger", "After all later calls, the number of legs in the ledger's first entry", 3,
+                    entries(ledger).getFirst()
                     .legs().size());
         });
     }

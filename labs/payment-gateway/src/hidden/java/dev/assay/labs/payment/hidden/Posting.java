@@ -124,7 +124,7 @@ final class Posting {
                     "The balance of a wallet that had been paid out completely",
                     usd(0),
                     Shop.answer(balance));
-            Require.equal("balance", "The balance of a seller without wallet", new Money(0, "JPY"),
+            Require.equal("balance", "balance() for a seller who has no wallet", new Money(0, "JPY"),
                     Shop.answer(nothing));
             String poor = List.of("p0", "p1", "p2", "p3", "p4", "p5").stream()
                     .filter(name -> shop.psp().transfers().stream().noneMatch(one -> one.reference().equals(name)))

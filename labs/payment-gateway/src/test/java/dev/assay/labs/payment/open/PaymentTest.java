@@ -233,12 +233,13 @@ final class PaymentTest {
             var refused = shop.payout("p2", "s1", Cards.NO_ACCOUNT, new Money(400, "USD"));
             var tooMuch = shop.payout("p3", "s1", "bank", new Money(401, "USD"));
             shop.settle(60_000);
-            Require.equal("payout", "The first payout", PayoutStatus.PAID, paid.answer().orElse(null));
-            Require.equal("payout", "The payout that the bank refuses", PayoutStatus.FAILED, refused.answer()
+            Require.equal("payout", "The result of a valid payout", PayoutStatus.PAID, paid.answer().orElse(null));
+            Require.equal("payout", "The result of a payout that the bank refuses", PayoutStatus.FAILED,
+                    refused.answer()
                     .orElse(null));
             Require.equal(
                     "payout",
-                    "The payout of more than there is",
+                    "The result of a payout above the wallet's balance",
                     PayoutStatus.INSUFFICIENT_FUNDS,
                     tooMuch.answer().orElse(null));
         });
@@ -257,7 +258,7 @@ final class PaymentTest {
                         line("l4", "pay_4", "o9")), 100);
         Require.equal(
                 "findings",
-                "The list of findings",
+                "The list of differences that reconcile found",
                 List.of(new Reconciliation.Item("o1", "pay_1", Finding.MATCHED, 0),
                         new Reconciliation.Item("o1", "pay_3", Finding.DUPLICATE_CHARGE, 0),
                         new Reconciliation.Item("o2", "pay_2", Finding.REFUND_DUE, 0),
@@ -292,6 +293,6 @@ final class PaymentTest {
         Require.that(
                 "estimate",
                 Arrays.stream(answers).allMatch(answer -> answer > 0),
-                "The answer to a capacity question is not a positive number.");
+                "Every method of Estimates must return a positive, finite number, but one did not.");
     }
 }

@@ -186,7 +186,11 @@ final class Libraries {
                 .map(leg -> new Leg(leg.account(), -leg.minor(), leg.currency()))
                 .toList();
         JournalEntry expected = new JournalEntry(id, opposite, random.nextInt(1_000));
-        Require.equal("ledger", "The reversal", expected, ledger.reversal(old.id(), id, expected.postedAt()));
+        Require.equal(
+                "ledger",
+                "The journal entry for a reversal",
+                expected,
+                ledger.reversal(old.id(), id, expected.postedAt()));
         requireBooks(ledger, posted);
         return expected;
     }
