@@ -89,7 +89,8 @@ final class Crashes {
                 for (int effects = 0; effects <= EFFECTS; effects++) {
                     Bench bench = crashed(solution, schedule, question, effects);
                     if (bench.status().role() != Role.FOLLOWER) {
-                        throw Violation.of("role", "A server did not boot as a follower.");
+                        throw Violation.of("role", "A server must be a follower when it boots, but its status()"
+                                + " reported another role.");
                     }
                     for (long term = question.kept().term(); term <= question.term(); term++) {
                         for (int other : new int[] {3, 1, 2}) {

@@ -59,7 +59,8 @@ final class OneServer {
             throw Violation.of(
                     "timeout",
                     "A server sent a message less than 150 ms after it booted.",
-                    "S0 sent " + bench.sent().getFirst().message() + " less than 150 ms after its boot.");
+                    "S0 sent " + bench.sent().getFirst().message() + " less than 150 ms after it booted. It must stay"
+                            + " silent until its first election timeout.");
         }
         long term = bench.awaitCampaign("its boot", LATEST_CAMPAIGN_MILLIS - 149);
         requireEqual("term of a server's first campaign after its boot", kept.term() + 1, term);
@@ -69,7 +70,8 @@ final class OneServer {
                 throw Violation.of(
                         "request",
                         "A candidate's vote request did not have the index and term of the last entry on its disk.",
-                        "S0 asks for votes with " + request + ", which is not the end of its own log.");
+                        "S0 asks for votes with " + request + ", but lastLogIndex and lastLogTerm must be those of"
+                                + " the last entry in its own log.");
             }
         }
     }
@@ -294,7 +296,8 @@ final class OneServer {
                             "A leader stepped down because ",
                             because,
                             ", and started a campaign less than 150 ms later."),
-                    "S0 campaigns less than 150 ms after it has lost its office, because " + because + ".");
+                    "S0 started a campaign less than 150 ms after it stepped down as leader. It stepped down because"
+                            + " " + because + ".");
         }
         bench.awaitCampaign("stepping down as leader", LATEST_CAMPAIGN_MILLIS - 130);
         int elected = bench.sentCount();
@@ -339,7 +342,7 @@ final class OneServer {
                         "timeout",
                         "A follower started a campaign less than 150 ms after a heartbeat.",
                         "S0 campaigns " + (quiet.now() - lastHeartbeat)
-                                + " ms after a heartbeat; 150 ms is the least.");
+                                + " ms after a heartbeat; it must wait at least 150 ms.");
             }
 
             requireCampaign(solution, schedule, "heartbeats of an older term", round -> new AppendEntries(3));
@@ -529,7 +532,8 @@ final class OneServer {
                 throw Violation.of(
                         "announce",
                         "A new leader did not send a heartbeat to every other server within 20 ms.",
-                        "S0 has won term " + bench.status().term() + " but has not told S" + other + " within 20 ms.");
+                        "S0 has won term " + bench.status().term() + " but did not send a heartbeat to S" + other
+                                + " within 20 ms.");
             }
         }
     }
@@ -553,7 +557,7 @@ final class OneServer {
             throw Violation.of(
                     "majority",
                     FixedText.of("A candidate became leader with ", got, "."),
-                    "S0 leads a cluster of " + size + " with " + got + ".");
+                    "S0 became leader without a majority, in a cluster of " + size + " with " + got + ".");
         }
     }
 
@@ -623,7 +627,7 @@ final class OneServer {
             throw Violation.of(
                     "value",
                     FixedText.of("The ", what, " was wrong."),
-                    "Wrong: the " + what + ". It is " + actual + ", it should be " + expected + ".");
+                    "The " + what + " must be " + expected + ", but is " + actual + ".");
         }
     }
 }

@@ -46,7 +46,8 @@ final class Partitions {
                     throw Violation.of(
                             "quorum",
                             "A server that was cut off from both others became leader.",
-                            "S" + alone + " is alone and leads.");
+                            "S" + alone + " became leader although it was cut off from both other servers, so it"
+                                    + " cannot have had a majority.");
                 }
             }
             cluster.network().reconnect(other);

@@ -34,7 +34,8 @@ final class RaftElectionTest {
                 throw Violation.of(
                         "timeout",
                         "A server sent a message less than 150 ms after it booted.",
-                        "S0 sent " + bench.sent().getFirst().message() + " less than 150 ms after its boot.");
+                        "S0 sent " + bench.sent().getFirst().message() + " less than 150 ms after it booted. It must"
+                                + " stay silent until its first election timeout.");
             }
             long term = bench.awaitCampaign("its boot", 901);
             if (term != 3) {
@@ -70,7 +71,8 @@ final class RaftElectionTest {
             throw Violation.of(
                     "vote",
                     FixedText.of("A server gave the wrong answer to a vote request: ", because, "."),
-                    "S0 answered S" + from + "'s " + request + " with " + reply + "; right is " + expected + ": "
+                    "S0 answered S" + from + "'s " + request + " with " + reply + "; the reply must be " + expected
+                            + ": "
                             + because + ".");
         }
     }

@@ -60,7 +60,8 @@ final class Announcement implements Monitor<RaftMessage> {
             throw Violation.of(
                     "announce",
                     "A new leader did not send a heartbeat to every other server within 20 ms.",
-                    "S" + leader + " has led term " + ledTerm[leader] + " for 20 ms and has not told S" + forgotten
+                    "S" + leader + " has led term " + ledTerm[leader] + " for 20 ms and has not yet sent a heartbeat"
+                            + " to S" + forgotten
                             + ".");
         }
     }

@@ -202,7 +202,8 @@ public final class RaftCluster {
             throw Violation.of(
                     "M9",
                     FixedText.of("The servers that can reach each other had no common leader 30 s after ", since, "."),
-                    "No leader 30 s after " + since + ".");
+                    "The servers that can reach each other must agree on a leader, but had none 30 s after " + since
+                            + ".");
         }
         return leaderOf(group);
     }

@@ -16,13 +16,14 @@ public final class Repeatability {
         if (digest(solution, schedule, 1) != first) {
             throw Violation.of(
                     "repeat",
-                    "The same three seconds went differently when they were run again. A server may depend on nothing"
-                            + " but its messages, its timers, its disk and ctx.random().");
+                    "The servers behaved differently when the same three seconds were run again with the same seed. A"
+                            + " server may depend only on its messages, its timers, its disk and ctx.random().");
         }
         if (digest(solution, schedule, 3) != first) {
             throw Violation.of(
                     "repeat",
-                    "The servers behaved differently when status() was asked more often. It must not change anything.");
+                    "The servers behaved differently when the test called status() more often. status() must not"
+                            + " change any state.");
         }
     }
 

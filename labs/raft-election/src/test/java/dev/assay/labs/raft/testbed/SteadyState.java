@@ -51,7 +51,8 @@ public final class SteadyState {
                         "M10",
                         "A server wrote to its disk while neither its term nor its vote changed.",
                         "S" + id + " wrote to its disk " + (after[id] - writes[id])
-                                + " times in a minute in which nothing changed.");
+                                + " times in a minute in which its term and vote did not change. It must write only"
+                                + " when they change.");
             }
         }
     }
