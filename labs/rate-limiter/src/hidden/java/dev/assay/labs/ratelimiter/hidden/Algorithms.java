@@ -76,7 +76,8 @@ final class Algorithms {
         }
         Require.equal(
                 "decision",
-                "Of 3,000 requests, one a millisecond, at one token in 3 ms, the number that pass",
+                "With one new token every 3 ms and one request per millisecond, the number of allowed requests out of"
+                        + " 3,000",
                 1_000,
                 passed);
 
@@ -102,7 +103,8 @@ final class Algorithms {
         Work afterLongGap = Work.of(() -> idle.tryAcquire(36_500 * DAY_MS, 1));
         Require.that("cost", !afterShortGap.isCounted() || afterLongGap.stepsPerStepOf(afterShortGap) <= 5,
                 "A call after 100 years costs more than 5 times as much as one after 1 ms.");
-        Require.equal("decision", "A call for all of a million tokens after 100 years", new Allowed(0),
+        Require.equal("decision", "The decision on a request for a full bucket of a million tokens after 100 years",
+                new Allowed(0),
                 idle.tryAcquire(36_500 * DAY_MS + 1, 1_000_000));
         Limiter slow = solution.tokenBucket(1_000, 1, 1_000);
         Costs.ofCalls(slow, now -> slow.tryAcquire(now, 1_000));
@@ -312,8 +314,8 @@ final class Algorithms {
         }
         OptionalLong late = Footprint.slots(many);
         Require.that("memory", early.isEmpty() || late.orElse(0) <= 2 * early.getAsLong(),
-                "With always the same number of keys in use, more than twice as much is kept after 50 s as after"
-                        + " 6 s.");
+                "With a constant number of active keys, a keyed limiter used more than twice as much memory after 50"
+                        + " s as after 6 s. It must forget idle keys.");
         hotKeyStaysAndIdleKeyGoes(solution);
         clockStepsBack(solution);
         newKeyWhenClockStepsBack(solution);
@@ -344,7 +346,9 @@ final class Algorithms {
                 "keys",
                 costly.tryAcquire("a", 0, 3) instanceof Allowed,
                 "A request for all permits of a new key was rejected.");
-        Require.that("keys", costly.tryAcquire("b", 0, 3) instanceof Allowed, "Two keys shared a limiter.");
+        Require.that("keys", costly.tryAcquire("b", 0, 3) instanceof Allowed,
+                "The first request for a key was rejected after another key had used up its permits. Each key must"
+                        + " have its own limiter.");
         Require.that(
                 "keys",
                 costly.tryAcquire("a", 0, 1) instanceof Rejected,
@@ -416,7 +420,7 @@ final class Algorithms {
                 solution.slidingCounter(1, 10),
                 solution.gcra(1, 1, 10),
                 (now, permits) -> keyed.tryAcquire("key", now, permits))) {
-            Require.equal("decision", "The first request, for all that there is", new Allowed(0),
+            Require.equal("decision", "The decision on a first request for all permits", new Allowed(0),
                     limiter.tryAcquire(5, 1));
             for (long permits : new long[] {0, -1, 1_000_001, Long.MIN_VALUE, Long.MAX_VALUE}) {
                 Require.refused("A request for a number of permits that is out of range",

@@ -206,7 +206,7 @@ final class Matching {
         String second = rule.descriptors().get(1).key();
         Request request = new Request(rule.domain(), Map.of(first, user, second, ip), 1);
         String key = matcher.counterKey(rules, rule, request);
-        Require.that("key", key != null, "The counter's key is null.");
+        Require.that("key", key != null, "The counter key for a request was null instead of a string.");
         String caller = rules.indexOf(rule) + " " + user.length() + " " + user + " " + ip;
         String before = callers.putIfAbsent(key, caller);
         Require.that("key", before == null || before.equals(caller),
@@ -260,14 +260,14 @@ final class Matching {
         schedules.forEach(schedule -> {
             for (Rule bad : invalid) {
                 RunningCache cache = new RunningCache(solution, matcher(), schedule, List.of(GOOD), 1_000);
-                Require.equal("rules", "current() before the first were loaded", List.of(), cache.current());
+                Require.equal("rules", "current() before the first rules were loaded", List.of(), cache.current());
                 cache.world().runFor(500);
                 Require.equal("rules", "current() after the first load", List.of(GOOD), cache.current());
                 cache.source().change(List.of(numbered(8), bad, numbered(9)));
                 cache.world().runFor(3_000);
                 Require.equal(
                         "rules",
-                        "current() after a list with an invalid one was loaded",
+                        "current() after a list with an invalid rule was loaded",
                         List.of(GOOD),
                         cache.current());
                 cache.source().change(List.of(numbered(7)));
@@ -275,10 +275,10 @@ final class Matching {
                 Require.equal("rules", "current() after the list was fixed", List.of(numbered(7)), cache.current());
                 cache.source().change(List.of());
                 cache.world().runFor(1_200);
-                Require.equal("rules", "current() after all were taken away", List.of(), cache.current());
+                Require.equal("rules", "current() after the source removed all rules", List.of(), cache.current());
                 cache.source().change(List.of(bad));
                 cache.world().runFor(1_200);
-                Require.equal("rules", "current() after none but an invalid one was loaded", List.of(),
+                Require.equal("rules", "current() after a list with only an invalid rule was loaded", List.of(),
                         cache.current());
             }
         });

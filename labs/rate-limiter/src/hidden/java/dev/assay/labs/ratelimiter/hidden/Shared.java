@@ -102,7 +102,8 @@ final class Shared {
                 var one = fleet.checkTwice(0, List.of(rule), rule, of("u", 1));
                 var other = fleet.checkTwice(1, List.of(rule), rule, of("u", 1));
                 world.runFor(500);
-                Require.that("answer", one.isAnswered() && other.isAnswered(), "A check ends without an answer.");
+                Require.that("answer", one.isAnswered() && other.isAnswered(),
+                        "check() threw or did not return. It must always return a verdict.");
                 Require.equal("limit", "The number of requests that passed when two machines raced",
                         "Of two requests on each of two machines, in one of all possible orders, with a limit of "
                                 + wanted + ", the number that pass",

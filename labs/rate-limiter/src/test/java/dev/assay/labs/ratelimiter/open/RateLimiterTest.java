@@ -39,8 +39,8 @@ import org.junit.jupiter.api.Test;
 @Part(id = "P", title = "Public tests")
 final class RateLimiterTest {
     private static void says(String what, Limiter limiter, long now, long permits, Decision expected) {
-        Require.equal("decision", "The limiter's answer",
-                what + ", asked for " + permits + " at " + now + " ms, its answer", expected,
+        Require.equal("decision", "The result of tryAcquire",
+                "For " + what + ", the result of tryAcquire(" + now + ", " + permits + ")", expected,
                 limiter.tryAcquire(now, permits));
     }
 
@@ -51,11 +51,11 @@ final class RateLimiterTest {
             hint = "The bucket starts full, and fractions of a token must not be lost.")
     void tokenBucket(RateLimiterSolution solution) {
         Limiter bucket = solution.tokenBucket(4, 2, 1_000);
-        says("A token bucket", bucket, 0, 3, new Allowed(1));
-        says("A token bucket", bucket, 0, 2, new Rejected(500));
-        says("A token bucket", bucket, 750, 2, new Allowed(0));
-        says("A token bucket", bucket, 1_000, 1, new Allowed(0));
-        says("A token bucket", bucket, 1_000, 5, new Rejected(Rejected.NEVER));
+        says("tokenBucket(4, 2, 1000)", bucket, 0, 3, new Allowed(1));
+        says("tokenBucket(4, 2, 1000)", bucket, 0, 2, new Rejected(500));
+        says("tokenBucket(4, 2, 1000)", bucket, 750, 2, new Allowed(0));
+        says("tokenBucket(4, 2, 1000)", bucket, 1_000, 1, new Allowed(0));
+        says("tokenBucket(4, 2, 1000)", bucket, 1_000, 5, new Rejected(Rejected.NEVER));
     }
 
     @Test
@@ -65,12 +65,12 @@ final class RateLimiterTest {
             hint = "One request leaves immediately, three wait, and two are dropped.")
     void leakingBucket(RateLimiterSolution solution) {
         LeakingBucket bucket = solution.leakingBucket(3, 100);
-        Require.equal("decision", "The first answer", new Scheduled(0, 0), bucket.offer(0));
-        Require.equal("decision", "The second answer", new Scheduled(100, 1), bucket.offer(0));
-        Require.equal("decision", "The third answer", new Scheduled(200, 2), bucket.offer(0));
-        Require.equal("decision", "The fourth answer", new Scheduled(300, 3), bucket.offer(0));
-        Require.equal("decision", "The fifth answer", new Dropped(100), bucket.offer(0));
-        Require.equal("decision", "The sixth answer", new Dropped(100), bucket.offer(0));
+        Require.equal("decision", "The result of the first offer(0)", new Scheduled(0, 0), bucket.offer(0));
+        Require.equal("decision", "The result of the second offer(0)", new Scheduled(100, 1), bucket.offer(0));
+        Require.equal("decision", "The result of the third offer(0)", new Scheduled(200, 2), bucket.offer(0));
+        Require.equal("decision", "The result of the fourth offer(0)", new Scheduled(300, 3), bucket.offer(0));
+        Require.equal("decision", "The result of the fifth offer(0)", new Dropped(100), bucket.offer(0));
+        Require.equal("decision", "The result of the sixth offer(0)", new Dropped(100), bucket.offer(0));
     }
 
     @Test
@@ -80,9 +80,9 @@ final class RateLimiterTest {
             hint = "Windows are aligned to multiples of their length.")
     void fixedWindow(RateLimiterSolution solution) {
         Limiter window = solution.fixedWindow(5, 60_000);
-        says("A fixed window", window, 59_000, 5, new Allowed(0));
-        says("A fixed window", window, 59_500, 1, new Rejected(500));
-        says("A fixed window", window, 61_000, 5, new Allowed(0));
+        says("fixedWindow(5, 60000)", window, 59_000, 5, new Allowed(0));
+        says("fixedWindow(5, 60000)", window, 59_500, 1, new Rejected(500));
+        says("fixedWindow(5, 60000)", window, 61_000, 5, new Allowed(0));
     }
 
     @Test
@@ -92,10 +92,10 @@ final class RateLimiterTest {
             hint = "An entry that is exactly one minute old no longer counts.")
     void slidingLog(RateLimiterSolution solution) {
         Limiter log = solution.slidingLog(2, 60_000);
-        says("A sliding log", log, 1_000, 1, new Allowed(1));
-        says("A sliding log", log, 30_000, 1, new Allowed(0));
-        says("A sliding log", log, 50_000, 1, new Rejected(11_000));
-        says("A sliding log", log, 61_000, 1, new Allowed(0));
+        says("slidingLog(2, 60000)", log, 1_000, 1, new Allowed(1));
+        says("slidingLog(2, 60000)", log, 30_000, 1, new Allowed(0));
+        says("slidingLog(2, 60000)", log, 50_000, 1, new Rejected(11_000));
+        says("slidingLog(2, 60000)", log, 61_000, 1, new Allowed(0));
     }
 
     @Test
@@ -106,21 +106,21 @@ final class RateLimiterTest {
                     + " 5 * 0.7 + 3.")
     void slidingCounter(RateLimiterSolution solution) {
         Limiter counter = solution.slidingCounter(7, 60_000);
-        says("A sliding counter", counter, 30_000, 5, new Allowed(2));
-        says("A sliding counter", counter, 66_000, 2, new Allowed(1));
-        says("A sliding counter", counter, 78_000, 1, new Allowed(1));
-        says("A sliding counter", counter, 78_000, 1, new Allowed(0));
-        says("A sliding counter", counter, 78_000, 1, new Rejected(6_001));
+        says("slidingCounter(7, 60000)", counter, 30_000, 5, new Allowed(2));
+        says("slidingCounter(7, 60000)", counter, 66_000, 2, new Allowed(1));
+        says("slidingCounter(7, 60000)", counter, 78_000, 1, new Allowed(1));
+        says("slidingCounter(7, 60000)", counter, 78_000, 1, new Allowed(0));
+        says("slidingCounter(7, 60000)", counter, 78_000, 1, new Rejected(6_001));
     }
 
     @Test
     @Check(id = "P6", title = "GCRA answers as a token bucket does", hint = "GCRA has to store only two numbers.")
     void gcra(RateLimiterSolution solution) {
         Limiter gcra = solution.gcra(3, 1, 100);
-        says("GCRA", gcra, 1_000, 2, new Allowed(1));
-        says("GCRA", gcra, 1_000, 2, new Rejected(100));
-        says("GCRA", gcra, 1_100, 2, new Allowed(0));
-        says("GCRA", gcra, 1_150, 1, new Rejected(50));
+        says("gcra(3, 1, 100)", gcra, 1_000, 2, new Allowed(1));
+        says("gcra(3, 1, 100)", gcra, 1_000, 2, new Rejected(100));
+        says("gcra(3, 1, 100)", gcra, 1_100, 2, new Allowed(0));
+        says("gcra(3, 1, 100)", gcra, 1_150, 1, new Rejected(50));
     }
 
     @Test
@@ -134,11 +134,11 @@ final class RateLimiterTest {
         Rule each = new Rule("messaging", List.of(new Descriptor("type", "marketing"), new Descriptor("to", null)),
                 Algorithm.FIXED_WINDOW, 1, 86_400_000);
         List<Rule> rules = List.of(all, each);
-        Require.equal("rule", "The rule of a marketing message to 7", Optional.of(each),
+        Require.equal("rule", "match() for a request with type=marketing and to=7", Optional.of(each),
                 solution.rules().match(rules, new Request("messaging", Map.of("type", "marketing", "to", "7"), 1)));
-        Require.equal("rule", "The rule of a marketing message to nobody", Optional.of(all),
+        Require.equal("rule", "match() for a request with only type=marketing", Optional.of(all),
                 solution.rules().match(rules, new Request("messaging", Map.of("type", "marketing"), 1)));
-        Require.equal("rule", "The rule of a login", Optional.empty(),
+        Require.equal("rule", "match() for a request in a domain without rules", Optional.empty(),
                 solution.rules().match(rules, new Request("auth", Map.of("type", "marketing"), 1)));
     }
 
@@ -147,7 +147,8 @@ final class RateLimiterTest {
     void tooManyRequests(RateLimiterSolution solution) {
         Rule rule = new Rule("api", List.of(), Algorithm.FIXED_WINDOW, 10, 60_000);
         Response response = solution.httpGate().respond(Optional.of(rule), new Verdict(false, 0, 29_001, false));
-        Require.equal("http", "The answer to a rejected request", new Response(429, Map.of("X-RateLimit-Limit", "10",
+        Require.equal("http", "respond() for a request that must wait 29,001 ms", new Response(429,
+                Map.of("X-RateLimit-Limit", "10",
                 "X-RateLimit-Remaining", "0", "Retry-After", "30", "X-RateLimit-Retry-After", "30")), response);
     }
 
@@ -170,8 +171,9 @@ final class RateLimiterTest {
             Require.that(
                     "limit",
                     one.result().allowed() != other.result().allowed(),
-                    FixedText.of("Of two requests at the same time, with one permit, ",
-                            one.result().allowed() ? "both pass." : "none passes."));
+                    FixedText.of("Two machines checked a request at the same time, with one permit left. Exactly one"
+                            + " must pass, but ",
+                            one.result().allowed() ? "both passed." : "neither passed."));
         });
     }
 
@@ -188,9 +190,11 @@ final class RateLimiterTest {
                 long delay = policy.nextDelayMs(attempt, OptionalLong.of(50), random).orElse(-1);
                 Require.that("retry", delay >= 50 && delay <= 50 + Math.min(1_000, 100L << attempt),
                         "A delay was missing or outside its range.",
-                        "The delay after " + attempt + " failed attempts is " + delay + " ms.");
+                        "nextDelayMs for attempt " + attempt + ", with a server wait of 50 ms, must be from 50 to "
+                                + (50 + Math.min(1_000, 100L << attempt)) + " ms, but is "
+                                + (delay == -1 ? "empty" : delay + " ms") + ".");
             }
-            Require.equal("retry", "The delay after the fourth failed attempt", OptionalLong.empty(),
+            Require.equal("retry", "With maxAttempts 4, nextDelayMs for attempt 4", OptionalLong.empty(),
                     policy.nextDelayMs(4, OptionalLong.empty(), random));
         });
     }
@@ -200,10 +204,13 @@ final class RateLimiterTest {
             hint = "A key is forgotten when none of its requests has been admitted for the idle time.")
     void keyed(RateLimiterSolution solution) {
         KeyedLimiter keyed = solution.keyed(() -> Definition.fixedWindow(2, 60_000), 1_000);
-        Require.equal("keys", "With 2 permits a minute, the answer to a", new Allowed(1), keyed.tryAcquire("a", 0, 1));
-        Require.equal("keys", "The first answer to b", new Allowed(1), keyed.tryAcquire("b", 0, 1));
-        Require.equal("keys", "The answer to a at 999 ms", new Allowed(0), keyed.tryAcquire("a", 999, 1));
-        Require.equal("keys", "The answer to b after its idle time", new Allowed(1), keyed.tryAcquire("b", 1_000, 1));
+        Require.equal("keys", "With 2 permits a minute, tryAcquire(\"a\", 0, 1)", new Allowed(1),
+                keyed.tryAcquire("a", 0, 1));
+        Require.equal("keys", "The first tryAcquire(\"b\", 0, 1)", new Allowed(1), keyed.tryAcquire("b", 0, 1));
+        Require.equal("keys", "Just before the key is idle, tryAcquire(\"a\", 999, 1)", new Allowed(0),
+                keyed.tryAcquire("a", 999, 1));
+        Require.equal("keys", "After the key's idle time, tryAcquire(\"b\", 1000, 1)", new Allowed(1),
+                keyed.tryAcquire("b", 1_000, 1));
     }
 
     @Test
@@ -218,7 +225,7 @@ final class RateLimiterTest {
             Require.equal("rules", "current() after the first load", first, cache.current());
             cache.source().change(second);
             cache.world().runFor(1_200);
-            Require.equal("rules", "The limit in force after a refresh", Optional.of(8L), cache.limit());
+            Require.equal("rules", "The limit of the cached rule after a refresh", Optional.of(8L), cache.limit());
         });
     }
 

@@ -151,7 +151,7 @@ final class RuleStress {
                                 one.key(), one.value() == null ? Draw.from(random, values) : one.value()));
                 Caller caller = new Caller(rule, List.copyOf(attributes.values()));
                 String key = matcher.counterKey(rules, rule, new Request(rule.domain(), attributes, 1));
-                Require.that("key", key != null, "The counter's key is null.");
+                Require.that("key", key != null, "The counter key for a request was null instead of a string.");
                 Caller other = callers.computeIfAbsent(key, _ -> caller);
                 if (!caller.equals(other)) {
                     throw Violation.of(

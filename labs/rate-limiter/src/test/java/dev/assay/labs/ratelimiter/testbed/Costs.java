@@ -31,7 +31,8 @@ public final class Costs {
                 .ifPresent(slots -> Require.that(
                         "memory",
                         slots <= 500,
-                        "After 1,000 calls, a long time from each other, more than a few numbers are kept."));
+                        "After 1,000 calls with long gaps between them, the limiter stored more than 500 values. Its"
+                                + " memory must not grow with the number of calls."));
     }
 
     /** GCRA keeps its parameters and two numbers. */

@@ -33,7 +33,7 @@ public final class Departures {
                 + " waiting at " + seen + " ms" + (time < seen ? ", called with " + time + " ms," : ",");
         Admission admission = bucket.offer(time);
         if (admission == null) {
-            throw Violation.of("API", "A leaking bucket returned null.", what + " answers null.");
+            throw Violation.of("API", "A leaking bucket returned null.", what + " returned null from offer().");
         }
         switch (admission) {
             case Scheduled scheduled -> {
@@ -41,19 +41,19 @@ public final class Departures {
                         "decision",
                         after(seen) < capacity,
                         "A leaking bucket took a request although its queue was full.",
-                        what + " takes one more.");
+                        what + " accepted another request, but its queue was full, so offer() must return Dropped.");
                 long departure = departures.isEmpty() ? seen : Math.max(seen, departures.getLast() + every);
                 departures.add(departure);
                 Require.equal(
                         "departure",
                         "The departure time of a request that a leaking bucket took",
-                        what + " takes one at " + seen + "; its departure",
+                        what + " accepted a request. Its departsAtMs",
                         departure,
                         scheduled.departsAtMs());
                 Require.equal(
                         "waiting",
                         "The number of waiting requests that a leaking bucket reported",
-                        what + " takes one; the number that wait then",
+                        what + " accepted a request. The number of waiting requests in the result",
                         after(seen),
                         scheduled.waiting());
             }
@@ -62,7 +62,7 @@ public final class Departures {
                         "decision",
                         after(seen) >= capacity,
                         "A leaking bucket dropped a request although its queue had room.",
-                        what + " drops one more.");
+                        what + " dropped a request, but its queue had room, so offer() must return Scheduled.");
                 long retry = dropped.retryAfterMs();
                 Require.that(
                         "retry-after",
@@ -70,8 +70,8 @@ public final class Departures {
                                 && after(seen + retry) < capacity
                                 && (retry == 1 || after(seen + retry - 1) >= capacity),
                         "The retry time of a dropped request was not the earliest at which it would be taken.",
-                        what + " drops one more and says to come again after " + retry
-                                + " ms, which is too early or too late.");
+                        what + " dropped a request with a retry time of " + retry
+                                + " ms. That must be the shortest wait after which the queue has room.");
             }
         }
     }

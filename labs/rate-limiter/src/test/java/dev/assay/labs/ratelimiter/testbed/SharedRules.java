@@ -38,7 +38,7 @@ public final class SharedRules {
                     "A check ends without an answer (" + asked.check().state() + "): its caller must get a verdict.");
         }
         if (asked.check().result() == null) {
-            throw Violation.of("API", "A check answers null.");
+            throw Violation.of("API", "check() returned null instead of a verdict.");
         }
     }
 
@@ -113,7 +113,8 @@ public final class SharedRules {
                     fits,
                     "The retry time of a rejected request did not lead to the end of the store's window.",
                     "A request was rejected " + asked.began() % rule.windowMs() + " ms into a window of "
-                            + rule.windowMs() + " ms and told to come again after " + retry + " ms.");
+                            + rule.windowMs() + " ms. It must be told to retry when the window ends, but its"
+                            + " retryAfterMs was " + retry + " ms.");
         }
     }
 
@@ -131,7 +132,7 @@ public final class SharedRules {
         Require.that(
                 "degraded",
                 !hadNoAnswer || verdict.allowed(),
-                "The store did not answer, and the request was rejected: fail open.");
+                "The store did not answer, and check() rejected the request. It must let the request pass.");
         Require.that(
                 "degraded",
                 verdict.degraded() == hadNoAnswer,
@@ -141,7 +142,7 @@ public final class SharedRules {
         if (hadNoAnswer) {
             Require.equal(
                     "degraded",
-                    "The verdict on a request of which the store said nothing",
+                    "The verdict of check() when the store did not answer",
                     new Verdict(true, 0, 0, true),
                     verdict);
         }
@@ -191,9 +192,14 @@ public final class SharedRules {
             requireAnswered(asked);
             Verdict verdict = asked.check().result();
             if (verdict.allowed()) {
-                Require.equal("verdict", "The wait of a request that passes", 0L, verdict.retryAfterMs());
+                Require.equal(
+                        "verdict", "retryAfterMs in the verdict for an allowed request", 0L, verdict.retryAfterMs());
             } else {
-                Require.equal("verdict", "What remains for a request that is rejected", 0L, verdict.remaining());
+                Require.equal(
+                        "verdict",
+                        "The value of remaining in the verdict for a rejected request",
+                        0L,
+                        verdict.remaining());
             }
             return verdict.allowed() ? new Allowed(verdict.remaining()) : new Rejected(verdict.retryAfterMs());
         };
