@@ -1,5 +1,6 @@
 package dev.assay.grader.importer;
 
+import com.sun.source.util.JavacTask;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.intake.Diagnostic;
@@ -10,6 +11,10 @@ import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.pack.JUnitSources.Source;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -21,13 +26,18 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.tools.Diagnostic.Kind;
+import javax.tools.DiagnosticCollector;
+import javax.tools.JavaFileObject;
+import javax.tools.SimpleJavaFileObject;
+import javax.tools.ToolProvider;
 
 /** Leaves out the files of a project that do not compile and that the lab can do without, and picks the Java release. */
 record CompilableSources(Installation program, Compiler compiler, List<String> notes) {
     /**
      * The sources without those files. Other errors are left for the build to report.
      *
-     * @param release what the project's build states, or 0; the lab keeps it only if Java 25 will not do
+     * @param release what the project's build states, or 0; the lab keeps it unless the sources need a later one
      * @param skipsTests whether test files that do not compile are left out too
      */
     JUnitSources of(JUnitSources all, int release, boolean skipsTests) {
@@ -54,7 +64,9 @@ record CompilableSources(Installation program, Compiler compiler, List<String> n
                     error -> tests.stream().anyMatch(test -> test.place().equals(error.file())),
                     "Skipped these test files, because they do not compile:"));
         }
-        boolean needsRelease = release != 0 && !errors(together, classPath, 0).isEmpty();
+        boolean keepsRelease = release != 0
+                && (compilesAs(release, together, classPath)
+                        || !errors(together, classPath, 0).isEmpty());
         UnaryOperator<List<Source>> kept = sources ->
                 sources.stream().filter(one -> !leftOut.contains(one.path())).toList();
         return new JUnitSources(
@@ -69,7 +81,7 @@ record CompilableSources(Installation program, Compiler compiler, List<String> n
                 all.libraries(),
                 new JUnitSetup(
                         all.setup().runtime(),
-                        needsRelease ? release : 0,
+                        keepsRelease ? release : 0,
                         all.setup().supplied(),
                         List.of()));
     }
@@ -100,6 +112,25 @@ record CompilableSources(Installation program, Compiler compiler, List<String> n
             notes.add(note + "\n" + String.join("\n", reasons.values()));
         }
         return paths;
+    }
+
+    /** A build that sets only {@code source} may use newer parts of the JDK, which a student's pom.xml would reject. */
+    static boolean compilesAs(int release, List<Source> sources, List<Path> classPath) {
+        String jars = classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+        List<JavaFileObject> files = sources.stream()
+                .map(source ->
+                        SimpleJavaFileObject.forSource(Path.of(source.path()).toUri(), source.text()))
+                .toList();
+        List<String> options = List.of("-proc:none", "--release", String.valueOf(release), "-cp", jars);
+        DiagnosticCollector<JavaFileObject> messages = new DiagnosticCollector<>();
+        JavacTask task = (JavacTask)
+                ToolProvider.getSystemJavaCompiler().getTask(Writer.nullWriter(), null, messages, options, null, files);
+        try {
+            task.analyze();
+        } catch (IOException e) {
+            throw new UncheckedIOException("a library cannot be read", e);
+        }
+        return messages.getDiagnostics().stream().noneMatch(message -> message.getKind() == Kind.ERROR);
     }
 
     private List<Diagnostic> errors(List<Source> sources, List<Path> classPath, int release) {

@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
@@ -266,21 +265,11 @@ public final class ProjectImport {
                         sources.starter().isEmpty()
                                 ? "the marks in the solution"
                                 : "labs/%s/src/starter".formatted(id)));
-        Path handout = pack.resolve("handouts").resolve(id + ".md");
-        if (Files.notExists(handout)) {
-            Optional<ProjectFiles.Description> description = project.description();
-            String text = description
-                    .map(ProjectFiles.Description::text)
-                    .orElse("Implement " + Notes.list(sources.testedClasses()) + " so that the tests pass.");
-            Files.createDirectories(handout.getParent());
-            Files.writeString(handout, "# %s\n\n%s\n".formatted(manifest.title(), text));
-            written.add("handouts/%s.md: the handout for students, %s"
-                    .formatted(
-                            id,
-                            description
-                                    .map(found -> "from " + found.origin() + "; review it")
-                                    .orElse("for you to write")));
-        }
+        new ImportedHandout(pack, id, manifest.title(), notes)
+                .write(
+                        project.description(),
+                        "Implement " + Notes.list(sources.testedClasses()) + " so that the tests pass.")
+                .ifPresent(written::add);
         List<String> pointless = manifest.tests().stream()
                 .filter(test -> test.points() == 0)
                 .map(Test::id)

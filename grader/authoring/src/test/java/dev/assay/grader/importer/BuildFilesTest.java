@@ -3,15 +3,28 @@ package dev.assay.grader.importer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.pack.JUnitSources.Source;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BuildFilesTest {
     @TempDir
     Path folder;
+
+    @Test
+    void aReleaseFitsOnlySourcesThatUseNothingNewer() {
+        List<Source> sources =
+                List.of(new Source("A.java", "A.java", "public class A { Object all = java.util.List.of(); }"));
+        assertEquals(
+                List.of(false, true),
+                List.of(
+                        CompilableSources.compilesAs(8, sources, List.of()),
+                        CompilableSources.compilesAs(11, sources, List.of())));
+    }
 
     @Test
     void aModuleInheritsVersionsAndTheReleaseFromItsParent() throws IOException {
