@@ -29,7 +29,11 @@ rem STUDENT:     pause
 rem STUDENT:     exit /b
 rem STUDENT: )
 rem STUDENT: if not exist "%ASSAY_STAGE%\lib" (
-rem STUDENT:     >&2 echo assay: "%ASSAY_STAGE%" is missing or incomplete. Unpack the whole project again.
+rem STUDENT:     >&2 echo assay: "%ASSAY_STAGE%" is missing or incomplete. Unpack the package into a new folder, and copy its .assay here.
+rem STUDENT:     exit /b 4
+rem STUDENT: )
+rem STUDENT: if exist "%ASSAY_STAGE%\updating" if not "%~1" == "update" (
+rem STUDENT:     >&2 echo assay: an update was interrupted. Run the same update command again.
 rem STUDENT:     exit /b 4
 rem STUDENT: )
 rem PROGRAM: for %%D in ("%~dp0..") do set "ASSAY_STAGE=%%~fD"
@@ -77,6 +81,14 @@ for %%C in (grade start questions) do if "%~1" == "%%C" if exist "%ASSAY_ROOT%\l
 if "%ASSAY_CACHES%" == "wait" set "ASSAY_LAB="
 call :build_if_needed
 if errorlevel 1 exit /b 4
+rem STUDENT: if not "%~1" == "update" goto :start
+rem STUDENT: rem Windows cannot replace a jar that is in use, so an update runs from a copy. A repeated update reuses it.
+rem STUDENT: set "ASSAY_COPY=%ASSAY_CACHE_DIR%\updater"
+rem STUDENT: if not exist "%ASSAY_STAGE%\updating" if exist "%ASSAY_COPY%" rmdir /s /q "%ASSAY_COPY%"
+rem STUDENT: if not exist "%ASSAY_COPY%" xcopy "%ASSAY_STAGE%\lib" "%ASSAY_COPY%" /i /q /y > nul
+rem STUDENT: rem The update replaces this file, which cmd reads line by line. The line that starts Java must therefore exit.
+rem STUDENT: "%ASSAY_JDK%\bin\java.exe" --enable-native-access=ALL-UNNAMED -Dassay.launched=yes "-Dassay.name=%ASSAY_NAME%" "-Dassay.home=%ASSAY_STAGE%" "%ASSAY_PLACE%" -cp "%ASSAY_COPY%\*" dev.assay.grader.cli.Assay %* & if errorlevel 3 (exit /b 4) else if errorlevel 2 (exit /b 2) else if errorlevel 1 (exit /b 4) else if errorlevel 0 (exit /b 0) else exit /b 4
+rem STUDENT: :start
 
 rem END CHECKOUT
 rem What makes a start cheap is made by an earlier one. Java looks whether it is whole and fits, and does without if not.

@@ -32,7 +32,7 @@
 set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x
 
-# Added for Assay: on a JDK 25 Maven compiles in its own process; on another it starts javac some ninety times.
+# Added for Assay: use the JDK 25 that ./assay finds, so that Maven compiles in its own process.
 # Where there is none, the build says so.
 if jdk=$("$(dirname "$0")/assay" --print-jdk 2>/dev/null); then
   export JAVA_HOME="$jdk"

@@ -20,6 +20,10 @@
       <artifactId>assay-grader-sandbox</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.github.java-diff-utils</groupId>
+      <artifactId>java-diff-utils</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.assay</groupId>
       <artifactId>assay-grader-input</artifactId>
       <version>${project.version}</version>

@@ -63,4 +63,25 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- Student projects get this repository's Maven wrapper. -->
+      <resource>
+        <directory>../..</directory>
+        <targetPath>dev/assay/grader/publish/student</targetPath>
+        <includes>
+          <include>mvnw</include>
+          <include>mvnw.cmd</include>
+        </includes>
+      </resource>
+      <resource>
+        <directory>../../.mvn/wrapper</directory>
+        <targetPath>dev/assay/grader/publish/student</targetPath>
+      </resource>
+    </resources>
+  </build>
 </project>

@@ -8,6 +8,7 @@ import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.UnknownLab;
 import dev.assay.grader.score.GradeInputs;
+import dev.assay.grader.update.Edition;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -200,8 +201,19 @@ public final class Assay {
     /** Says which grader this is, in the words of score.json, and on what it runs. */
     private record Version(Supplier<Installation> stage) implements IVersionProvider {
         @Override
-        public String[] getVersion() {
-            return new String[] {"assay %s, on JDK %s".formatted(number(), Runtime.version())};
+        public String[] getVersion() throws IOException {
+            String program = "assay %s, on JDK %s".formatted(number(), Runtime.version());
+            return Stream.concat(Stream.of(program), edition().stream()).toArray(String[]::new);
+        }
+
+        /** Only a student project has one. */
+        private Optional<String> edition() throws IOException {
+            try {
+                return Edition.in(stage.get().home().resolve("..").normalize())
+                        .map(edition -> "%s, edition %s".formatted(edition.lab(), edition.id()));
+            } catch (IllegalStateException notBuilt) {
+                return Optional.empty();
+            }
         }
 
         /** Its second half is a digest of what the sources were compiled to. In an IDE there is no built program. */

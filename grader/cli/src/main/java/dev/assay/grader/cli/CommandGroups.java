@@ -19,6 +19,7 @@ import dev.assay.grader.cli.student.ReplayCommand;
 import dev.assay.grader.cli.student.RunCommand;
 import dev.assay.grader.cli.student.StartCommand;
 import dev.assay.grader.cli.student.StressCommand;
+import dev.assay.grader.cli.student.UpdateCommand;
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.lab.Installation;
@@ -51,7 +52,7 @@ final class CommandGroups {
             add(STUDENTS, new StartCommand());
         }
         add(STUDENTS, new CheckCommand(), new StressCommand(), new ReplayCommand(), new ExploreCommand());
-        add(STUDENTS, new RunCommand());
+        add(STUDENTS, new RunCommand(), new UpdateCommand());
         add(STUDENTS, new LabsCommand(), new AllowedCommand(), new DoctorCommand());
         add(INSTRUCTORS, new GradeCommand());
         if (isComplete) {

@@ -35,7 +35,7 @@ final class StudentModulesTest {
         addTo.setAccessible(true);
         addTo.invoke(create.newInstance(false), root, "");
         assertEquals(
-                Set.of("check", "stress", "replay", "explore", "run", "labs", "allowed", "doctor", "grade"),
+                Set.of("check", "stress", "replay", "explore", "run", "update", "labs", "allowed", "doctor", "grade"),
                 root.getSubcommands().keySet());
     }
 

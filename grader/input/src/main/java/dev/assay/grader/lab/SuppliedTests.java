@@ -42,13 +42,7 @@ public record SuppliedTests(Map<String, String> checksums) {
         Map<String, String> checksums = new TreeMap<>();
         Path list = lab.folder().resolve(FILE);
         if (Files.exists(list)) {
-            for (String line : Files.readAllLines(list)) {
-                int space = line.indexOf(' ');
-                if (space > 0) {
-                    checksums.put(line.substring(space + 1), line.substring(0, space));
-                }
-            }
-            return Optional.of(new SuppliedTests(checksums));
+            return Optional.of(readList(list));
         }
         String id = lab.manifest().id();
         Optional<Path> sources = installation
@@ -60,6 +54,18 @@ public record SuppliedTests(Map<String, String> checksums) {
         }
         read(sources.get()).forEach((path, text) -> checksums.put(path, checksum(text)));
         return Optional.of(new SuppliedTests(checksums));
+    }
+
+    /** Reads a file with the text of {@link #list}. */
+    public static SuppliedTests readList(Path list) throws IOException {
+        Map<String, String> checksums = new TreeMap<>();
+        for (String line : Files.readAllLines(list)) {
+            int space = line.indexOf(' ');
+            if (space > 0) {
+                checksums.put(line.substring(space + 1), line.substring(0, space));
+            }
+        }
+        return new SuppliedTests(checksums);
     }
 
     /** The Java sources below a folder, by path; files of editors and systems begin with a dot and are left out. */

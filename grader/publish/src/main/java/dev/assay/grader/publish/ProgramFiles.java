@@ -35,8 +35,9 @@ public record ProgramFiles(Bundle bundle, String prefix) {
             "slf4j-api",
             "slf4j-nop");
 
-    /** What is needed besides for submissions in archives that are no zips. */
-    private static final List<String> UNPACKS = List.of("commons-compress", "commons-io", "commons-lang3", "xz");
+    /** What is needed besides for submissions in archives that are no zips, and for {@code assay update}. */
+    private static final List<String> UNPACKS =
+            List.of("commons-compress", "commons-io", "commons-lang3", "java-diff-utils", "xz");
 
     /** Adds the jars of the grader and of the child, and who has written those that are not ours. */
     public void addJars(Installation installation) throws IOException {

@@ -3,14 +3,23 @@ package dev.assay.grader.cli;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.SimpleFileServer;
+import com.sun.net.httpserver.SimpleFileServer.OutputLevel;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class InstalledProgramIT {
     private static final String REFERENCE = "solutions/raft-election/reference";
+    private static final String NEW_TEST = "dev/assay/labs/ratelimiter/open/AddedTest";
 
     private Path folder;
     private Path installed;
@@ -98,6 +108,93 @@ class InstalledProgramIT {
         assertArrayEquals(
                 Files.readAllBytes(folder.resolve("by-checkout/raft-election.zip")),
                 Files.readAllBytes(folder.resolve("by-installed/raft-election.zip")));
+    }
+
+    @Test
+    @DisplayName("publishes a site, from which a student downloads a lab, updates it halfway through, and scores 100")
+    void fromTheSiteToAFullScore() throws Exception {
+        Files.writeString(folder.resolve("course.json"), """
+                { "schema": "assay/course/v1", "title": "Systems", "timeZone": "Europe/Berlin",
+                  "labs": { "rate-limiter": { "due": "2099-10-09 23:59" } } }
+                """);
+        String[] publish = {"publish", "handouts", "--course", "course.json", "--out", "site"};
+        assertSays(0, "site", assay(publish));
+        HttpServer server = SimpleFileServer.createFileServer(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), folder.resolve("site"), OutputLevel.NONE);
+        server.start();
+        try {
+            String download = "downloads/rate-limiter.zip";
+            assertTrue(Files.readString(folder.resolve("site/index.html")).contains(download));
+            String url = "http://localhost:%d/%s".formatted(server.getAddress().getPort(), download);
+            try (InputStream zip = URI.create(url).toURL().openStream()) {
+                Files.copy(zip, folder.resolve("rate-limiter.zip"));
+            }
+            assertSays(0, "", run(folder, "unzip", "-q", "rate-limiter.zip"));
+            solve(name -> name.compareTo("H") < 0);
+            String firstEdition = student("--version").output();
+
+            addPublicTest();
+            assertSays(0, "site", assay(publish));
+            assertSays(0, "another edition", assay("grade", "rate-limiter", "rate-limiter", "--public"));
+            assertSays(0, "added     src/test/java/" + NEW_TEST + ".java", student("update", url));
+            assertNotEquals(firstEdition, student("--version").output());
+        } finally {
+            server.stop(0);
+        }
+
+        solve(name -> name.compareTo("H") >= 0);
+        assertSays(0, "All 14 tests passed", student("check"));
+        Run graded = assay("grade", "rate-limiter", "rate-limiter", "--fail-under", "100");
+        assertSays(0, "100", graded);
+        assertFalse(graded.output().contains("another edition"), graded.output());
+    }
+
+    private static void assertSays(int exitCode, String text, Run run) {
+        assertEquals(exitCode, run.exitCode(), run.output());
+        assertTrue(run.output().contains(text), run.output());
+    }
+
+    /** Runs the launcher of the downloaded project. */
+    private Run student(String... words) throws Exception {
+        List<String> command = new ArrayList<>(List.of("env", "XDG_CACHE_HOME=" + folder.resolve("caches"), "./assay"));
+        command.addAll(List.of(words));
+        return run(folder.resolve("rate-limiter"), command.toArray(String[]::new));
+    }
+
+    /** Copies the reference solution's files with these names into the downloaded project. */
+    private void solve(Predicate<String> names) throws IOException {
+        String sources = "src/main/java/ratelimiter";
+        try (Stream<Path> files = Files.list(Checkout.root().resolve("solutions/rate-limiter/reference/" + sources))) {
+            for (Path file : files.filter(one -> names.test(one.getFileName().toString())).toList()) {
+                Files.write(folder.resolve("rate-limiter/" + sources).resolve(file.getFileName()), Files.readAllBytes(file));
+            }
+        }
+    }
+
+    /** Changes the installed lab as a new build with one more public test would. */
+    private void addPublicTest() throws Exception {
+        Path lab = installed.resolve("labs/rate-limiter");
+        Path source = Files.writeString(installed.resolve("share/labs/rate-limiter/src/test/java/" + NEW_TEST + ".java"), """
+                package dev.assay.labs.ratelimiter.open;
+
+                @dev.assay.exam.Part(id = "P", title = "Public tests")
+                final class AddedTest {
+                    @org.junit.jupiter.api.Test
+                    @dev.assay.exam.Check(id = "P14", title = "A new bucket is full")
+                    void full(dev.assay.labs.ratelimiter.RateLimiterSolution solution) {
+                        org.junit.jupiter.api.Assertions.assertEquals(
+                                new dev.assay.labs.ratelimiter.Allowed(0), solution.tokenBucket(2, 1, 1_000).tryAcquire(0, 2));
+                    }
+                }
+                """);
+        Path jdk = Path.of(System.getProperty("java.home"), "bin");
+        String classPath = installed.resolve("box") + "/*:" + lab.resolve("contract.jar");
+        assertSays(0, "", run(folder, jdk + "/javac", "-proc:none", "-cp", classPath, "-d", "added", source.toString()));
+        assertSays(0, "", run(folder, jdk + "/jar", "uf", lab + "/public.jar", "-C", "added", NEW_TEST + ".class"));
+        Files.writeString(lab.resolve("lab.json"), Files.readString(lab.resolve("lab.json")).replaceFirst("\"id\": \"A1\",", """
+                "id": "P14", "part": "P", "title": "A new bucket is full", "visibility": "public", "points": 0,
+                "schedules": 1, "hint": "", "feedback": "hint", "needs": [],
+                "method": "dev.assay.labs.ratelimiter.open.AddedTest#full" }, { $0"""));
     }
 
     @Test

@@ -28,6 +28,7 @@ import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.FeedbackLevel;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.trace.TraceFile;
+import dev.assay.grader.update.StudentProject;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -248,6 +249,9 @@ public final class GradeCommand extends LabCommand {
                             ? "warning: a test exceeded its time limit or ended its process."
                             : "warning: grading was stopped because the submission used far more CPU time than its instruction count explains.")
                             + " This score depends on the machine, so an instructor should review it.");
+                }
+                if (!path.startsWith("git:") && StudentProject.isOutdated(Path.of(path), onShelf.manifest())) {
+                    terminal.say("this project has another edition of the lab; `./assay update PACKAGE` updates it");
                 }
                 tellGitHub(content);
                 written.forEach(file -> terminal.say("wrote " + file));

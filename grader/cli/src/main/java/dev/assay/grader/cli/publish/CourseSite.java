@@ -77,13 +77,15 @@ final class CourseSite {
         Publication settings = file.publications().get(lab.manifest().id());
         StudentPackage.Contents contents =
                 new StudentPackage.Contents(settings.hasOpenTests(), settings.hasStressTests());
-        Bundle project = new StudentPackage(program, lab, contents).bundle();
+        Bundle earlierLab = new Bundle();
         if (settings.allowsOwn()) {
             Lab earlier = EarlierSolution.labBeneath(lab, program.labFolders())
                     .orElseThrow(() -> invalid(lab.manifest().id(), "builds on no earlier lab; remove allowOwn"));
-            new ProgramFiles(project, StudentPackage.HOME + "/").addPublic(earlier);
+            new ProgramFiles(earlierLab, StudentPackage.HOME + "/").addPublic(earlier);
         }
-        return project.zipped(lab.manifest().id());
+        return new StudentPackage(program, lab, contents)
+                .bundle(earlierLab)
+                .zipped(lab.manifest().id());
     }
 
     /** Checks the whole schedule now, so that a later unattended build does not fail on a release date. */

@@ -91,10 +91,11 @@ final class StudentsCommand extends LabCommand {
         }
         for (String id : meant) {
             StudentPackage.Contents contents = new StudentPackage.Contents(openTests, !noStress);
-            Bundle project = new StudentPackage(program, announced(labFolders.lab(id)), contents).bundle();
+            Bundle earlierLab = new Bundle();
             if (earlier.containsKey(id)) {
-                new ProgramFiles(project, StudentPackage.HOME + "/").addPublic(earlier.get(id));
+                new ProgramFiles(earlierLab, StudentPackage.HOME + "/").addPublic(earlier.get(id));
             }
+            Bundle project = new StudentPackage(program, announced(labFolders.lab(id)), contents).bundle(earlierLab);
             Path folder = out.resolve(id);
             PublishedFolder published = published(id);
             published.clear(StudentPackage.HOME);

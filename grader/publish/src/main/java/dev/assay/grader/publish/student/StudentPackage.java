@@ -10,6 +10,7 @@ import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.ProgramFiles;
 import dev.assay.grader.skeleton.Skeleton;
+import dev.assay.grader.update.Edition;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -31,14 +32,17 @@ import org.apache.commons.codec.digest.DigestUtils;
  */
 public final class StudentPackage {
     /** The folder of the program in a project. No other folder of ours has one, so it marks what we have written. */
-    public static final String HOME = ".assay";
+    public static final String HOME = Edition.HOME;
 
+    private static final Set<String> NOT_FROM_SKELETON = Set.of("README.md", "pom.xml", ".gitignore");
     private static final String TESTS = "src/test/java/";
     private static final String WRITING_TESTS = "docs/how-to/writing-tests.md";
     private static final String RUNNING = "docs/how-to/run.md";
+    private static final String UPDATING = "docs/how-to/update-a-project.md";
     private static final List<String> GUIDES = List.of(
             "docs/how-to/reading-a-failure.md",
             "docs/how-to/explore.md",
+            UPDATING,
             "docs/reference/submissions.md",
             "docs/reference/what-you-may-use.md");
 
@@ -53,7 +57,7 @@ public final class StudentPackage {
             + " A course grades with other random schedules, and may add tests that you do not have.";
 
     private static final List<String> JUNIT_GUIDES =
-            List.of("docs/reference/submissions.md", "docs/reference/what-you-may-use-junit.md");
+            List.of(UPDATING, "docs/reference/submissions.md", "docs/reference/what-you-may-use-junit.md");
     private static final String SOME_HIDDEN = "Your score comes from the tests here and from hidden tests.";
     private static final String NONE_HIDDEN = "Your score comes from the tests here.";
 
@@ -94,17 +98,44 @@ public final class StudentPackage {
      * @throws IOException if something cannot be read
      */
     public Bundle bundle() throws IOException {
-        if (lab.manifest().isJUnit()) {
-            return junitBundle();
-        }
+        return bundle(new Bundle());
+    }
+
+    /**
+     * The project with further files. Files that are added afterwards are not part of its {@link Edition}, so
+     * {@code assay update} ignores them.
+     *
+     * @throws InvalidLab as {@link #bundle()} does
+     * @throws IOException if something cannot be read
+     */
+    public Bundle bundle(Bundle more) throws IOException {
+        Bundle bundle = lab.manifest().isJUnit() ? junitBundle() : contractBundle();
+        more.items().forEach((path, item) -> {
+            if (item.isExecutable()) {
+                bundle.addProgram(path, item.bytes());
+            } else {
+                bundle.add(path, item.bytes());
+            }
+        });
+        Map<String, byte[]> files = new TreeMap<>();
+        bundle.items().forEach((path, item) -> files.put(path, item.bytes()));
+        List<String> scripts = files.keySet().stream().filter(path -> bundle.items().get(path).isExecutable()).toList();
+        Edition.filesFor(lab.manifest().id(), files, scripts).forEach(bundle::add);
+        return bundle;
+    }
+
+    private Bundle contractBundle() throws IOException {
         Bundle bundle = new Bundle();
         PublishedTests tests = new PublishedTests(lab, contents);
-        for (Map.Entry<String, String> file : new Skeleton(installation, lab.manifest().id()).files(HOME).entrySet()) {
+        Map<String, String> skeleton = new Skeleton(installation, lab.manifest().id()).files(HOME);
+        String plugins = "</testSourceDirectory>\n    <plugins>\n";
+        bundle.add("pom.xml", skeleton.get("pom.xml").replace(plugins, plugins + resource("contract-sources.xml.template")));
+        for (Map.Entry<String, String> file : skeleton.entrySet()) {
             String path = file.getKey();
             boolean isLeftOut = !contents.hasStress()
                     && path.startsWith(TESTS)
                     && !tests.hasSource(path.substring(TESTS.length()));
-            if (!path.equals("README.md") && !isLeftOut) {
+            if (!NOT_FROM_SKELETON.contains(path) && !isLeftOut) {
                 bundle.add(path, file.getValue());
             }
         }
@@ -122,7 +153,7 @@ public final class StudentPackage {
         List<Path> libraries = JUnitSources.librariesOf(tests.jar(), lab, labFolder);
         Skeleton skeleton = new Skeleton(installation, lab.manifest().id());
         skeleton.files(HOME).forEach((path, text) -> {
-            if (!path.equals("README.md") && !path.equals("pom.xml") && !path.startsWith(TESTS)) {
+            if (!NOT_FROM_SKELETON.contains(path) && !path.startsWith(TESTS)) {
                 bundle.add(path, text);
             }
         });
@@ -152,6 +183,10 @@ public final class StudentPackage {
     /** Adds Assay with the lab, once the tests' sources are in the bundle. */
     private void addProgram(Bundle bundle, LabManifest manifest, byte[] tests) throws IOException {
         bundle.add(".gitattributes", resource("gitattributes.template"));
+        bundle.add(".gitignore", resource("gitignore.template"));
+        bundle.addProgram("mvnw", resource("mvnw").getBytes(StandardCharsets.UTF_8));
+        bundle.add("mvnw.cmd", resource("mvnw.cmd").replace("\n", "\r\n"));
+        bundle.add(".mvn/wrapper/maven-wrapper.properties", resource("maven-wrapper.properties"));
         ProgramFiles program = new ProgramFiles(bundle, HOME + "/");
         program.addRunner(installation, lab);
         program.addTestLibraries(installation, List.of(lab));

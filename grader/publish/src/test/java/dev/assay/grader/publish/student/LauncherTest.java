@@ -44,7 +44,7 @@ class LauncherTest {
     void nothingIsLeftOver() throws IOException {
         for (String name : List.of("assay", "assay.cmd")) {
             String text = Launcher.forStudents(name, Files.readString(CHECKOUT.resolve(name)), "\n");
-            for (String word : List.of("CHECKOUT", "STUDENT", "mvn", "built", "is_stale", "target", "assay.root")) {
+            for (String word : List.of("CHECKOUT", "STUDENT", "maven", "built", "is_stale", "target", "assay.root")) {
                 assertFalse(text.contains(word), name + " has " + word);
             }
             Matcher call = Pattern.compile("call (:\\w+)").matcher(text);
@@ -75,6 +75,11 @@ class LauncherTest {
         assertTrue(words.contains("-Dassay.name=./assay"), words.toString());
         assertEquals(
                 List.of("dev.assay.grader.cli.Assay", "check", "a b"), words.subList(words.size() - 3, words.size()));
+        assertEquals(jdk + "\n", run(project, jdk, "--print-jdk"));
+
+        Files.createFile(project.resolve(".assay/updating"));
+        assertEquals("assay: an update was interrupted. Run the same update command again.\n", run(project, jdk, "check"));
+        assertTrue(run(project, jdk, "update", "new.zip").endsWith("Assay\nupdate\nnew.zip\n"));
     }
 
     private static void script(Path file, String text) throws IOException {

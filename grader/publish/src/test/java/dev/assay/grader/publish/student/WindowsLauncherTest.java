@@ -60,6 +60,13 @@ class WindowsLauncherTest {
             set "JAVA_HOME=%ROOT%\\jdk 25"
             set "CMDCMDLINE=C:\\windows\\system32\\cmd.exe /c ""%ROOT%\\a project (1) & co\\assay.cmd" ""
             call assay.cmd
+            # update
+            set "JAVA_HOME=%ROOT%\\jdk 25"
+            set "LOCALAPPDATA=%ROOT%\\local"
+            call assay.cmd update lab(1).zip
+            # interrupted
+            echo.> .assay\\updating
+            call assay.cmd check
             # not whole
             ren .assay elsewhere
             assay.cmd labs
@@ -82,6 +89,7 @@ class WindowsLauncherTest {
         jdk("home/.jdks/temurin-25", "25.0.3", true);
         Path project = folder.resolve("a project (1) & co");
         Files.createDirectories(project.resolve(".assay/lib"));
+        Files.createFile(project.resolve(".assay/lib/cli.jar"));
         String launcher = Files.readString(CHECKOUT.resolve("assay.cmd"));
         Files.writeString(project.resolve("assay.cmd"), Launcher.forStudents("assay.cmd", launcher, "\r\n"));
         Files.writeString(
@@ -190,8 +198,19 @@ class WindowsLauncherTest {
     }
 
     @Test
+    @DisplayName("updates from a copy of the jars, and runs nothing else after an interrupted update")
+    void update() {
+        assertStarts("jdk 25", "update", "update", "lab(1).zip");
+        Path copy = folder.resolve("local/assay/@lab.id@/updater");
+        assertTrue(linesOf("update").contains(windows(copy) + "\\*"), linesOf("update").toString());
+        assertTrue(Files.exists(copy.resolve("cli.jar")));
+        assertEquals(
+                List.of("assay: an update was interrupted. Run the same update command again."), linesOf("interrupted"));
+    }
+
+    @Test
     @DisplayName("says what to do where Assay itself is missing")
     void notWhole() {
-        assertTrue(linesOf("not whole").getFirst().endsWith("Unpack the whole project again."), output);
+        assertTrue(linesOf("not whole").getFirst().endsWith("and copy its .assay here."), output);
     }
 }

@@ -1,0 +1,230 @@
+package dev.assay.grader.update;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.assay.grader.update.Change.Kind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Updates a project to the edition of a package. Each file is replaced atomically, and the project's record of its
+ * edition is replaced last, so an interrupted update can be repeated.
+ */
+public final class ProjectUpdate {
+    /** Exists while Assay's own files are a mix of two editions. The launchers then run no other command. */
+    private static final String MARKER = Edition.HOME + "/updating";
+
+    private static final String DRAFT = Edition.HOME + "/update.tmp";
+    private static final String POM = "pom.xml";
+    private static final Pattern POM_VERSION = Pattern.compile("<assay\\.version>([\\w.-]+)</assay\\.version>");
+    private static final Pattern POM_JAR = Pattern.compile("(\\.assay/box/assay-[a-z]+-)\\d.*\\.jar");
+
+    private final StudentProject project;
+    private final Edition edition;
+    private final SortedMap<String, byte[]> files;
+    private final List<Change> changes = new ArrayList<>();
+
+    /**
+     * Plans an update, and changes nothing yet.
+     *
+     * @param isGivenUp true for the paths at which the student wants the course's file in place of their own
+     * @throws UpdateRefused if Assay's own files cannot be replaced
+     */
+    public ProjectUpdate(StudentProject project, CoursePackage update, Predicate<String> isGivenUp)
+            throws IOException, UpdateRefused {
+        this.project = project;
+        this.edition = update.edition();
+        this.files = new TreeMap<>(update.files());
+        if (files.containsKey(POM)
+                && plan(POM, isGivenUp.test(POM))
+                        .filter(change -> !change.isKept())
+                        .isEmpty()) {
+            addJarsForKeptPom();
+        }
+        Set<String> paths = project.publishedPaths();
+        paths.addAll(files.keySet());
+        for (String path : paths) {
+            if (Edition.isProgram(path) && project.isBlocked(path)) {
+                throw new UpdateRefused("a symbolic link or another file is in the way of %s; move it elsewhere"
+                        .formatted(project.folder().resolve(path)));
+            }
+            plan(path, isGivenUp.test(path)).ifPresent(changes::add);
+        }
+    }
+
+    /** A pom.xml names Assay's jars with their version. One that the student has edited must keep working. */
+    private void addJarsForKeptPom() throws IOException {
+        Matcher version = POM_VERSION.matcher(new String(project.content(POM).orElse(new byte[0]), UTF_8));
+        if (version.find()) {
+            Map.copyOf(files).forEach((path, bytes) -> {
+                Matcher jar = POM_JAR.matcher(path);
+                if (jar.matches()) {
+                    files.putIfAbsent(jar.group(1) + version.group(1) + ".jar", bytes);
+                }
+            });
+        }
+    }
+
+    private Optional<Change> plan(String path, boolean isGivenUp) throws IOException {
+        Optional<byte[]> present = project.content(path);
+        Optional<byte[]> wanted = Optional.ofNullable(files.get(path));
+        Optional<String> wantedDigest = wanted.map(Edition::digest);
+        Optional<String> publishedDigest =
+                project.edition().map(old -> old.files().get(path));
+        if (present.map(Edition::digest).equals(wantedDigest) || (wanted.isEmpty() && isRenamedInCaseOnly(path))) {
+            return Optional.empty();
+        }
+        // Restoring a source that the student has removed could define its classes twice.
+        boolean isDeleted = present.isEmpty() && publishedDigest.isPresent() && path.startsWith("src/main/");
+        boolean isCourses = Edition.isProgram(path)
+                || isGivenUp
+                || present.map(bytes -> project.isUnedited(path, bytes)).orElse(!isDeleted);
+        boolean isBlocked = project.isBlocked(path);
+        if (isCourses && !isBlocked) {
+            return Optional.of(
+                    new Change(path, wanted.isEmpty() ? Kind.REMOVED : present.isEmpty() ? Kind.ADDED : Kind.REPLACED));
+        }
+        if (wanted.isEmpty()) {
+            return Optional.of(new Change(path, Kind.OBSOLETE));
+        }
+        if (publishedDigest.equals(wantedDigest)) {
+            return Optional.empty();
+        }
+        Kind kind;
+        if (isBlocked) {
+            kind = Kind.BLOCKED;
+        } else if (project.edition().isEmpty()) {
+            kind = Kind.UNKNOWN;
+        } else if (publishedDigest.isEmpty()) {
+            kind = Kind.OWN;
+        } else {
+            kind = isDeleted ? Kind.DELETED : Kind.EDITED;
+        }
+        List<String> diff = project.original(path)
+                .filter(_ -> Edition.isText(wanted.get()))
+                .map(original -> Change.diff(path, original, wanted.get()))
+                .orElse(List.of());
+        return Optional.of(new Change(path, kind, diff));
+    }
+
+    /** On Windows and macOS, removing the file under its old name would remove the new one. */
+    private boolean isRenamedInCaseOnly(String path) throws IOException {
+        for (String other : files.keySet()) {
+            if (other.equalsIgnoreCase(path)
+                    && Files.exists(file(other))
+                    && Files.isSameFile(file(other), file(path))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The planned changes, sorted by path. A file that only the student has changed is not among them. */
+    public List<Change> changes() {
+        return List.copyOf(changes);
+    }
+
+    /**
+     * The folder in the project with the course's versions of kept files ({@code new}), their diffs
+     * ({@code changes.diff}) and copies of what was replaced or removed ({@code old}). Grading ignores it.
+     */
+    public String savedFolder() {
+        return Edition.HOME + "/updates/" + edition.id();
+    }
+
+    /**
+     * Makes the changes.
+     *
+     * @throws IOException if a file cannot be changed; the update can then be repeated
+     */
+    public void apply() throws IOException {
+        saveCopies();
+        replaceFiles();
+    }
+
+    void replaceFiles() throws IOException {
+        for (Change change : changes) {
+            if (!change.isKept() && !change.isProgram()) {
+                apply(change);
+            }
+        }
+        write(MARKER, new byte[0]);
+        // A launcher runs a cached copy of its own edition's jars, so it can repeat the update until it is replaced.
+        // The launchers of projects without an edition do not know the marker, so they are replaced first.
+        boolean launchersLast = project.edition().isPresent();
+        Comparator<Change> order = Comparator.comparing(change -> Edition.isLauncher(change.path()) == launchersLast);
+        for (Change change :
+                changes.stream().filter(Change::isProgram).sorted(order).toList()) {
+            apply(change);
+        }
+        for (String script : edition.executable()) {
+            if (!project.isBlocked(script)) {
+                // Has no effect where files have no such permission, as on Windows.
+                var _ = file(script).toFile().setExecutable(true, false);
+            }
+        }
+        write(Edition.FILE, edition.json());
+        Files.delete(file(MARKER));
+    }
+
+    void saveCopies() throws IOException {
+        List<String> diffs = new ArrayList<>();
+        for (Change change : changes) {
+            String path = change.path();
+            diffs.addAll(change.diff());
+            if (change.isKept() && files.containsKey(path)) {
+                write(savedFolder() + "/new/" + path, files.get(path));
+            } else if (!change.isKept() && change.kind() != Kind.ADDED && !path.startsWith(Edition.HOME + "/")) {
+                saveOld(savedFolder() + "/old/" + path, Files.readAllBytes(file(path)));
+            }
+        }
+        if (!diffs.isEmpty()) {
+            write(savedFolder() + "/changes.diff", (String.join("\n", diffs) + "\n").getBytes(UTF_8));
+        }
+    }
+
+    /** Never overwrites an earlier copy, which may be the only one of the student's work. */
+    private void saveOld(String path, byte[] bytes) throws IOException {
+        String free = path;
+        for (int n = 2; Files.exists(file(free)) && !Arrays.equals(Files.readAllBytes(file(free)), bytes); n++) {
+            free = path + "." + n;
+        }
+        write(free, bytes);
+    }
+
+    private void apply(Change change) throws IOException {
+        if (change.kind() == Kind.REMOVED) {
+            Files.delete(file(change.path()));
+        } else {
+            write(change.path(), files.get(change.path()));
+        }
+    }
+
+    private void write(String path, byte[] bytes) throws IOException {
+        Files.createDirectories(file(path).getParent());
+        Files.deleteIfExists(file(DRAFT));
+        Path draft = Files.write(file(DRAFT), bytes);
+        if (edition.executable().contains(path)) {
+            var _ = draft.toFile().setExecutable(true, false);
+        }
+        Files.move(draft, file(path), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private Path file(String path) {
+        return project.folder().resolve(path);
+    }
+}

@@ -1,0 +1,71 @@
+package dev.assay.grader.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.io.SearchPath;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A student updates a project of release dc7988af with the Assay in a new package, and then uses git and Maven. */
+@DisabledOnOs(OS.WINDOWS)
+class ProjectUpdateIT {
+    private static final String LAB = "key-value-server";
+    private static final String NEW = "../new/" + LAB;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void aReleasedProjectKeepsItsEditsAndBecomesAnOrdinaryMavenProject() throws Exception {
+        Path released = Checkout.root().resolve("grader/system-tests/src/test/resources/released/dc7988af/student.zip");
+        shell(0, ".", "\"$JAVA_HOME/bin/jar\" xf '" + released + "'");
+        assertEquals(
+                0,
+                new Program(folder)
+                        .run("publish", "students", LAB, "--out", "new")
+                        .exitCode());
+        shell(0, LAB, "echo '// mine' | tee -a src/main/java/keyvalue/Clerk.java >> README.md");
+
+        assertContains("is for " + LAB, shell(2, "standard", NEW + "/assay update " + NEW));
+        String report = shell(0, LAB, NEW + "/assay update " + NEW + ".zip");
+
+        assertContains("kept      README.md (you may have edited it)", report);
+        String differences = "diff -rq -x updates -x published . " + NEW + " | cut -d ' ' -f 2 | sort";
+        assertEquals("./README.md\n./src/main/java/keyvalue/Clerk.java\n", shell(0, LAB, differences));
+        assertTrue(Files.readString(folder.resolve(LAB + "/README.md")).endsWith("// mine\n"));
+        assertEquals(shell(0, LAB, NEW + "/assay --version"), shell(0, LAB, "./assay --version"));
+
+        shell(0, LAB, "echo '*.jar' > ../ignore && touch .jqwik-database && git init -q");
+        String tracked = shell(0, LAB, "git -c core.excludesFile=../ignore add -A && git ls-files");
+        assertContains(".assay/lib/picocli", tracked);
+        assertTrue(!tracked.contains(".jqwik-database") && !tracked.contains(".assay/updates"), tracked);
+
+        shell(0, LAB, (SearchPath.find("mvn").isPresent() ? "mvn" : "./mvnw") + " -q -B test-compile");
+        assertTrue(
+                Files.exists(folder.resolve(LAB + "/target/classes/dev/assay/labs/keyvalue/KeyValueSolution.class")),
+                "the contract is a source folder");
+    }
+
+    private String shell(int exitCode, String where, String command) throws Exception {
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", command)
+                .directory(folder.resolve(where).toFile())
+                .redirectErrorStream(true);
+        shell.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        shell.environment().put("XDG_CACHE_HOME", folder.resolve("caches").toString());
+        shell.environment().remove("JDK_JAVA_OPTIONS");
+        Process process = shell.start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(exitCode, process.waitFor(), output);
+        return output;
+    }
+
+    private static void assertContains(String expected, String text) {
+        assertTrue(text.contains(expected), text);
+    }
+}
