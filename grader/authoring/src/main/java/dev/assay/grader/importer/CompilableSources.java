@@ -114,7 +114,7 @@ record CompilableSources(Installation program, Compiler compiler, List<String> n
         return paths;
     }
 
-    /** A build that sets only {@code source} may use newer parts of the JDK, which a student's pom.xml would reject. */
+    /** A build with only a source level may use newer parts of the JDK, which a pom with a release rejects. */
     static boolean compilesAs(int release, List<Source> sources, List<Path> classPath) {
         String jars = classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
         List<JavaFileObject> files = sources.stream()
