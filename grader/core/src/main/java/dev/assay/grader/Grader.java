@@ -29,6 +29,10 @@ import dev.assay.grader.report.RunReport;
 import dev.assay.grader.score.GradeInputs;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorer;
+import dev.assay.grader.score.UnwrittenCode;
+import dev.assay.grader.stub.SkeletonStubs;
+import dev.assay.grader.stub.Stub;
+import dev.assay.grader.stub.StubMarks;
 import dev.assay.grader.trace.TraceFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -333,17 +337,23 @@ public final class Grader implements AutoCloseable {
             }
             return switch (build) {
                 case SubmissionBuild.Failed failed -> ungradable(failed.sources(), failed.diagnostics(), failed.refusals());
-                case SubmissionBuild.Ready(_, Compiled.Classes classes, Admission.Admitted admitted) ->
-                    examine(
+                case SubmissionBuild.Ready(_, Compiled.Classes classes, Admission.Admitted admitted) -> {
+                    SkeletonStubs skeleton = SkeletonStubs.of(lab);
+                    List<Stub> stubs = skeleton.leftIn(classes, submission.files());
+                    yield examine(
                             submission,
                             classes,
                             Stream.concat(earlier.refusals().stream(), admitted.trapped().stream()).toList(),
-                            ExaminationRequest.of(lab, earlier.with(admitted)).withReference(reference(lab)).tracing());
+                            new UnwrittenCode(stubs, !skeleton.methods().isEmpty()),
+                            ExaminationRequest.of(lab, StubMarks.addedTo(earlier.with(admitted), stubs))
+                                    .withReference(reference(lab))
+                                    .tracing());
+                }
             };
         }
 
         private Graded examine(
-                SubmittedSources submission, Compiled.Classes classes, List<Refusal> trapped,
+                SubmittedSources submission, Compiled.Classes classes, List<Refusal> trapped, UnwrittenCode unwritten,
                 ExaminationRequest request) {
             // While the child is at work, we are not.
             Thread.ofPlatform().daemon().name("grader's version").start(Grader.this::version);
@@ -376,7 +386,8 @@ public final class Grader implements AutoCloseable {
                     }
                     yield new Graded.Verdict(
                             scorer.graded(
-                                    submission, warnings, trapped, design.map(found -> found.judged(outcomes)).orElse(outcomes)),
+                                    submission, warnings, trapped, unwritten,
+                                    design.map(found -> found.judged(outcomes)).orElse(outcomes)),
                             submission.files(),
                             scorer.traces(outcomes),
                             run);

@@ -12,6 +12,7 @@ import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.pack.JUnitSources.Source;
+import dev.assay.grader.stub.SkeletonStubs;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.FieldModel;
@@ -102,10 +103,25 @@ public record JUnitBuild(
                     new TreeMap<>(Map.of(
                             TestLibraries.LIST,
                             list.getBytes(StandardCharsets.UTF_8),
+                            SkeletonStubs.STARTER,
+                            starterStubs(sources, reference, compiler).getBytes(StandardCharsets.UTF_8),
                             TestJar.NEEDED,
                             needed.getBytes(StandardCharsets.UTF_8))));
             return new JUnitBuild(contract, open, hidden, List.copyOf(whole), merged, reference);
         }
+    }
+
+    /** Starter code need not compile. Its stubs are then recognized only if they look like those that Assay writes. */
+    private static String starterStubs(JUnitSources sources, Map<String, byte[]> reference, Compiler compiler) {
+        return !sources.starter().isEmpty()
+                        && compiler.compileLab(
+                                        files(sources.starter()),
+                                        sources.libraries(),
+                                        reference,
+                                        sources.setup().release())
+                                instanceof Compiled.Classes starter
+                ? SkeletonStubs.listOf(starter.bytes(), reference)
+                : "";
     }
 
     /** Writes the jars into the folder of a built lab, and returns their names. */

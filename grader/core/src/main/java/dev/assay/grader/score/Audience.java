@@ -30,17 +30,7 @@ public enum Audience {
         if (this == INSTRUCTOR) {
             return whole;
         }
-        return new Scorecard(
-                whole.lab(),
-                whole.grader(),
-                whole.submission(),
-                whole.status(),
-                whole.score(),
-                whole.max(),
-                whole.parts(),
-                whole.tests().stream().map(test -> forStudent(test, lab)).toList(),
-                whole.diagnostics(),
-                whole.refusals());
+        return whole.withTests(whole.tests().stream().map(test -> forStudent(test, lab)).toList());
     }
 
     /** @deprecated the same as {@link #of(Scorecard, LabManifest)} */
@@ -121,6 +111,8 @@ public enum Audience {
                 seesValues ? test.trace() : Optional.empty(),
                 test.needs(),
                 Optional.empty(),
-                test.startHere());
+                test.startHere(),
+                seesRule && test.notStarted(),
+                seesValues ? test.stub() : Optional.empty());
     }
 }

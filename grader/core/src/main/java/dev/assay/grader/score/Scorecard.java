@@ -21,6 +21,8 @@ import java.util.OptionalInt;
  * @param tests the lab's tests in their order
  * @param diagnostics what the compiler, or whoever took the submission in, said about it
  * @param refusals why it was not admitted; empty if it was
+ * @param unwritten the methods that still throw the skeleton's exception, in the handout's order; empty unless a test
+ *     has stopped at one
  */
 public record Scorecard(
         LabName lab,
@@ -32,7 +34,8 @@ public record Scorecard(
         List<PartScore> parts,
         List<TestScore> tests,
         List<Diagnostic> diagnostics,
-        List<Refusal> refusals) {
+        List<Refusal> refusals,
+        List<UnwrittenMethod> unwritten) {
 
     /** The rule of the tests that the CPU-time backstop stopped or kept from running. */
     public static final String CPU_TIME = Outcome.CPU_TIME;
@@ -43,7 +46,30 @@ public record Scorecard(
         tests = List.copyOf(tests);
         diagnostics = List.copyOf(diagnostics);
         refusals = List.copyOf(refusals);
+        unwritten = List.copyOf(unwritten);
     }
+
+    /** A scorecard without unwritten methods. */
+    public Scorecard(
+            LabName lab, Grader grader, SubmissionName submission, Status status, int score, int max,
+            List<PartScore> parts, List<TestScore> tests, List<Diagnostic> diagnostics, List<Refusal> refusals) {
+        this(lab, grader, submission, status, score, max, parts, tests, diagnostics, refusals, List.of());
+    }
+
+    /** The same scorecard with another view of its tests. */
+    public Scorecard withTests(List<TestScore> others) {
+        return new Scorecard(
+                lab, grader, submission, status, score, max, parts, others, diagnostics, refusals,
+                others.stream().anyMatch(TestScore::notStarted) ? unwritten : List.of());
+    }
+
+    /**
+     * A method that still has a stub of the skeleton.
+     *
+     * @param name for example {@code Gate.respond}
+     * @param line the stub's line in the file, counted from 1
+     */
+    public record UnwrittenMethod(String name, String file, int line) {}
 
     /**
      * Whether the CPU-time backstop ended the grading. Such a grade is not a pure function of its inputs: it must not be
@@ -168,6 +194,8 @@ public record Scorecard(
      * @param needs ids of the tests that it needs
      * @param statement what students read in place of the message if the test is hidden: fixed text without values
      * @param startHere whether it is the failure that is closest to the cause; true of at most one test
+     * @param notStarted whether it failed because it stopped at a stub of the skeleton
+     * @param stub the stub at which it stopped, or else one that it ran through before it failed
      */
     public record TestScore(
             String id,
@@ -187,7 +215,9 @@ public record Scorecard(
             Optional<String> trace,
             List<String> needs,
             Optional<String> statement,
-            boolean startHere) {
+            boolean startHere,
+            boolean notStarted,
+            Optional<UnwrittenMethod> stub) {
         /** A result without a statement. */
         public TestScore(
                 String id, String part, String title, boolean isHidden, TestStatus status, int score, int max,
@@ -196,7 +226,14 @@ public record Scorecard(
                 List<String> needs) {
             this(
                     id, part, title, isHidden, status, score, max, schedules, schedule, rule, message, file, line,
-                    hint, trace, needs, Optional.empty(), false);
+                    hint, trace, needs, Optional.empty(), false, false, Optional.empty());
+        }
+
+        /** The same result without a recording. */
+        public TestScore withoutTrace() {
+            return new TestScore(
+                    id, part, title, isHidden, status, score, max, schedules, schedule, rule, message, file, line,
+                    hint, Optional.empty(), needs, statement, startHere, notStarted, stub);
         }
 
         /** Copies the list. */

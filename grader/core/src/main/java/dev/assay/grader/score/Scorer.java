@@ -52,29 +52,35 @@ public final class Scorer {
      * @param warnings what the compiler said about it
      */
     public Scorecard graded(SubmittedSources submission, List<Diagnostic> warnings, ExaminationResult.Outcomes outcomes) {
-        return graded(submission, warnings, List.of(), outcomes);
+        return graded(submission, warnings, List.of(), UnwrittenCode.NONE, outcomes);
     }
 
     /**
-     * The same for a submission with forbidden places.
+     * The same for a submission with forbidden places or stubs.
      *
      * @param trapped those places; tests that reached one have failed
      */
     public Scorecard graded(
-            SubmittedSources submission, List<Diagnostic> warnings, List<Refusal> trapped,
+            SubmittedSources submission, List<Diagnostic> warnings, List<Refusal> trapped, UnwrittenCode unwritten,
             ExaminationResult.Outcomes outcomes) {
-        Optional<String> start = closestToCause(outcomes);
+        Optional<String> start = closestToCause(outcomes, unwritten);
         List<TestScore> tests = lab.tests().stream()
                 .map(test -> outcomes.of(test.id())
-                        .map(outcome -> tested(test, outcome, start.equals(Optional.of(test.id()))))
+                        .map(outcome -> tested(test, outcome, start.equals(Optional.of(test.id())), unwritten))
                         .orElseGet(() -> ungraded(test)))
                 .toList();
         Stream<Diagnostic> races = outcomes.outcomes().stream()
                 .filter(outcome -> outcome.hasPassed() && !outcome.statement().isEmpty())
                 .map(outcome -> Diagnostic.warning("", "Your code has a data race, which costs no points in this lab. " + outcome.statement()))
                 .limit(1);
+        List<Outcome> ofPublicTests = lab.tests().stream()
+                .filter(test -> !isHidden(test))
+                .flatMap(test -> outcomes.of(test.id()).stream())
+                .toList();
+        boolean isUnfinished = tests.stream().anyMatch(test -> test.notStarted() && !test.isStretchGoal());
         return scorecard(
-                Optional.of(submission), Scorecard.Status.GRADED, tests, Stream.concat(warnings.stream(), races).toList(), trapped);
+                Optional.of(submission), Scorecard.Status.GRADED, tests, Stream.concat(warnings.stream(), races).toList(), trapped,
+                isUnfinished ? unwritten.methods(ofPublicTests) : List.of());
     }
 
     /** The recordings of the failures, by the ids of their tests. */
@@ -102,7 +108,7 @@ public final class Scorer {
     public Scorecard ungradable(
             Optional<SubmittedSources> submission, List<Diagnostic> diagnostics, List<Refusal> refusals) {
         List<TestScore> tests = lab.tests().stream().map(this::ungraded).toList();
-        return scorecard(submission, Scorecard.Status.UNGRADABLE, tests, diagnostics, refusals);
+        return scorecard(submission, Scorecard.Status.UNGRADABLE, tests, diagnostics, refusals, List.of());
     }
 
     private Scorecard scorecard(
@@ -110,7 +116,8 @@ public final class Scorer {
             Scorecard.Status status,
             List<TestScore> tests,
             List<Diagnostic> diagnostics,
-            List<Refusal> refusals) {
+            List<Refusal> refusals,
+            List<Scorecard.UnwrittenMethod> unwritten) {
         List<PartScore> parts = lab.parts().stream()
                 .map(part -> new PartScore(part.id(), part.title(), sum(part, tests), part.points()))
                 .toList();
@@ -132,7 +139,8 @@ public final class Scorer {
                 refusals.stream()
                         .map(one -> new Scorecard.Refusal(
                                 one.file(), one.line(), one.rule().id(), one.message(), one.instead()))
-                        .toList());
+                        .toList(),
+                unwritten);
     }
 
     private static int sum(LabManifest.Part part, List<TestScore> tests) {
@@ -151,13 +159,18 @@ public final class Scorer {
                         .toList());
     }
 
-    /** A failure that the student can run, if there is one; of those, the first whose rule is closest to the cause. */
-    private Optional<String> closestToCause(ExaminationResult.Outcomes outcomes) {
+    /**
+     * A failure that involves no stub, if there is one; of those, one that the student can run; of those, the first whose
+     * rule is closest to the cause. A test that stopped at a stub is never chosen.
+     */
+    private Optional<String> closestToCause(ExaminationResult.Outcomes outcomes, UnwrittenCode unwritten) {
         return lab.tests().stream()
                 .filter(test -> test.points() > 0 || !test.isHidden())
                 .flatMap(test -> outcomes.of(test.id()).stream())
                 .filter(outcome -> !outcome.hasPassed() && outcome.status() != Outcome.Status.SKIPPED)
-                .min(Comparator.comparing((Outcome outcome) -> lab.test(outcome.testId()).orElseThrow().isHidden())
+                .filter(outcome -> !unwritten.hasStopped(outcome))
+                .min(Comparator.comparing((Outcome outcome) -> unwritten.reachedBy(outcome).isPresent())
+                        .thenComparing(outcome -> lab.test(outcome.testId()).orElseThrow().isHidden())
                         .thenComparing(outcome -> isStress(outcome) && outcome.trace().isEmpty())
                         .thenComparingInt(outcome -> lab.guidance().distance(outcome.rule())))
                 .map(Outcome::testId);
@@ -167,7 +180,7 @@ public final class Scorer {
         return lab.test(outcome.testId()).orElseThrow().part().equals(Guidance.STRESS.id());
     }
 
-    private TestScore tested(LabManifest.Test test, Outcome outcome, boolean startHere) {
+    private TestScore tested(LabManifest.Test test, Outcome outcome, boolean startHere, UnwrittenCode unwritten) {
         boolean hasPassed = outcome.hasPassed();
         return new TestScore(
                 test.id(),
@@ -189,7 +202,9 @@ public final class Scorer {
                 outcome.trace().map(run -> TRACES + test.id() + ".json"),
                 test.needs(),
                 isHidden(test) && !hasPassed ? present(outcome.statement()) : Optional.empty(),
-                startHere);
+                startHere,
+                unwritten.hasStopped(outcome),
+                unwritten.reachedBy(outcome).map(UnwrittenCode::method));
     }
 
     /** The most specific advice: the violation's own, then the broken rule's, then the test's. */

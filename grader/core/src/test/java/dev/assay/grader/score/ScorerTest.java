@@ -67,7 +67,7 @@ class ScorerTest {
                         "A1", "A", "Takes a step", true, TestStatus.FAILED, 0, 35_00, 10, OptionalInt.of(2),
                         Optional.of("M1"), Optional.of("Wrong."), Optional.of("sample/Solution.java"),
                         OptionalInt.of(12), Optional.of("Hint of A1."), Optional.empty(), List.of(),
-                        Optional.empty(), true),
+                        Optional.empty(), true, false, Optional.empty()),
                 test(card, "A1"));
         TestScore skipped = test(card, "A2");
         assertEquals(TestStatus.SKIPPED, skipped.status());

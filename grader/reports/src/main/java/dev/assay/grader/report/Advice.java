@@ -18,16 +18,18 @@ public final class Advice {
 
     /** One to three sentences that say where to go on; none where no test has failed or there is no choice. */
     public static Optional<String> of(Scorecard card) {
+        if (start(card).isEmpty()) {
+            return NotStarted.of(card).map(NotStarted::advice);
+        }
         if (card.tests().size() == 1) {
             return start(card).filter(TestScore::isHidden).map(test -> forHidden(card, test));
         }
         return start(card).map(test -> where(card, test) + (test.isHidden() ? " " + forHidden(card, test) : ""));
     }
 
-    /** The failure to fix first. Scorecards of earlier versions mark none; there it is the first. */
+    /** The failure to fix first; never a test that stopped at a stub. Scorecards of earlier versions mark none. */
     static Optional<TestScore> start(Scorecard card) {
-        List<TestScore> failed = failed(card);
-        return failed.stream().filter(TestScore::startHere).findFirst().or(() -> failed.stream().findFirst());
+        return Failures.of(card).stream().findFirst().filter(test -> test.startHere() || NotStarted.of(card).isEmpty());
     }
 
     /** How to find the cause of a failure that a student cannot run. */
@@ -39,13 +41,17 @@ public final class Advice {
                 .formatted(id(test));
     }
 
-    private static List<TestScore> failed(Scorecard card) {
-        return card.tests().stream().filter(test -> test.hasFailed() && !test.isStretchGoal()).toList();
-    }
-
     private static String where(Scorecard card, TestScore start) {
-        if (failed(card).size() > 1) {
-            return "Start with %s. The other failures may have the same cause.".formatted(id(start));
+        if (start.stub().isPresent()) {
+            return "Start with %s. It runs %s, which still has a TODO."
+                    .formatted(id(start), Sentences.line(start.stub().get().name()));
+        }
+        Optional<NotStarted> unwritten = NotStarted.of(card);
+        if (unwritten.isPresent()) {
+            return "Start with %s. Then write %s.".formatted(id(start), Sentences.line(unwritten.get().next().name()));
+        }
+        if (Failures.of(card).size() > 1) {
+            return "Start with %s.".formatted(id(start));
         }
         boolean somethingWaits = card.tests().stream()
                 .anyMatch(test -> test.status() == TestStatus.SKIPPED && !test.isStretchGoal());

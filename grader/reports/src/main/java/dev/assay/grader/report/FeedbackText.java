@@ -56,9 +56,16 @@ public final class FeedbackText {
             ungradable(page);
             return;
         }
-        List<TestScore> failed =
-                card.tests().stream().filter(test -> test.hasFailed() && !test.isStretchGoal()).toList();
+        List<TestScore> failed = Failures.of(card);
         Advice.start(card).ifPresent(first -> first(first, failed));
+        NotStarted.of(card).ifPresent(work -> {
+            line("");
+            paragraph(NotStarted.TITLE + ". " + work.summary());
+            work.lines().forEach(this::indented);
+            if (Advice.start(card).isEmpty()) {
+                paragraph(work.advice());
+            }
+        });
         line("");
         paragraph("Open " + page + " in a browser for the full report.");
     }
@@ -89,9 +96,10 @@ public final class FeedbackText {
         indented(Sentences.verdict(first));
         first.file().ifPresent(file -> indented(
                 "at " + Sentences.line(file) + (first.line().isPresent() ? ":" + first.line().getAsInt() : "")));
+        Failures.todo(first).ifPresent(this::indented);
         first.hint().ifPresent(hint -> indented("Hint: " + Sentences.lines(hint)));
         if (failed.size() > 1) {
-            paragraph("%d more %s, possibly for the same reason.".formatted(
+            paragraph("%d more %s.".formatted(
                     failed.size() - 1, failed.size() == 2 ? "test failed" : "tests failed"));
         }
         line("");

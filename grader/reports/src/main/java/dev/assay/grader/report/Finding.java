@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * Something that a submission's author should look at, for formats that are lists of such: what the compiler said, what
- * admission refused, and tests that failed, in this order. Texts are legible.
+ * admission refused, tests that failed, and the methods that are not written yet, in this order. Texts are legible.
  *
  * @param level how serious it is
  * @param rule id of what found it: {@code javac}, a rule of admission, or a test
@@ -24,6 +24,7 @@ record Finding(
 
     private static final String COMPILER = "javac";
     private static final String INTAKE = "intake";
+    private static final String NOT_STARTED = "stubs";
 
     enum Level {
         ERROR,
@@ -35,9 +36,8 @@ record Finding(
         List<Finding> findings = new ArrayList<>();
         card.diagnostics().forEach(one -> findings.add(of(one)));
         card.refusals().forEach(one -> findings.add(of(one)));
-        card.tests().stream()
-                .filter(test -> test.hasFailed() && !test.isStretchGoal())
-                .forEach(test -> findings.add(of(test)));
+        Failures.of(card).forEach(test -> findings.add(of(test, Failures.place(card, test))));
+        NotStarted.of(card).ifPresent(work -> findings.add(of(work)));
         return findings;
     }
 
@@ -67,7 +67,12 @@ record Finding(
                 0);
     }
 
-    private static Finding of(TestScore test) {
+    private static Finding of(NotStarted work) {
+        Scorecard.UnwrittenMethod next = work.next();
+        return new Finding(Level.WARNING, NOT_STARTED, NotStarted.TITLE, work.text(), Optional.empty(), next.file(), next.line(), 0);
+    }
+
+    private static Finding of(TestScore test, Optional<Failures.Place> place) {
         String points = test.max() == 0 ? "" : " (%s)".formatted(Sentences.points(test.score(), test.max()));
         return new Finding(
                 Level.ERROR,
@@ -75,8 +80,8 @@ record Finding(
                 Sentences.line(test.title()) + points,
                 Sentences.whole(test),
                 test.hint().map(Sentences::lines),
-                test.file().orElse(""),
-                test.line().orElse(0),
+                place.map(Failures.Place::file).orElse(""),
+                place.map(Failures.Place::line).orElse(0),
                 0);
     }
 }

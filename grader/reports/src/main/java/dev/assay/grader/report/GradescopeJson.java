@@ -59,8 +59,8 @@ final class GradescopeJson {
 
     /** One more entry, without points, for each hidden failure. */
     private static List<Json> afterDueDate(ReportContent full) {
-        return full.card().tests().stream()
-                .filter(test -> test.isHidden() && test.hasFailed() && !test.isStretchGoal())
+        return Failures.of(full.card()).stream()
+                .filter(TestScore::isHidden)
                 .map(test -> new Json()
                         .put("name", Sentences.name(test) + " (details)")
                         .put("output", Sentences.whole(test) + Sentences.steps(full, test))
@@ -77,6 +77,7 @@ final class GradescopeJson {
                 lines.add(Advice.STANDARD_RUNTIME);
             }
             Advice.of(card).ifPresent(lines::add);
+            NotStarted.of(card).ifPresent(work -> lines.add("\n" + NotStarted.TITLE + ". " + work.text()));
         }
         // Failed tests speak for themselves below.
         Finding.of(card).stream().limit(card.diagnostics().size() + card.refusals().size()).forEach(finding -> {

@@ -90,7 +90,7 @@ final class JUnitXml {
         if (isFailure(test)) {
             xml.append(">\n      <failure message=\"%s\" type=\"%s\">%s</failure>\n    </testcase>\n".formatted(
                     escaped(firstLine(Sentences.verdict(test))),
-                    escaped(test.rule().map(Sentences::line).orElse(test.status().word())),
+                    escaped(test.notStarted() ? "not started" : test.rule().map(Sentences::line).orElse(test.status().word())),
                     escaped(Sentences.whole(test))));
         } else if (isSkipped(test)) {
             String why = test.hasFailed() ? "Stretch goal not reached (no points)." : Sentences.verdict(test);

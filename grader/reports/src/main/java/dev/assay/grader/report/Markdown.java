@@ -46,6 +46,7 @@ final class Markdown {
             line(Sentences.passed(card));
             failures();
             skipped();
+            NotStarted.of(card).ifPresent(this::notStarted);
             stretchGoals();
             int warnings = card.diagnostics().size();
             findings("Compiler warnings", Finding.of(card).subList(0, warnings));
@@ -74,9 +75,7 @@ final class Markdown {
     }
 
     private void failures() {
-        List<TestScore> failed = card.tests().stream()
-                .filter(test -> test.hasFailed() && !test.isStretchGoal())
-                .toList();
+        List<TestScore> failed = Failures.of(card);
         if (failed.isEmpty()) {
             return;
         }
@@ -92,9 +91,7 @@ final class Markdown {
     }
 
     private void skipped() {
-        List<TestScore> skipped = card.tests().stream()
-                .filter(test -> test.status() == TestStatus.SKIPPED && !test.isStretchGoal())
-                .toList();
+        List<TestScore> skipped = Failures.skipped(card);
         if (skipped.isEmpty()) {
             return;
         }
@@ -103,6 +100,13 @@ final class Markdown {
         line("");
         skipped.forEach(test -> line("- %s: %s: needs %s".formatted(
                 plain(test.id()), plain(test.title()), plain(String.join(", ", test.needs())))));
+    }
+
+    private void notStarted(NotStarted work) {
+        line("");
+        line("## " + NotStarted.TITLE);
+        line("");
+        fenced(work.text() + (Advice.start(card).isEmpty() ? "\n" + work.advice() : ""));
     }
 
     private void stretchGoals() {

@@ -33,9 +33,16 @@ final class PrairieLearn {
                 .put("gradable", true)
                 .put("score", share(card))
                 .put("message", Sentences.passed(card))
-                .put("output", Advice.start(card).filter(TestScore::isHidden).flatMap(test -> Advice.of(card)).orElse(""))
+                .put("output", output(card))
                 .put("tests", tests, test -> test(content, test))
                 .bytes();
+    }
+
+    private static String output(Scorecard card) {
+        String advice = Advice.of(card).orElse("");
+        return NotStarted.of(card)
+                .map(work -> advice + "\n\n" + NotStarted.TITLE + ". " + work.text())
+                .orElse(Advice.start(card).filter(TestScore::isHidden).isPresent() ? advice : "");
     }
 
     private static String place(Finding finding) {

@@ -50,6 +50,9 @@ public final class ScoreJson {
                         .put("rule", bounded(one.rule()))
                         .put("message", bounded(one.message()))
                         .put("instead", bounded(one.instead())));
+        if (!card.unwritten().isEmpty()) {
+            json.put("unwritten", card.unwritten(), ScoreJson::method);
+        }
         return (card.dependsOnMachine() ? json.put("dependsOnMachine", true) : json).bytes();
     }
 
@@ -92,7 +95,15 @@ public final class ScoreJson {
                 .put("trace", test.trace().map(ScoreJson::bounded))
                 .putTexts("needs", test.needs());
         test.statement().ifPresent(statement -> json.put("statement", bounded(statement)));
+        if (test.notStarted()) {
+            json.put("notStarted", true);
+        }
+        test.stub().ifPresent(stub -> json.put("stub", method(stub)));
         return test.startHere() ? json.put("startHere", true) : json;
+    }
+
+    private static Json method(Scorecard.UnwrittenMethod method) {
+        return new Json().put("name", bounded(method.name())).put("file", bounded(method.file())).put("line", method.line());
     }
 
     private static String bounded(String text) {

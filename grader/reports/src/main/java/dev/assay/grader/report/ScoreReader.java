@@ -7,6 +7,7 @@ import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -47,7 +48,12 @@ final class ScoreReader {
                         text(one, "message"))),
                 json.get("refusals").list(one -> new Scorecard.Refusal(
                         text(one, "file"), number(one, "line"), text(one, "rule"), text(one, "message"),
-                        text(one, "instead"))));
+                        text(one, "instead"))),
+                json.get("unwritten").ifPresent().map(all -> all.list(ScoreReader::method)).orElse(List.of()));
+    }
+
+    private static Scorecard.UnwrittenMethod method(JsonValue method) {
+        return new Scorecard.UnwrittenMethod(text(method, "name"), text(method, "file"), number(method, "line"));
     }
 
     private static TestScore test(JsonValue test) {
@@ -69,7 +75,9 @@ final class ScoreReader {
                 maybe(test, "trace"),
                 test.get("needs").list(JsonValue::string),
                 maybe(test, "statement"),
-                test.get("startHere").ifPresent().map(JsonValue::bool).orElse(false));
+                test.get("startHere").ifPresent().map(JsonValue::bool).orElse(false),
+                test.get("notStarted").ifPresent().map(JsonValue::bool).orElse(false),
+                test.get("stub").ifPresent().map(ScoreReader::method));
     }
 
     private static String text(JsonValue json, String name) {

@@ -95,6 +95,10 @@ final class Sentences {
         return switch (test.status()) {
             case PASSED -> test.schedules() == 1 ? "Passed." : "Passed, %d schedules.".formatted(test.schedules());
             case FAILED, SPENT -> {
+                if (test.notStarted()) {
+                    yield "Not started: this test needs %s, which is not written yet."
+                            .formatted(test.stub().map(stub -> line(stub.name())).orElse("a method"));
+                }
                 String rule = test.rule().map(one -> line(one) + ": ").orElse("");
                 yield test.message().map(message -> rule + lines(message)).orElse(NO_MORE);
             }
@@ -106,6 +110,9 @@ final class Sentences {
 
     /** What else there is to say about a failed test, a line each: where, in which schedule, a hint, a recording. */
     static List<String> details(TestScore test) {
+        if (test.notStarted()) {
+            return test.stub().map(stub -> "at " + Failures.Place.of(stub)).stream().toList();
+        }
         List<String> details = new ArrayList<>();
         test.file().ifPresent(file -> details.add(
                 "at " + line(file) + (test.line().isPresent() ? ":" + test.line().getAsInt() : "")));
@@ -113,6 +120,7 @@ final class Sentences {
             details.add("schedule %d of %d was the first to fail".formatted(
                     test.schedule().getAsInt() + 1, test.schedules()));
         }
+        Failures.todo(test).ifPresent(details::add);
         test.hint().ifPresent(hint -> details.add("Hint: " + lines(hint)));
         test.trace().ifPresent(trace -> details.add("Trace: " + line(trace)));
         return details;
@@ -121,7 +129,7 @@ final class Sentences {
     /** The steps of a hidden failure as text, for platforms that show no other files; empty if there are none. */
     static String steps(ReportContent content, TestScore test) {
         TraceFile trace = content.traces().get(test.id());
-        if (trace == null || !test.isHidden() || content.audience() != Audience.STUDENT_FULL) {
+        if (trace == null || test.notStarted() || !test.isHidden() || content.audience() != Audience.STUDENT_FULL) {
             return "";
         }
         String steps;

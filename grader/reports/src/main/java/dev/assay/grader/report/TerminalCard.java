@@ -7,10 +7,8 @@ import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.PartScore;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -154,6 +152,7 @@ public final class TerminalCard {
             terminal.parts();
             terminal.failures();
             terminal.skipped();
+            NotStarted.of(card).ifPresent(terminal::notStarted);
             terminal.passed();
             terminal.stretchGoals();
             terminal.diagnostics();
@@ -227,16 +226,18 @@ public final class TerminalCard {
     // -------------------------------------------------------------------------------------------------------- tests
 
     private void failures() {
-        Map<String, String> firstWithMessage = new HashMap<>();
-        for (TestScore test : card.tests()) {
-            if (test.hasFailed() && !test.isStretchGoal()) {
-                failure(test, firstWithMessage);
-            }
-        }
+        Failures.of(card).forEach(this::failure);
+    }
+
+    private void notStarted(NotStarted work) {
+        line("");
+        line(paint(Colour.BOLD, NotStarted.TITLE));
+        Cells.wrap(work.summary(), width).forEach(one -> line(paint(Colour.DIM, one)));
+        work.lines().forEach(methods -> Cells.wrap(methods, width - INDENT).forEach(one -> line(" ".repeat(INDENT) + one)));
     }
 
     /** Says what is wrong, at full length only where an earlier test has not said the same. */
-    private void failure(TestScore test, Map<String, String> firstWithMessage) {
+    private void failure(TestScore test) {
         line("");
         String mark = test.status() == TestStatus.SPENT ? (style.isPlain() ? "!" : "◌") : (style.isPlain() ? "x" : "✗");
         String worth = test.max() == 0 ? "" : "%s%s / %s".formatted(
@@ -250,19 +251,17 @@ public final class TerminalCard {
         if (test.message().isEmpty()) {
             indented("", Sentences.NO_MORE, Colour.DIM);
         }
-        test.message().ifPresent(message -> {
-            // The hidden tests of a JUnit lab share a few general statements, whatever the cause.
-            String first = test.isHidden() && card.lab().runtime().isPresent()
-                    ? null
-                    : firstWithMessage.putIfAbsent(test.rule() + message, test.id());
-            indented(card.lab().label(test.rule().orElse("")), first == null ? message : "Same failure as " + first + ".", Colour.RED);
-        });
+        test.message().ifPresent(message -> indented(
+                card.lab().label(test.rule().orElse("")),
+                Failures.sameAs(card, test).map(first -> "Same failure as " + first.id() + ".").orElse(message),
+                Colour.RED));
         test.file().ifPresent(file -> indented(
                 "at", test.line().isPresent() ? file + ":" + test.line().getAsInt() : file, Colour.CYAN));
         if (test.schedule().orElse(0) > 0) {
             int number = test.schedule().getAsInt() + 1;
             indented("when", "schedule %d of %d was the first to fail".formatted(number, test.schedules()), Colour.DIM);
         }
+        Failures.todo(test).ifPresent(todo -> indented("todo", todo, Colour.YELLOW));
         test.hint().filter(hint -> shownHints.add(test.rule() + "\n" + test.message() + "\n" + hint))
                 .ifPresent(hint -> indented("hint", hint, Colour.YELLOW));
         // Students cannot run a hidden test again, and instructors know how to. Not broken into lines: it is there to
@@ -298,9 +297,7 @@ public final class TerminalCard {
     }
 
     private void skipped() {
-        List<TestScore> skipped = card.tests().stream()
-                .filter(test -> test.status() == TestStatus.SKIPPED && !test.isStretchGoal())
-                .toList();
+        List<TestScore> skipped = Failures.skipped(card);
         if (skipped.isEmpty()) {
             return;
         }

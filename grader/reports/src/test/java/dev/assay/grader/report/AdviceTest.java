@@ -32,7 +32,7 @@ class AdviceTest {
         assertEquals(Optional.empty(), after());
         assertEquals(Optional.of("Only P1 failed."), after("P1"));
         assertEquals(
-                Optional.of("Start with P1. The other failures may have the same cause."), after("P1", "B1"));
+                Optional.of("Start with P1."), after("P1", "B1"));
     }
 
     @Test

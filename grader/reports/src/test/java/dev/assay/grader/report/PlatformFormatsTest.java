@@ -52,7 +52,7 @@ class PlatformFormatsTest {
         assertEquals(new BigDecimal("10.00"), json.get("score").getAsBigDecimal());
         assertEquals(
                 "Sample lab: 10 / 100\n2 of 6 tests passed.\n"
-                        + "Start with P2. The other failures may have the same cause.\n\nWrong.:3: Wrong.\n\nWrong.",
+                        + "Start with P2.\n\nWrong.:3: Wrong.\n\nWrong.",
                 json.get("output").getAsString());
         JsonObject failed = tests(json).get(2);
         assertEquals("2.1", failed.get("number").getAsString());

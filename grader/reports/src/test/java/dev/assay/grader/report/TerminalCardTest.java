@@ -61,10 +61,9 @@ class TerminalCardTest {
 
             1 of 5 tests passed.
 
-            Start with A1. The other failures may have the same cause.
-            A1 is a hidden test, so `./assay check` does not run it. To
-            reproduce the failure, run `./assay stress` if your project
-            has it, or write a test for this situation
+            Start with A1. A1 is a hidden test, so `./assay check` does
+            not run it. To reproduce the failure, run `./assay stress`
+            if your project has it, or write a test for this situation
             (docs/how-to/writing-tests.md).
             """, card);
     }
@@ -77,8 +76,8 @@ class TerminalCardTest {
                         SampleOutcomes.SUBMISSION,
                         List.of(),
                         SampleOutcomes.outcomes(
-                                new Outcome("A1", Outcome.Status.SPENT, "FUEL", "Spent.", "", 0, 0, 1, 5, ""),
-                                new Outcome("B1", Outcome.Status.SPENT, "FUEL", "Spent.", "", 0, 0, 1, 5, ""))),
+                                new Outcome("A1", Outcome.Status.SPENT, "FUEL", "Spent.", "A.java", 3, 0, 1, 5, ""),
+                                new Outcome("B1", Outcome.Status.SPENT, "FUEL", "Spent.", "A.java", 3, 0, 1, 5, ""))),
                 NARROW);
         assertTrue(card.contains("    FUEL  Same failure as A1.\n"), card);
     }

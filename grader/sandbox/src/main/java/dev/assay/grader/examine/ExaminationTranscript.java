@@ -196,7 +196,8 @@ final class ExaminationTranscript {
                 "",
                 Optional.empty(),
                 PrintableText.line(finished.statement(), MOST_MESSAGE_CHARS),
-                hasPassed ? "" : PrintableText.line(finished.hint(), MOST_MESSAGE_CHARS)));
+                hasPassed ? "" : PrintableText.line(finished.hint(), MOST_MESSAGE_CHARS),
+                hasPassed ? List.of() : finished.stubs()));
     }
 
     /** Ends the running test and all later ones. Between two tests the place belongs to the next one. */

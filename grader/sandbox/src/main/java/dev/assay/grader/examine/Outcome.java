@@ -1,6 +1,7 @@
 package dev.assay.grader.examine;
 
 import dev.assay.grader.trace.FailedRun;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param trace the recording of the failure, made small, if there is one
  * @param statement the message as fixed text without values; empty if there is none
  * @param hint advice for this particular failure; empty if there is none
+ * @param stubs the ids of the stubs that a failed test has reached, as the test process sent them; never to be shown
  */
 public record Outcome(
         String testId,
@@ -33,7 +35,8 @@ public record Outcome(
         String unmetNeed,
         Optional<FailedRun> trace,
         String statement,
-        String hint) {
+        String hint,
+        List<String> stubs) {
     /** The rule of the tests that the CPU-time backstop stopped or kept from running. */
     public static final String CPU_TIME = "CPU_TIME";
 
@@ -44,6 +47,14 @@ public record Outcome(
         this(testId, status, rule, message, file, line, schedule, schedulesRun, fuelSpent, unmetNeed, trace, "", "");
     }
 
+    /** An outcome without stubs. */
+    public Outcome(
+            String testId, Status status, String rule, String message, String file, int line, int schedule,
+            int schedulesRun, long fuelSpent, String unmetNeed, Optional<FailedRun> trace, String statement, String hint) {
+        this(
+                testId, status, rule, message, file, line, schedule, schedulesRun, fuelSpent, unmetNeed, trace, statement,
+                hint, List.of());
+    }
 
     /** An outcome without a recording. */
     public Outcome(
@@ -83,14 +94,14 @@ public record Outcome(
     public Outcome with(FailedRun recording) {
         return new Outcome(
                 testId, status, rule, message, file, line, schedule, schedulesRun, fuelSpent, unmetNeed,
-                Optional.of(recording), statement, hint);
+                Optional.of(recording), statement, hint, stubs);
     }
 
     /** The same outcome with another message. */
     public Outcome saying(String other) {
         return new Outcome(
                 testId, status, rule, other, file, line, schedule, schedulesRun, fuelSpent, unmetNeed, trace, statement,
-                hint);
+                hint, stubs);
     }
 
     /** Whether it has passed. */

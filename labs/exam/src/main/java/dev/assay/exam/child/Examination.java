@@ -17,6 +17,7 @@ import dev.assay.simulator.Trial;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.StubLog;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.HashSet;
@@ -60,11 +61,12 @@ final class Examination {
                 continue;
             }
             channel.send(new Started(test.id()));
+            StubLog.open();
             TestResult result = runner.apply(test);
             if (result.finished().status() == Finished.Status.PASSED) {
                 passed.add(test.id());
             }
-            channel.send(result.finished());
+            channel.send(ReachedStubs.addedTo(result.finished()));
             if (result.traced().isPresent()) {
                 channel.send(result.traced().get());
             }

@@ -70,6 +70,7 @@ final class FaultAttribution implements Judge {
 
     @Override
     public Verdict judge(Throwable thrown) {
+        ReachedStubs.failedWith(thrown);
         if (Fuel.tripped()) {
             return spent();
         }

@@ -3,6 +3,7 @@ package dev.assay.exam.child;
 import dev.assay.exam.Verdict;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.StubLog;
 import dev.assay.simulator.fuel.junit.RunningTest;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -54,6 +55,7 @@ final class JUnitListener implements TestExecutionListener {
 
     void refill() {
         RunningTest.takeObstacle();
+        StubLog.open();
         refill.run();
     }
 
@@ -110,7 +112,10 @@ final class JUnitListener implements TestExecutionListener {
 
     /** Notes a failure, unless the test is already decided. */
     void failed(Throwable thrown, String invocation) {
-        decide(() -> Optional.of(verdicts.of(thrown, invocation)));
+        decide(() -> {
+            ReachedStubs.failedWith(thrown);
+            return Optional.of(verdicts.of(thrown, invocation));
+        });
     }
 
     /** The verdict, after JUnit has finished; empty if the test has passed. */
@@ -136,6 +141,7 @@ final class JUnitListener implements TestExecutionListener {
         fuelSpent = Fuel.spent();
         // A library may have caught the error that stopped the test, so the counter is asked first.
         verdict = Fuel.tripped() ? Optional.of(verdicts.stopped()) : failure.get();
+        StubLog.close();
         // Whatever JUnit still runs can no longer change the verdict, so it may as well stop at once.
         Fuel.refill(1);
     }

@@ -57,7 +57,7 @@ final class StandardTests {
             hasRunHidden = test.isHidden();
             channel.send(new Started(test.id()));
             Finished finished = run(junit, test);
-            channel.send(finished);
+            channel.send(ReachedStubs.addedTo(finished));
             if (finished.status() == Finished.Status.PASSED) {
                 passed.add(test.id());
             }

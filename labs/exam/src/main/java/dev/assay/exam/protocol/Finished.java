@@ -1,5 +1,7 @@
 package dev.assay.exam.protocol;
 
+import java.util.List;
+
 /**
  * A test has ended.
  *
@@ -14,6 +16,7 @@ package dev.assay.exam.protocol;
  * @param fuelSpent how much fuel student code has spent
  * @param statement the message as fixed text without values; empty if there is none
  * @param hint advice for this particular failure; empty if there is none
+ * @param stubs the {@linkplain #stubId stubs} that a failed test has reached, in that order
  */
 public record Finished(
         String testId,
@@ -26,8 +29,12 @@ public record Finished(
         int schedulesRun,
         long fuelSpent,
         String statement,
-        String hint)
+        String hint,
+        List<String> stubs)
         implements Frame {
+    /** How many stubs a result can name. */
+    public static final int MAX_STUBS = 64;
+
     /** Ends the message of a failure that Assay could not shrink or record because of a bug of its own. */
     public static final String TRACE_MISSING =
             " The trace of this failure is missing because of an error in Assay. The verdict is not affected.";
@@ -42,6 +49,23 @@ public record Finished(
         this(testId, status, rule, message, file, line, schedule, schedulesRun, fuelSpent, "", "");
     }
 
+    /** A result without stubs. */
+    public Finished(
+            String testId, Status status, String rule, String message, String file, int line, int schedule,
+            int schedulesRun, long fuelSpent, String statement, String hint) {
+        this(testId, status, rule, message, file, line, schedule, schedulesRun, fuelSpent, statement, hint, List.of());
+    }
+
+    /** Identifies a stub of the skeleton by its place in the submission. */
+    public static String stubId(String className, String methodName, int line) {
+        return className + "#" + methodName + ":" + line;
+    }
+
+    /** The same verdict with the stubs that the test has reached. */
+    public Finished reaching(List<String> reached) {
+        return new Finished(
+                testId, status, rule, message, file, line, schedule, schedulesRun, fuelSpent, statement, hint, reached);
+    }
 
     /** How a test can end. */
     public enum Status {
@@ -58,7 +82,7 @@ public record Finished(
     /** The same verdict with another sentence about it. */
     public Finished saying(String other) {
         return new Finished(
-                testId, status, rule, other, file, line, schedule, schedulesRun, fuelSpent, statement, hint);
+                testId, status, rule, other, file, line, schedule, schedulesRun, fuelSpent, statement, hint, stubs);
     }
 
     /** The same test, passed. */

@@ -132,7 +132,8 @@ public final class FrameCodec {
                 .count(finished.schedulesRun())
                 .number(finished.fuelSpent())
                 .text(finished.statement(), MOST_MESSAGE_CHARS)
-                .text(finished.hint(), MOST_MESSAGE_CHARS);
+                .text(finished.hint(), MOST_MESSAGE_CHARS)
+                .texts(finished.stubs(), Finished.MAX_STUBS, MOST_NAME_CHARS);
     }
 
     private static void discovered(FrameWriter sink, Discovered discovered) {
@@ -252,7 +253,8 @@ public final class FrameCodec {
                 source.count(),
                 source.number(),
                 source.text(MOST_MESSAGE_CHARS),
-                source.text(MOST_MESSAGE_CHARS));
+                source.text(MOST_MESSAGE_CHARS),
+                source.texts(Finished.MAX_STUBS, MOST_NAME_CHARS));
     }
 
     private static Discovered discovered(FrameReader source) throws MalformedFrame {

@@ -23,6 +23,7 @@ import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.score.GradeInputs;
 import dev.assay.grader.score.Scorer;
+import dev.assay.grader.score.UnwrittenCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -161,7 +162,7 @@ public final class StressCommand extends LabCommand {
             return ExitCode.TROUBLE;
         }
         Scorer scorer = scorer(program, stop.request().lab());
-        var card = scorer.graded(sources, List.of(), trapped, outcomes);
+        var card = scorer.graded(sources, List.of(), trapped, UnwrittenCode.NONE, outcomes);
         terminal.out().print(TerminalCard.render(card, style().of(path, out.toString())));
         terminal.out()
                 .println(("Run %d found this failure. `%s stress%s --seed %d --runs %d` repeats the search up to that"

@@ -96,13 +96,8 @@ final class FeedbackWriter {
     private static Scorecard withRecordingsOf(Scorecard card, Set<String> recorded) {
         List<TestScore> tests = new ArrayList<>();
         for (TestScore test : card.tests()) {
-            tests.add(test.trace().isEmpty() || recorded.contains(test.id()) ? test : new TestScore(
-                    test.id(), test.part(), test.title(), test.isHidden(), test.status(), test.score(), test.max(),
-                    test.schedules(), test.schedule(), test.rule(), test.message(), test.file(), test.line(),
-                    test.hint(), Optional.empty(), test.needs()));
+            tests.add(test.trace().isEmpty() || recorded.contains(test.id()) ? test : test.withoutTrace());
         }
-        return new Scorecard(
-                card.lab(), card.grader(), card.submission(), card.status(), card.score(), card.max(), card.parts(),
-                tests, card.diagnostics(), card.refusals());
+        return card.withTests(tests);
     }
 }

@@ -151,7 +151,7 @@ class ClassFeedbackTest {
                 Start with P1: Title of P1
                     M2: No vote.
                     Hint: Hint of P1
-                1 more test failed, possibly for the same reason.
+                1 more test failed.
 
                 To reproduce the failure of P1, run this in your project folder:
                     ./assay check

@@ -67,7 +67,8 @@ final class FailureSection {
         if (isOpen) {
             details.with("open", "");
         }
-        details.add(Element.of("summary").text("Trace of the failure (%d steps)".formatted(run.events().size())));
+        details.add(Element.of("summary").text("Trace of the failure (%d %s)"
+                .formatted(run.events().size(), run.events().size() == 1 ? "step" : "steps")));
         if (!run.verdict().history().isEmpty()) {
             details.add(history(id + "_history"));
         }

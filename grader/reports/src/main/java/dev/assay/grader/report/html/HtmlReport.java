@@ -62,6 +62,7 @@ public final class HtmlReport {
         Element main = Element.of("main");
         tests.toMend().ifPresent(main::add);
         tests.notRun().ifPresent(main::add);
+        tests.notStarted().ifPresent(main::add);
         new FindingsSection(card, new Excerpt(sources)).refusals().ifPresent(main::add);
         return PAGE.bytes(
                 "Check: " + card.lab().title(), Element.of("div", "page").add(new ReportHeader(card).ofCheck(), main));
@@ -81,6 +82,7 @@ public final class HtmlReport {
             main.add(masthead.parts());
             tests.toMend().ifPresent(main::add);
             tests.notRun().ifPresent(main::add);
+            tests.notStarted().ifPresent(main::add);
             findings.refusals().ifPresent(main::add);
             findings.diagnostics().ifPresent(main::add);
             main.add(tests.all());

@@ -104,13 +104,13 @@ final class ReportHeader {
         long before = 0;
         for (TestScore test : tests) {
             if (test.max() > 0) {
-                bar.add(Element.of("rect", Status.of(test.status()).style())
+                bar.add(Element.of("rect", Status.of(test).style())
                         .with("x", percent(before, part.max()))
                         .with("y", "1")
                         .with("width", percent(test.max(), part.max()))
                         .with("height", "10")
                         .add(Element.of("title").text("%s %s: %s".formatted(
-                                test.id(), test.title(), Status.of(test.status()).word()))));
+                                test.id(), test.title(), Status.of(test).word()))));
                 before += test.max();
             }
         }

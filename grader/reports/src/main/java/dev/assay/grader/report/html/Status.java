@@ -1,6 +1,6 @@
 package dev.assay.grader.report.html;
 
-import dev.assay.grader.score.Scorecard.TestStatus;
+import dev.assay.grader.score.Scorecard.TestScore;
 
 /**
  * How the end of a test is shown: by a sign, a word and a colour, so that none of them is needed to understand it.
@@ -10,8 +10,11 @@ import dev.assay.grader.score.Scorecard.TestStatus;
  * @param style the class that gives it a colour
  */
 record Status(String sign, String word, String style) {
-    static Status of(TestStatus status) {
-        return switch (status) {
+    static Status of(TestScore test) {
+        if (test.notStarted()) {
+            return new Status("○", "not started", "skipped");
+        }
+        return switch (test.status()) {
             case PASSED -> new Status("✓", "passed", "passed");
             case FAILED -> new Status("✗", "failed", "failed");
             case SPENT -> new Status("✗", "over budget", "failed");

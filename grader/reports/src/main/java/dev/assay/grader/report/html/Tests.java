@@ -1,5 +1,7 @@
 package dev.assay.grader.report.html;
 
+import dev.assay.grader.report.Failures;
+import dev.assay.grader.report.NotStarted;
 import dev.assay.grader.score.Points;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.PartScore;
@@ -34,19 +36,16 @@ final class Tests {
 
     /** What there is to mend. */
     Optional<Element> toMend() {
-        List<Element> cards = card.tests().stream()
-                .filter(test -> isToMend(test))
-                .map(this::failure)
-                .toList();
+        List<Element> cards = Failures.of(card).stream().map(this::failure).toList();
         return section("to_mend", "Failed tests", cards);
     }
 
     private static boolean isToMend(TestScore test) {
-        return test.hasFailed() && !test.isStretchGoal();
+        return test.hasFailed() && !test.isStretchGoal() && !test.notStarted();
     }
 
     private Element failure(TestScore test) {
-        Status status = Status.of(test.status());
+        Status status = Status.of(test);
         Element body = Element.of("dl", "facts");
         test.message().ifPresentOrElse(
                 message -> fact(body, card.lab().label(test.rule().orElse("Failure")), Element.of("bdi", "said").lines(message)),
@@ -60,6 +59,7 @@ final class Tests {
                         .formatted(schedule + 1, test.schedules())));
             }
         });
+        Failures.todo(test).ifPresent(todo -> fact(body, "To do", Element.of("bdi", "said").text(todo)));
         test.hint().ifPresent(hint -> fact(body, "Hint", Element.of("span", "hint").lines(hint)));
         if (test.isHidden()) {
             fact(body, "Test", Element.of("span", "quiet").text("Hidden: this test is not in the student project."));
@@ -95,13 +95,19 @@ final class Tests {
 
     /** What was skipped, and why. */
     Optional<Element> notRun() {
-        List<Element> items = card.tests().stream()
-                .filter(test -> test.status() == TestStatus.SKIPPED && !test.isStretchGoal())
-                .map(this::skipped)
-                .toList();
+        List<Element> items = Failures.skipped(card).stream().map(this::skipped).toList();
         return section("not_run", "Not run", items.isEmpty()
                 ? List.of()
                 : List.of(Element.of("ul", "skips").add(items)));
+    }
+
+    /** The methods that are not written yet. */
+    Optional<Element> notStarted() {
+        return NotStarted.of(card).flatMap(work -> section("not_started", NotStarted.TITLE, List.of(
+                Element.of("p", "quiet").text(work.summary()),
+                Element.of("ol", "unwritten").add(work.lines().stream()
+                        .map(methods -> Element.of("li").add(Element.of("bdi").text("code", "", methods)))
+                        .toList()))));
     }
 
     private Element skipped(TestScore test) {
@@ -117,7 +123,7 @@ final class Tests {
         }
         why.text(unmet.size() == 1 ? ", which did not pass" : ", which did not pass");
         return Element.of("li")
-                .add(Status.of(test.status()).signOnly())
+                .add(Status.of(test).signOnly())
                 .text("span", "id", test.id())
                 .text(" " + test.title())
                 .add(why);
@@ -172,7 +178,7 @@ final class Tests {
                 .add(cell)
                 .add(Element.of("td").add(isGoalAhead
                         ? Element.of("span", "status skipped").text("not reached")
-                        : Status.of(test.status()).signAndWord()))
+                        : Status.of(test).signAndWord()))
                 .add(Element.of("td", "points").text(test.max() == 0
                         ? "–"
                         : "%s / %s".formatted(Points.words(test.score()), Points.words(test.max()))));

@@ -1,0 +1,148 @@
+package dev.assay.grader.stub;
+
+import dev.assay.grader.compile.Compiled;
+import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.junit.TestJar;
+import dev.assay.grader.lab.Lab;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.instruction.LineNumber;
+import java.lang.reflect.AccessFlag;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a lab says about the stubs of its skeleton, in two optional resources of its contract jar.
+ *
+ * @param methods the methods that students write, in the handout's order; if it is empty, any method can have a stub
+ * @param starter the stubs that were found in the starter code of a JUnit lab, which can have any form
+ */
+public record SkeletonStubs(List<String> methods, Set<String> starter) {
+    /** The resource that lists the stubs of a JUnit lab's starter code. */
+    public static final String STARTER = "starter-stubs.txt";
+
+    private static final String METHODS = "stubs.txt";
+    private static final String UNSUPPORTED = "java/lang/UnsupportedOperationException";
+    private static final String TODO = "// TODO";
+    private static final Pattern EMPTY_BLOCK = Pattern.compile("\\{} *" + TODO);
+
+    /** Reads what a lab says. */
+    public static SkeletonStubs of(Lab lab) {
+        Map<String, byte[]> resources = TestJar.read(lab.contractJar()).resources();
+        return new SkeletonStubs(lines(resources, METHODS), Set.copyOf(lines(resources, STARTER)));
+    }
+
+    private static List<String> lines(Map<String, byte[]> resources, String name) {
+        return new String(resources.getOrDefault(name, new byte[0]), StandardCharsets.UTF_8)
+                .lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .toList();
+    }
+
+    /** The contents of {@link #STARTER}: the starter's placeholders that the solution replaces. Both are class files by binary name. */
+    public static String listOf(Map<String, byte[]> starter, Map<String, byte[]> solution) {
+        SortedSet<String> stubs = placeholders(starter);
+        stubs.removeAll(placeholders(solution));
+        return String.join("\n", stubs);
+    }
+
+    private static SortedSet<String> placeholders(Map<String, byte[]> classes) {
+        SortedSet<String> found = new TreeSet<>();
+        classes.forEach((name, bytes) -> methodsOf(bytes)
+                .forEach(method -> Placeholder.of(method.code().orElseThrow())
+                        .ifPresent(body -> found.add(entry(name, method, body)))));
+        return found;
+    }
+
+    private static String entry(String className, MethodModel method, Placeholder body) {
+        return className + "#" + method.methodName() + method.methodType() + " " + body.text();
+    }
+
+    private static Stream<MethodModel> methodsOf(byte[] classFile) {
+        return ClassFile.of().parse(classFile).methods().stream()
+                .filter(method -> method.code().isPresent() && !method.flags().has(AccessFlag.BRIDGE));
+    }
+
+    /** The stubs that are left in a submission: in the order of {@link #methods}, or else by file and line. */
+    public List<Stub> leftIn(Compiled.Classes classes, List<SourceFile> sources) {
+        Map<String, List<String>> texts = sources.stream()
+                .collect(Collectors.toMap(
+                        SourceFile::path, file -> file.text().lines().toList(), (first, _) -> first));
+        List<Stub> stubs = new ArrayList<>();
+        classes.bytes().forEach((name, bytes) -> {
+            String file = classes.sources().getOrDefault(name, "");
+            if (texts.containsKey(file) && !classes.isGiven(name)) {
+                methodsOf(bytes).forEach(method -> stubs.addAll(stubsOf(name, method, file, texts.get(file))));
+            }
+        });
+        stubs.sort(Comparator.comparingInt((Stub stub) -> methods.indexOf(stub.name()))
+                .thenComparing(Stub::file)
+                .thenComparingInt(Stub::line));
+        return stubs;
+    }
+
+    private List<Stub> stubsOf(String className, MethodModel method, String file, List<String> text) {
+        String methodName = method.methodName().stringValue();
+        String name = Stub.name(className, methodName);
+        if (!methods.isEmpty() && !methods.contains(name)) {
+            return List.of();
+        }
+        CodeModel code = method.code().orElseThrow();
+        Optional<Placeholder> stub = Placeholder.of(code)
+                .filter(body -> starter.contains(entry(className, method, body)) || isGenerated(body, name, text));
+        if (stub.isPresent()) {
+            return List.of(
+                    new Stub(className, methodName, file, stub.get().line(), stub.get() instanceof Placeholder.Throws));
+        }
+        return code.elementStream()
+                .flatMap(element -> element instanceof LineNumber number ? Stream.of(number.line()) : Stream.empty())
+                .distinct()
+                .filter(line -> !methods.isEmpty() && isEmptyTodo(text, line))
+                .map(line -> new Stub(className, methodName, file, line, false))
+                .toList();
+    }
+
+    /** Whether it is a stub as Assay's own skeletons have them. Their exceptions name the method that throws. */
+    private static boolean isGenerated(Placeholder body, String name, List<String> text) {
+        return switch (body) {
+            case Placeholder.Throws thrown ->
+                thrown.exception().equals(UNSUPPORTED)
+                        && (thrown.message().equals(name)
+                                || thrown.message()
+                                        .equals(name.substring(name.indexOf('.') + 1) + " is not implemented"));
+            case Placeholder.Returns returns ->
+                line(text, returns.line()).contains(TODO) || followsTodo(text, returns.line());
+        };
+    }
+
+    /** Whether a line is an empty block with a TODO, or ends a block in which nothing follows the TODO. */
+    private static boolean isEmptyTodo(List<String> text, int line) {
+        return EMPTY_BLOCK.matcher(line(text, line)).find()
+                || (line(text, line).equals("}") && followsTodo(text, line));
+    }
+
+    private static boolean followsTodo(List<String> text, int line) {
+        for (int above = line - 1; line(text, above).startsWith("//"); above--) {
+            if (line(text, above).startsWith(TODO)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static String line(List<String> text, int number) {
+        return number >= 1 && number <= text.size() ? text.get(number - 1).strip() : "";
+    }
+}

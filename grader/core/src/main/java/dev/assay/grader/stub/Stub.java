@@ -1,0 +1,30 @@
+package dev.assay.grader.stub;
+
+import dev.assay.exam.protocol.Finished;
+
+/**
+ * A place in a submission that the student has not written yet.
+ *
+ * @param className the binary name of its class
+ * @param methodName as in the class file
+ * @param file the path of its source
+ * @param line counted from 1
+ * @param stopsTests whether it throws; any other stub does nothing or returns a constant, and the test continues
+ */
+public record Stub(String className, String methodName, String file, int line, boolean stopsTests) {
+    /** What the test process calls this stub. */
+    public String id() {
+        return Finished.stubId(className, methodName, line);
+    }
+
+    /** The method for readers: {@code Gate.respond}, or {@code Gate.new} for a constructor. A lambda has its method's name. */
+    public String name() {
+        return name(className, methodName);
+    }
+
+    static String name(String className, String methodName) {
+        String type = className.substring(className.lastIndexOf('.') + 1).replaceAll("\\$\\d+", "");
+        String method = methodName.equals("<init>") ? "new" : methodName.replaceFirst("^lambda\\$(.+)\\$\\d+$", "$1");
+        return type.substring(type.lastIndexOf('$') + 1) + "." + method;
+    }
+}

@@ -1,0 +1,100 @@
+package dev.assay.grader.stub;
+
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.CodeTransform;
+import java.lang.classfile.Instruction;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.attribute.StackMapTableAttribute;
+import java.lang.classfile.instruction.LineNumber;
+import java.lang.classfile.instruction.NewObjectInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.MethodTypeDesc;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Makes each stub report that it was reached. This happens after metering, so the reports cost no fuel. */
+public final class StubMarks {
+    private static final ClassDesc LOG = ClassDesc.of("dev.assay.simulator.fuel.StubLog");
+    private static final MethodTypeDesc REACHED = MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_String);
+
+    /** A mark changes no frame, so the existing stack maps are copied. Computing them would need the class hierarchy. */
+    private static final ClassFile FILES =
+            ClassFile.of(ClassFile.StackMapsOption.DROP_STACK_MAPS, ClassFile.ShortJumpsOption.FAIL_ON_SHORT_JUMPS);
+
+    private StubMarks() {}
+
+    /** The rewritten classes of a submission, by binary name, with marks at these stubs. */
+    public static SortedMap<String, byte[]> addedTo(SortedMap<String, byte[]> classes, List<Stub> stubs) {
+        SortedMap<String, byte[]> marked = new TreeMap<>(classes);
+        stubs.stream()
+                .collect(Collectors.groupingBy(Stub::className))
+                .forEach((name, ofClass) -> marked.computeIfPresent(name, (_, bytes) -> marked(bytes, ofClass)));
+        return marked;
+    }
+
+    private static byte[] marked(byte[] classFile, List<Stub> stubs) {
+        Map<String, Map<Integer, String>> ids = stubs.stream()
+                .collect(Collectors.groupingBy(
+                        Stub::methodName, Collectors.toMap(Stub::line, Stub::id, (first, _) -> first)));
+        try {
+            return FILES.transformClass(FILES.parse(classFile), (type, member) -> {
+                if (member instanceof MethodModel method
+                        && ids.containsKey(method.methodName().stringValue())) {
+                    type.transformMethod(method, (copy, part) -> {
+                        if (part instanceof CodeModel code) {
+                            copy.transformCode(
+                                    code,
+                                    new Marking(
+                                            code, ids.get(method.methodName().stringValue())));
+                        } else {
+                            copy.with(part);
+                        }
+                    });
+                } else {
+                    type.with(member);
+                }
+            });
+        } catch (IllegalArgumentException tooLarge) {
+            // The marks exceed a limit of the class file format. Without them, tests report ordinary failures.
+            return classFile;
+        }
+    }
+
+    private static final class Marking implements CodeTransform {
+        private final CodeModel original;
+        private final Map<Integer, String> idsByLine;
+        private String pending;
+
+        Marking(CodeModel original, Map<Integer, String> idsByLine) {
+            this.original = original;
+            this.idsByLine = idsByLine;
+        }
+
+        @Override
+        public void accept(CodeBuilder code, CodeElement element) {
+            if (element instanceof LineNumber number) {
+                pending = idsByLine.get(number.line());
+            }
+            // A frame can refer to the position of a `new`, which must therefore stay at its label.
+            if (pending != null && element instanceof Instruction && !(element instanceof NewObjectInstruction)) {
+                code.loadConstant(pending).invokestatic(LOG, "reached", REACHED);
+                pending = null;
+            }
+            code.with(element);
+        }
+
+        @Override
+        public void atEnd(CodeBuilder code) {
+            original.findAttribute(Attributes.stackMapTable())
+                    .ifPresent(frames -> code.with(StackMapTableAttribute.of(frames.entries())));
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package dev.assay.grader.report;
+
+import dev.assay.grader.score.Scorecard;
+import dev.assay.grader.score.Scorecard.TestScore;
+import dev.assay.grader.score.Scorecard.TestStatus;
+import dev.assay.grader.score.Scorecard.UnwrittenMethod;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The part of a lab that a student has yet to write. Every format shows it as one list. All texts are safe to print.
+ *
+ * @param methods in the handout's order; at least one
+ * @param tests those that stopped at a stub, and those that were skipped only because of such tests; at least one
+ */
+public record NotStarted(List<UnwrittenMethod> methods, List<TestScore> tests) {
+    /** The heading of the list. */
+    public static final String TITLE = "Not started";
+
+    private static final int MAX_METHODS = 100;
+
+    /** Empty if no test is known to have stopped at a stub. */
+    public static Optional<NotStarted> of(Scorecard card) {
+        Set<String> passedOrWaiting = new HashSet<>();
+        List<TestScore> tests = new ArrayList<>();
+        // A test comes after the tests that it needs.
+        for (TestScore test : card.tests()) {
+            boolean waits = test.notStarted()
+                    || (test.status() == TestStatus.SKIPPED && passedOrWaiting.containsAll(test.needs()));
+            if (waits || test.status() == TestStatus.PASSED) {
+                passedOrWaiting.add(test.id());
+            }
+            if (waits && !test.isStretchGoal()) {
+                tests.add(test);
+            }
+        }
+        return tests.isEmpty() || card.unwritten().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new NotStarted(card.unwritten(), tests));
+    }
+
+    /** The sentence that introduces the list. */
+    public String summary() {
+        return "%s code that you have not written yet:"
+                .formatted(tests.size() == 1 ? "1 test needs" : tests.size() + " tests need");
+    }
+
+    /** The list, with one line for adjacent methods of a class: {@code Rules.match, Rules.counterKey}. */
+    public List<String> lines() {
+        List<List<UnwrittenMethod>> groups = new ArrayList<>();
+        for (UnwrittenMethod method : methods.subList(0, Math.min(methods.size(), MAX_METHODS))) {
+            if (groups.isEmpty() || !groups.getLast().getLast().file().equals(method.file())) {
+                groups.add(new ArrayList<>());
+            }
+            groups.getLast().add(method);
+        }
+        List<String> lines = new ArrayList<>();
+        groups.forEach(group -> lines.add(group.stream()
+                .map(method -> Sentences.line(method.name()))
+                .distinct()
+                .collect(Collectors.joining(", "))));
+        if (methods.size() > MAX_METHODS) {
+            lines.add("and %d more".formatted(methods.size() - MAX_METHODS));
+        }
+        return lines;
+    }
+
+    /** The summary and the list, as plain text. */
+    String text() {
+        return summary() + lines().stream().map("\n- "::concat).collect(Collectors.joining());
+    }
+
+    /** The first method at which a test is known to have stopped. One before it may be a helper that is not needed. */
+    UnwrittenMethod next() {
+        return methods.stream()
+                .filter(method -> tests.stream().anyMatch(test -> test.stub().equals(Optional.of(method))))
+                .findFirst()
+                .orElse(methods.getFirst());
+    }
+
+    /** What to do if there is no bug to fix first. */
+    String advice() {
+        UnwrittenMethod next = next();
+        return "Next, write %s (%s).".formatted(Sentences.line(next.name()), Failures.Place.of(next));
+    }
+}

@@ -1,0 +1,53 @@
+package dev.assay.simulator.fuel;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Records which of the skeleton's stubs the running test has reached. The grader inserts a call of {@link #reached} at
+ * each stub. The call costs no fuel and cannot change a verdict.
+ */
+public final class StubLog {
+    private static final Set<String> REACHED = new LinkedHashSet<>();
+    private static boolean isOpen;
+
+    private StubLog() {}
+
+    /** Forgets all stubs and starts to record. */
+    public static synchronized void open() {
+        REACHED.clear();
+        isOpen = true;
+    }
+
+    /** Called by a stub, with the name that the grader gave it. */
+    public static synchronized void reached(String stub) {
+        if (isOpen) {
+            REACHED.add(stub);
+        }
+    }
+
+    /** Stops recording. Allocates nothing, because the heap may be full. */
+    public static synchronized void close() {
+        isOpen = false;
+    }
+
+    /** Whether no stub was reached. */
+    public static synchronized boolean isEmpty() {
+        return REACHED.isEmpty();
+    }
+
+    /** Stops recording, and keeps only the relevant stubs. Does nothing if the log is already closed. */
+    public static synchronized void close(Predicate<String> isRelevant) {
+        if (isOpen) {
+            isOpen = false;
+            REACHED.removeIf(isRelevant.negate());
+        }
+    }
+
+    /** The recorded stubs, in the order in which they were first reached. */
+    public static synchronized List<String> stubs() {
+        return List.copyOf(REACHED);
+    }
+}
