@@ -33,10 +33,11 @@ spec:
           resources:
             # A submission at a time for each processor; `assay worker --help` says how to have fewer.
             requests: {cpu: "2", memory: 2Gi}
-            limits: {cpu: "2", memory: 3Gi}
+            limits: {cpu: "2", memory: 3Gi, ephemeral-storage: 4Gi}
           securityContext:
             # Each submission runs as a user of its own, without any capability, behind Landlock and seccomp. To make it so
             # takes root and three capabilities, and a system call filter that lets Landlock pass, as the usual one does.
+            # Labs in the standard runtime also need Linux 5.19 on the node, and a /tmp in which every user may write.
             runAsUser: 0
             allowPrivilegeEscalation: false
             capabilities:

@@ -22,7 +22,6 @@ import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.junit.TestMethod;
 import dev.assay.grader.junit.TestMethods;
 import dev.assay.grader.lab.Installation;
-import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.report.RunReport;
@@ -212,6 +211,11 @@ public final class Grader implements AutoCloseable {
         return examiner.sandboxStatus();
     }
 
+    /** Why this machine refuses to grade a lab, in full sentences that reveal no hidden test; empty if it does not. */
+    public Optional<String> refusal(Lab lab) {
+        return examiner.refusal(lab);
+    }
+
     /** Ends the processes that wait for further submissions. */
     @Override
     public synchronized void close() {
@@ -301,9 +305,9 @@ public final class Grader implements AutoCloseable {
             if (!earlier.canRun()) {
                 return ungradable(Optional.of(submission), earlier.errors(), earlier.refusals());
             }
-            if (!isOwnCode && isUnconfined()) {
-                return new Graded.Trouble("%s was not graded. %s This machine has %s."
-                        .formatted(manifest.id(), JUnitRuntime.NEEDS_SANDBOX, examiner.sandboxStatus().summary()),
+            Optional<String> refusal = isOwnCode ? Optional.empty() : refusal(lab);
+            if (refusal.isPresent()) {
+                return new Graded.Trouble("%s was not graded. %s".formatted(manifest.id(), refusal.get()),
                         run(Optional.of(submission), Optional.empty()));
             }
             Optional<String> missing = manifest.isJUnit() ? missingTest() : Optional.empty();

@@ -12,9 +12,10 @@ public enum JUnitRuntime {
     STANDARD;
 
     /** What instructors need to know before they grade in the standard runtime. */
-    public static final String NEEDS_SANDBOX = "Grading in the standard runtime needs Linux with Landlock and seccomp,"
-            + " and is refused elsewhere. Run `assay doctor` on the grading machine, or submit the solution to your"
-            + " platform, before students do.";
+    public static final String NEEDS_SANDBOX =
+            "Grading in the standard runtime needs Linux 5.19 with Landlock and seccomp,"
+                    + " and is refused elsewhere. Run `assay doctor` on the grading machine, or submit the solution to your"
+                    + " platform, before students do.";
 
     /** As written in lab.json and score.json. */
     public String word() {

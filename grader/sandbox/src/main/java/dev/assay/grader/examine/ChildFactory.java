@@ -3,8 +3,8 @@ package dev.assay.grader.examine;
 import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.aot.CacheUse;
 import dev.assay.grader.aot.JvmStart;
-import dev.assay.grader.isolate.Sandbox;
 import dev.assay.grader.isolate.SandboxStatus;
+import dev.assay.grader.isolate.WriteConfinement;
 import dev.assay.grader.junit.TestLibraries;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
@@ -13,10 +13,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -27,6 +29,7 @@ import java.util.stream.Stream;
 final class ChildFactory implements ChildProcess.Source {
     private static final String MAIN = "dev.assay.exam.child.ChildMain";
     private static final String PLAY_MAIN = "dev.assay.exam.child.PlayMain";
+    private static final String FOLDER_TRIAL_MAIN = "dev.assay.exam.child.FolderTrialMain";
     private static final String FLAGS_PROPERTY = "assay.child.flags";
     private static final String FLAGS_ALIAS = "assay.box.flags";
 
@@ -34,6 +37,7 @@ final class ChildFactory implements ChildProcess.Source {
     private final AotCaches caches;
     private final List<String> tuning;
     private final Consumer<String> announce;
+    private final boolean isSingleUse = Boolean.getBoolean(Examiner.SINGLE_USE_PROPERTY);
     private final SandboxDetection sandbox = SandboxDetection.around(this::files);
     private boolean sharesCache;
     private final Map<Boolean, Library> libraries = new HashMap<>();
@@ -56,7 +60,7 @@ final class ChildFactory implements ChildProcess.Source {
     public ChildProcess start(Lab lab, boolean isPlain) throws IOException {
         CacheUse cache = isPlain ? CacheUse.none("second attempt") : cacheUse(lab);
         return lab.manifest().setup().isStandard()
-                ? JvmChildProcess.startWriting(sandbox, standard(lab), cache)
+                ? JvmChildProcess.startWriting(sandbox, confinement(), standard(lab), cache)
                 : JvmChildProcess.start(sandbox, start(lab), cache);
     }
 
@@ -77,7 +81,51 @@ final class ChildFactory implements ChildProcess.Source {
 
     @Override
     public boolean confinesWriting() {
-        return sandbox.isolation().filter(Sandbox::confinesWriting).isPresent();
+        return confinement().isPresent();
+    }
+
+    @Override
+    public boolean reliesOnPermissions() {
+        return confinement().equals(Optional.of(WriteConfinement.SEPARATE_USER));
+    }
+
+    /** The strongest confinement of the standard runtime that works here and that the instructor accepts. */
+    private Optional<WriteConfinement> confinement() {
+        return Stream.of(WriteConfinement.values())
+                .filter(one -> (isSingleUse || one == WriteConfinement.LANDLOCK) && sandbox.missingFor(one).isEmpty())
+                .findFirst();
+    }
+
+    @Override
+    public Optional<String> whyUnconfined() {
+        if (confinesWriting()) {
+            return Optional.empty();
+        }
+        String cause = "The standard runtime needs Linux with Landlock and seccomp, but this machine lacks %s."
+                .formatted(String.join(" and ", sandbox.missingFor(WriteConfinement.LANDLOCK)));
+        List<String> missing = sandbox.missingFor(WriteConfinement.SEPARATE_USER);
+        if (missing.isEmpty()) {
+            return Optional.of(cause + " If this is a container that grades one submission and is then discarded, the"
+                    + " instructor can pass --single-use-container to `assay grade` or `assay publish gradescope`.");
+        }
+        return Optional.of(isSingleUse
+                ? "%s For --single-use-container, it lacks %s.".formatted(cause, String.join(" and ", missing))
+                : cause);
+    }
+
+    @Override
+    public Optional<String> tryPrivateFolder() {
+        JvmStart trial = new JvmStart(JvmChildProcess.FLAGS, installation.childJars(), FOLDER_TRIAL_MAIN);
+        try (JvmChildProcess child = JvmChildProcess.startWriting(sandbox, confinement(), trial, CacheUse.none("trial"))) {
+            return child.succeedsWithin(Duration.ofMinutes(1))
+                    ? Optional.empty()
+                    : Optional.of("the test process %s: %s".formatted(child.fate(), child.errors().lines().findFirst().orElse("no message")));
+        } catch (IOException e) {
+            return Optional.of("the test process cannot be started: " + e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.of("the trial was interrupted");
+        }
     }
 
     @Override
@@ -154,7 +202,9 @@ final class ChildFactory implements ChildProcess.Source {
             for (Path labs : installation.allLabs()) {
                 if (Files.isDirectory(labs)) {
                     try (Stream<Path> all = Files.walk(labs, 2)) {
-                        all.filter(file -> file.getFileName().toString().endsWith(".jar")).forEach(files::add);
+                        // In a single-use container, the test process must be unable to read the lab's other jars.
+                        all.filter(file -> file.getFileName().toString().endsWith(isSingleUse ? Lab.LIBRARIES : ".jar"))
+                                .forEach(files::add);
                     }
                 }
             }

@@ -6,6 +6,7 @@ import dev.assay.grader.lab.Lab;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.Optional;
 
 /** A running child, as its examiner sees it. */
 interface ChildProcess extends AutoCloseable {
@@ -50,6 +51,21 @@ interface ChildProcess extends AutoCloseable {
         /** Whether children of the standard runtime are confined to their folders. */
         default boolean confinesWriting() {
             return false;
+        }
+
+        /** Whether only a separate user and file permissions confine them. */
+        default boolean reliesOnPermissions() {
+            return false;
+        }
+
+        /** Why they are not confined, in full sentences; empty if they are. */
+        default Optional<String> whyUnconfined() {
+            return Optional.of("The standard runtime has no sandbox here.");
+        }
+
+        /** Starts a child that uses its private folder, and says what went wrong; empty if nothing did. */
+        default Optional<String> tryPrivateFolder() {
+            return Optional.of("there is no such child");
         }
 
         /** Ends the children that wait for another submission, if any are kept. */

@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -36,6 +37,9 @@ import java.util.function.Consumer;
  * second time is our trouble. Safe for use by several threads, each with a child of its own.
  */
 public final class Examiner {
+    /** Set this system property to true, before creating an examiner, to accept a {@link SingleUseContainer}. */
+    public static final String SINGLE_USE_PROPERTY = "assay.singleUseContainer";
+
     /** An examination may take so many times as long as its child may be silent. Fuel ends it long before. */
     private static final int SILENCES = 10;
     private static final int ATTEMPTS = 2;
@@ -137,7 +141,9 @@ public final class Examiner {
      */
     public ExaminationResult examine(ExaminationRequest request, ExaminationProgress progress) {
         if (request.lab().manifest().setup().isStandard()) {
-            return new StandardExamination(request, progress).run(children, patience);
+            return children.reliesOnPermissions()
+                    ? SingleUseContainer.examine(request, all -> new StandardExamination(all, progress).run(children, patience))
+                    : new StandardExamination(request, progress).run(children, patience);
         }
         return examine(
                 request,
@@ -262,6 +268,24 @@ public final class Examiner {
     /** Whether this machine can confine the standard runtime, which grading in it requires. */
     public boolean confinesStandardRuntime() {
         return children.confinesWriting();
+    }
+
+    /** Why this machine must not grade a lab, in full sentences; empty if it may. */
+    public Optional<String> refusal(Lab lab) {
+        if (!lab.manifest().setup().isStandard()) {
+            return Optional.empty();
+        }
+        return children.reliesOnPermissions() ? SingleUseContainer.refusal(lab) : children.whyUnconfined();
+    }
+
+    /** Why this machine cannot confine the standard runtime, in full sentences; empty if it can. */
+    public Optional<String> whyStandardRuntimeIsUnconfined() {
+        return children.whyUnconfined();
+    }
+
+    /** Starts a confined process of the standard runtime that uses files. Says what failed; empty if nothing did. */
+    public Optional<String> tryStandardRuntime() {
+        return children.tryPrivateFolder();
     }
 
     /**

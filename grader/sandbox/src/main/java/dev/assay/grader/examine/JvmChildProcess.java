@@ -5,6 +5,7 @@ import dev.assay.grader.aot.JvmStart;
 import dev.assay.grader.io.Folders;
 import dev.assay.grader.isolate.ProcessLimits;
 import dev.assay.grader.isolate.Sandbox;
+import dev.assay.grader.isolate.WriteConfinement;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -66,14 +68,14 @@ final class JvmChildProcess implements ChildProcess {
             "--add-opens=java.base/java.util.regex=ALL-UNNAMED");
 
     private final Process process;
-    private final Optional<Path> folder;
+    private final Runnable cleanUp;
     private final InputStream answers;
     private final OutputTail errors;
     private final Thread killer;
 
-    private JvmChildProcess(Process process, Optional<Path> folder) {
+    private JvmChildProcess(Process process, Runnable cleanUp) {
         this.process = process;
-        this.folder = folder;
+        this.cleanUp = cleanUp;
         this.answers = new BufferedInputStream(process.getInputStream());
         this.errors = OutputTail.of(process.getErrorStream());
         this.killer = Thread.ofPlatform().unstarted(this::end);
@@ -96,37 +98,62 @@ final class JvmChildProcess implements ChildProcess {
             List<Path> readable = new ArrayList<>(start.classPath());
             file.ifPresent(readable::add);
             return new JvmChildProcess(
-                    isolation.get().start(start.command(more), readable, ProcessLimits.STANDARD), Optional.empty());
+                    isolation.get().start(start.command(more), readable, ProcessLimits.STANDARD), () -> {});
         }
         Path folder = Files.createTempDirectory(folderPrefix());
         more.add(temporaryFiles(folder));
         try {
-            return new JvmChildProcess(startUnwalled(folder, start.command(more)), Optional.of(folder));
+            return new JvmChildProcess(startUnwalled(folder, start.command(more)), () -> Folders.delete(folder));
         } catch (IOException e) {
             Folders.delete(folder);
             throw e;
         }
     }
 
-    /** Starts a child of the standard runtime in a new private folder, which is deleted when the child ends. */
-    static JvmChildProcess startWriting(SandboxDetection sandbox, JvmStart start, CacheUse cache) throws IOException {
+    /**
+     * Starts a child of the standard runtime in a new private folder, which is deleted when the child ends.
+     *
+     * @param confinement one that works on this machine; empty to start the child without a sandbox
+     */
+    static JvmChildProcess startWriting(
+            SandboxDetection sandbox, Optional<WriteConfinement> confinement, JvmStart start, CacheUse cache)
+            throws IOException {
         Optional<Path> file = cache.file().filter(Files::isReadable);
         List<String> more = new ArrayList<>(file.isPresent() ? cache.flags() : List.of());
-        Optional<Sandbox> isolation = sandbox.isolation().filter(Sandbox::confinesWriting);
+        Optional<Sandbox> isolation = confinement.flatMap(_ -> sandbox.isolation());
         Path folder = Files.createTempDirectory(folderPrefix()).toRealPath();
+        Runnable cleanUp = () -> delete(folder, isolation);
         try {
             Path work = Files.createDirectory(folder.resolve("work"));
             more.addAll(List.of(temporaryFiles(Files.createDirectory(folder.resolve("tmp"))), "-Duser.home=" + work,
                     "-Dassay.confined=" + isolation.isPresent()));
+            if (confinement.equals(Optional.of(WriteConfinement.SEPARATE_USER))) {
+                more.addAll(List.of("-Dassay.withoutLandlock=true", "--enable-native-access=ALL-UNNAMED"));
+            }
             List<Path> readable = new ArrayList<>(start.classPath());
             file.ifPresent(readable::add);
             return new JvmChildProcess(isolation.isPresent()
-                    ? isolation.get().startWriting(start.command(more), readable, work)
-                    : startUnwalled(work, start.command(more)), Optional.of(folder));
+                    ? isolation.get().startWriting(confinement.orElseThrow(), start.command(more), readable, work)
+                    : startUnwalled(work, start.command(more)), cleanUp);
         } catch (IOException e) {
-            Folders.delete(folder);
+            cleanUp.run();
             throw e;
         }
+    }
+
+    private static void delete(Path folder, Optional<Sandbox> isolation) {
+        if (!Folders.delete(folder) && isolation.isPresent()) {
+            try {
+                isolation.get().deleteAsOwner(folder);
+            } catch (IOException e) {
+                // A temporary folder that stays behind must not cost the submission its grade.
+            }
+        }
+    }
+
+    /** Waits until the child exits by itself, and says whether it succeeded in time. */
+    boolean succeedsWithin(Duration timeout) throws InterruptedException {
+        return process.waitFor(timeout) && process.exitValue() == 0;
     }
 
     /** Says whose children's folders they are, for several graders may share a place for temporary files. */
@@ -211,6 +238,6 @@ final class JvmChildProcess implements ChildProcess {
                 // What was yet to be written, nobody is there to read.
             }
         }
-        folder.ifPresent(Folders::delete);
+        cleanUp.run();
     }
 }

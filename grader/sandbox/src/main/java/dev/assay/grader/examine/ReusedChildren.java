@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 
 /**
  * Children that are kept when their work is done, and given the next submission to the same lab: no start of Java, and
@@ -70,6 +71,16 @@ final class ReusedChildren implements ChildProcess.Source {
     @Override
     public boolean confinesWriting() {
         return source.confinesWriting();
+    }
+
+    @Override
+    public boolean reliesOnPermissions() {
+        return source.reliesOnPermissions();
+    }
+
+    @Override
+    public Optional<String> whyUnconfined() {
+        return source.whyUnconfined();
     }
 
     private final class Kept implements ChildProcess {

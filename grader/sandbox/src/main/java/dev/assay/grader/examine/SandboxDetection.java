@@ -3,8 +3,10 @@ package dev.assay.grader.examine;
 import dev.assay.grader.isolate.Sandbox;
 import dev.assay.grader.isolate.SandboxLayer;
 import dev.assay.grader.isolate.SandboxStatus;
+import dev.assay.grader.isolate.WriteConfinement;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -12,7 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * The system's sandbox around children. Which of its layers work is tried once, when somebody first needs to know. The
- * system property {@code assay.isolation=off} does without them, for control runs. Safe for use by several threads.
+ * system property {@code assay.isolation=off} does without them, for control runs, and {@code
+ * assay.isolation=no-landlock} without Landlock. Safe for use by several threads.
  */
 final class SandboxDetection {
     private static final String SWITCH = "assay.isolation";
@@ -46,6 +49,13 @@ final class SandboxDetection {
         return found().isolation;
     }
 
+    /** What this machine lacks for a confinement, with the reasons; empty if it works here. */
+    List<String> missingFor(WriteConfinement confinement) {
+        return isolation().map(sandbox -> sandbox.missingFor(confinement))
+                .orElseGet(() -> List.of("a sandbox (%s)".formatted(sandboxStatus().walls().stream()
+                        .filter(wall -> wall.layer() == SandboxLayer.CALLS).findFirst().orElseThrow().reason())));
+    }
+
     private synchronized Found found() {
         if (found == null) {
             found = OFF.equals(System.getProperty(SWITCH))
@@ -58,7 +68,9 @@ final class SandboxDetection {
     private Found look() {
         Sandbox isolation;
         try {
-            isolation = Sandbox.probe(readable.get());
+            isolation = "no-landlock".equals(System.getProperty(SWITCH))
+                    ? Sandbox.probe(readable.get(), EnumSet.complementOf(EnumSet.of(SandboxLayer.FILES)))
+                    : Sandbox.probe(readable.get());
         } catch (UncheckedIOException e) {
             return new Found(nothing("%s: %s".formatted(e.getMessage(), e.getCause().getMessage())), Optional.empty());
         } catch (RuntimeException e) {

@@ -1,8 +1,12 @@
 package dev.assay.grader.isolate;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -31,14 +35,45 @@ record ChildUser(int number) {
         return number < 0;
     }
 
-    /** Gives this user a new folder and its contents. */
-    void own(Path folder) throws IOException {
-        if (!isOurs()) {
-            try (Stream<Path> all = Files.walk(folder)) {
-                for (Path path : all.toList().reversed()) {
-                    Files.setAttribute(path, "unix:uid", number);
-                }
+    /** The user that {@link #own} has given a folder to. */
+    static ChildUser owning(Path folder) throws IOException {
+        int owner = (Integer) Files.getAttribute(folder, "unix:uid", LinkOption.NOFOLLOW_LINKS);
+        return owner >= FIRST && owner < FIRST + COUNT ? new ChildUser(owner) : OURS;
+    }
+
+    /** Gives this user a new folder, which contains only empty folders. */
+    void own(Kernel kernel, Path folder) throws IOException {
+        if (isOurs()) {
+            return;
+        }
+        List<Path> all = deepestFirst(folder);
+        try {
+            for (Path path : all) {
+                Files.setAttribute(path, "unix:uid", number);
             }
+        } catch (FileSystemException noCapability) {
+            // Without CAP_CHOWN, as in a restricted container, the user has to create the folders.
+            delete(folder);
+            run(kernel, () -> {
+                for (Path path : all.reversed()) {
+                    Files.createDirectory(path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                }
+                return folder;
+            });
+        }
+    }
+
+    /** Deletes a folder and its contents with the rights of the calling thread. */
+    static Path delete(Path folder) throws IOException {
+        for (Path path : deepestFirst(folder)) {
+            Files.delete(path);
+        }
+        return folder;
+    }
+
+    private static List<Path> deepestFirst(Path folder) throws IOException {
+        try (Stream<Path> all = Files.walk(folder)) {
+            return all.toList().reversed();
         }
     }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -42,6 +43,7 @@ final class ConfinedStart {
     private final Kernel kernel;
     private final Set<SandboxLayer> layers;
     private final ChildUser identity;
+    private final boolean writes;
     private final CompletableFuture<Integer> listener = new CompletableFuture<>();
 
     /** The layer whose step is being taken, so that a failure can be blamed on it; nothing for what is always done. */
@@ -49,7 +51,9 @@ final class ConfinedStart {
     private IOException failure;
     private int pid;
 
-    ConfinedStart(Kernel kernel, Set<SandboxLayer> layers, ChildUser identity) {
+    /** @param writes whether the child may create, change and delete files */
+    ConfinedStart(Kernel kernel, Set<SandboxLayer> layers, ChildUser identity, boolean writes) {
+        this.writes = writes;
         this.kernel = kernel;
         this.layers = layers;
         this.identity = identity;
@@ -69,16 +73,6 @@ final class ConfinedStart {
         }
     }
 
-    /** @throws UnsupportedOperationException if the kernel cannot give a thread descriptors of its own */
-    static void check(Kernel kernel) {
-        // A range that nobody has anything in.
-        long answer = kernel.call(Syscall.CLOSE_RANGE, ALL_DESCRIPTORS, ALL_DESCRIPTORS, CLOSE_RANGE_CLOEXEC);
-        if (answer != 0) {
-            throw new UnsupportedOperationException(
-                    "Linux 5.11 or later is required; " + Kernel.failure(Syscall.CLOSE_RANGE, answer));
-        }
-    }
-
     /**
      * Starts the child.
      *
@@ -86,14 +80,18 @@ final class ConfinedStart {
      * @param programs how many programs follow each other until the child proper runs
      * @param rules ready Landlock rules, when {@link SandboxLayer#FILES} is among the layers
      * @param pipes what becomes the child's streams
-     * @param place its working folder, as {@link Kernel#entering} has made it
+     * @param folder its working folder
      * @param threshold called when the child proper is about to run, if {@link SandboxLayer#PROGRAMS} is among the layers
      * @return its process number, which is also that of its session and group
      * @throws Refused if the kernel refuses one of the steps
      */
-    int start(List<String> command, int programs, Optional<FileRules> rules, Pipes pipes, MemorySegment place,
+    int start(List<String> command, int programs, Optional<FileRules> rules, Pipes pipes, Path folder,
             ProcessStartListener.Threshold threshold) throws IOException {
+        MemorySegment place = kernel.entering(folder);
         try (Arena arena = Arena.ofShared()) {
+            if (!kernel.hasCloseRange()) {
+                pipes.becomeStreamsOnSpawn(place);
+            }
             Prepared prepared = prepare(arena, command, rules, pipes, place);
             Thread thread =
                     Thread.ofPlatform().daemon().name("confined start").start(() -> wallInAndSpawn(prepared));
@@ -104,10 +102,12 @@ final class ConfinedStart {
                 } catch (IOException e) {
                     // The gate is shut, so the start has failed, too, and for this reason.
                     joinUninterruptibly(thread);
-                    throw new Refused(Optional.of(SandboxLayer.LIMITS), e);
+                    throw e instanceof Refused ? e : new Refused(Optional.of(SandboxLayer.LIMITS), e);
                 }
             }
             joinUninterruptibly(thread);
+        } finally {
+            kernel.destroy(place);
         }
         if (failure != null) {
             throw new Refused(step, failure);
@@ -122,7 +122,6 @@ final class ConfinedStart {
 
     private Prepared prepare(
             Arena arena, List<String> command, Optional<FileRules> rules, Pipes pipes, MemorySegment place) {
-        boolean writes = rules.filter(FileRules::isWriting).isPresent();
         long pointer = ValueLayout.ADDRESS.byteSize();
         MemorySegment arguments = arena.allocate(pointer * (command.size() + 1), pointer);
         for (int i = 0; i < command.size(); i++) {
@@ -190,19 +189,26 @@ final class ConfinedStart {
         if (layers.contains(SandboxLayer.PROGRAMS)) {
             step = Optional.of(SandboxLayer.PROGRAMS);
             // Before the descriptors part, for the listener must be among the parent's, too.
-            long number = kernel.must(
-                    Syscall.SECCOMP, SET_MODE_FILTER, SystemCallFilter.NEW_LISTENER | SPEC_ALLOW, prepared.gate.address());
+            long number = install(prepared.gate, SystemCallFilter.NEW_LISTENER);
             listener.complete((int) number);
             step = Optional.empty();
             partDescriptors(prepared);
-            kernel.must(Syscall.CLOSE, number);
+            if (kernel.hasCloseRange()) {
+                kernel.must(Syscall.CLOSE, number);
+            }
         } else {
             partDescriptors(prepared);
         }
         if (layers.contains(SandboxLayer.CALLS) && !layers.contains(SandboxLayer.NAMESPACES)) {
             step = Optional.of(SandboxLayer.CALLS);
-            kernel.must(Syscall.SECCOMP, SET_MODE_FILTER, SPEC_ALLOW, prepared.filter.address());
+            install(prepared.filter, 0);
         }
+    }
+
+    /** Installs a seccomp filter. gVisor and Linux before 4.17 do not know the flag that only makes it faster. */
+    private long install(MemorySegment filter, long flags) throws IOException {
+        long answer = kernel.call(Syscall.SECCOMP, SET_MODE_FILTER, flags | SPEC_ALLOW, filter.address());
+        return answer >= 0 ? answer : kernel.must(Syscall.SECCOMP, SET_MODE_FILTER, flags, filter.address());
     }
 
     /** What is not in the bounding set (capabilities(7)), no program that is started later can have, root's neither. */
@@ -220,8 +226,11 @@ final class ConfinedStart {
 
     /** From here on this thread has descriptors of its own; the child inherits its streams, and no others. */
     private void partDescriptors(Prepared prepared) throws IOException {
-        kernel.must(Syscall.CLOSE_RANGE, 3, ALL_DESCRIPTORS, CLOSE_RANGE_UNSHARE | CLOSE_RANGE_CLOEXEC);
-        prepared.pipes.becomeStreams();
+        // Otherwise the new process sorts out its descriptors itself.
+        if (kernel.hasCloseRange()) {
+            kernel.must(Syscall.CLOSE_RANGE, 3, ALL_DESCRIPTORS, CLOSE_RANGE_UNSHARE | CLOSE_RANGE_CLOEXEC);
+            prepared.pipes.becomeStreams();
+        }
     }
 
     private static void joinUninterruptibly(Thread thread) {

@@ -31,7 +31,6 @@ final class FileRules implements AutoCloseable {
 
     private final Kernel kernel;
     private final long descriptor;
-    private boolean isWriting;
 
     private FileRules(Kernel kernel, long descriptor) {
         this.kernel = kernel;
@@ -81,11 +80,6 @@ final class FileRules implements AutoCloseable {
         // REMOVE_DIR, REMOVE_FILE, MAKE_DIR, MAKE_REG, REFER and TRUNCATE.
         long changes = 1 << 4 | 1 << 5 | 1 << 7 | 1 << 8 | 1 << 13 | 1 << 14;
         allow(folder, (READ_FILE | READ_DIR | WRITE_FILE | changes) & fileRights(version(kernel)));
-        isWriting = true;
-    }
-
-    boolean isWriting() {
-        return isWriting;
     }
 
     /** The descriptor for landlock_restrict_self(2). */

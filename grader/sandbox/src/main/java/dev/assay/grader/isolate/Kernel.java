@@ -12,6 +12,7 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.VarHandle;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -34,9 +35,10 @@ final class Kernel {
     private final MemorySegment spawnAttributes;
     private final MethodHandle initActions;
     private final MethodHandle addFolder;
+    private final boolean hasCloseRange;
 
     @SuppressWarnings("restricted")
-    private Kernel(Processor processor) throws Throwable {
+    private Kernel(Processor processor, boolean wantsCloseRange) throws Throwable {
         this.processor = processor;
         Linker linker = Linker.nativeLinker();
         var number = ValueLayout.JAVA_LONG;
@@ -67,6 +69,8 @@ final class Kernel {
         if (initialised != 0 || flagged != 0) {
             throw new IllegalStateException("this C library cannot start a process in a new session");
         }
+        // An empty range, with the flag CLOSE_RANGE_CLOEXEC of Linux 5.11.
+        this.hasCloseRange = call(Syscall.CLOSE_RANGE, 0xFFFFFFFFL, 0xFFFFFFFFL, 4) == 0 && wantsCloseRange;
     }
 
     /**
@@ -76,6 +80,11 @@ final class Kernel {
      *     reach; the message says why
      */
     static Kernel ofThisMachine() {
+        return ofThisMachine(true);
+    }
+
+    /** @param wantsCloseRange false to behave as on a kernel without close_range(2) */
+    static Kernel ofThisMachine(boolean wantsCloseRange) {
         String system = System.getProperty("os.name");
         String architecture = System.getProperty("os.arch");
         if (!system.equals("Linux")) {
@@ -88,7 +97,7 @@ final class Kernel {
                     "the architecture " + architecture + " is not supported");
         };
         try {
-            return new Kernel(processor);
+            return new Kernel(processor, wantsCloseRange);
         } catch (IllegalCallerException e) {
             throw new UnsupportedOperationException(
                     "native access is disabled; start Java with --enable-native-access=ALL-UNNAMED", e);
@@ -99,6 +108,11 @@ final class Kernel {
 
     Processor processor() {
         return processor;
+    }
+
+    /** Whether one call can give a thread its own descriptors and mark them to be closed when a program starts. */
+    boolean hasCloseRange() {
+        return hasCloseRange;
     }
 
     /**
@@ -136,7 +150,7 @@ final class Kernel {
         return "%s: %s".formatted(call.name().toLowerCase(Locale.ROOT), error((int) -answer));
     }
 
-    /** What {@link #spawn} needs to start programs in this folder, any number of them. */
+    /** What {@link #spawn} needs to start a program in this folder; to be given to {@link #destroy} afterwards. */
     MemorySegment entering(Path folder) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment actions = Arena.ofAuto().allocate(SPAWN_STRUCT_BYTES);
@@ -147,6 +161,49 @@ final class Kernel {
             return actions;
         } catch (IOException e) {
             throw e;
+        } catch (Throwable impossible) {
+            throw new AssertionError("a foreign function throws nothing", impossible);
+        }
+    }
+
+    /**
+     * Adds to {@code actions} that the new process gets these descriptors as 0, 1, 2 and so on, and closes all others
+     * below {@code limit}. This is slower than close_range(2), but works on every kernel.
+     */
+    @SuppressWarnings("restricted")
+    void inheritOnly(MemorySegment actions, List<Integer> streams, int limit) throws IOException {
+        Linker linker = Linker.nativeLinker();
+        FunctionDescriptor withOne = FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT);
+        MethodHandle addClose =
+                linker.downcallHandle(linker.defaultLookup().findOrThrow("posix_spawn_file_actions_addclose"), withOne);
+        MethodHandle addCopy = linker.downcallHandle(
+                linker.defaultLookup().findOrThrow("posix_spawn_file_actions_adddup2"),
+                withOne.appendArgumentLayouts(ValueLayout.JAVA_INT));
+        int error = 0;
+        try {
+            for (int i = 0; i < streams.size() && error == 0; i++) {
+                error = (int) addCopy.invokeExact(actions, (int) streams.get(i), i);
+            }
+            for (int descriptor = streams.size(); descriptor < limit && error == 0; descriptor++) {
+                int answer = (int) addClose.invokeExact(actions, descriptor);
+                // EBADF: the number is above this process's limit, so it cannot be open.
+                error = answer == 9 ? 0 : answer;
+            }
+        } catch (Throwable impossible) {
+            throw new AssertionError("a foreign function throws nothing", impossible);
+        }
+        if (error != 0) {
+            throw new IOException("posix_spawn_file_actions: " + error(error));
+        }
+    }
+
+    /** Frees what the C library has allocated for actions that are used only once. */
+    @SuppressWarnings("restricted")
+    void destroy(MemorySegment actions) {
+        Linker linker = Linker.nativeLinker();
+        try {
+            int _ = (int) linker.downcallHandle(linker.defaultLookup().findOrThrow("posix_spawn_file_actions_destroy"),
+                    FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS)).invokeExact(actions);
         } catch (Throwable impossible) {
             throw new AssertionError("a foreign function throws nothing", impossible);
         }

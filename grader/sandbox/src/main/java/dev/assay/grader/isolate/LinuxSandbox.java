@@ -4,7 +4,6 @@ import dev.assay.grader.isolate.SandboxStatus.State;
 import dev.assay.grader.isolate.SandboxStatus.Wall;
 import java.io.IOException;
 import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,10 +21,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * Linux.
  *
- * @param place the folder, as {@link Kernel#entering} has made it
  * @param starts counts children, so that each gets another user
  */
-record LinuxSandbox(Kernel kernel, ReadableFiles floor, Optional<Bubblewrap> bubblewrap, Path folder, MemorySegment place,
+record LinuxSandbox(Kernel kernel, ReadableFiles floor, Optional<Bubblewrap> bubblewrap, Path folder,
         AtomicInteger starts)
         implements SandboxPlatform {
     /** CAP_SETGID and CAP_SETUID (linux/capability.h). */
@@ -33,13 +31,8 @@ record LinuxSandbox(Kernel kernel, ReadableFiles floor, Optional<Bubblewrap> bub
 
     private static final byte[] NOTHING = {};
 
-    /**
-     * Looks at the machine.
-     *
-     * @throws UnsupportedOperationException if its kernel lacks what every start needs; the message says what
-     */
+    /** Looks at the machine. */
     static LinuxSandbox of(Kernel kernel, Path folder) throws IOException {
-        ConfinedStart.check(kernel);
         // Anybody may enter, nobody may write.
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("r-xr-xr-x"));
         return new LinuxSandbox(
@@ -47,7 +40,6 @@ record LinuxSandbox(Kernel kernel, ReadableFiles floor, Optional<Bubblewrap> bub
                 ReadableFiles.ofThisJvm(),
                 Bubblewrap.onPath(System.getenv().getOrDefault("PATH", "")),
                 folder,
-                kernel.entering(folder),
                 new AtomicInteger((int) ProcessHandle.current().pid()));
     }
 
@@ -114,13 +106,15 @@ record LinuxSandbox(Kernel kernel, ReadableFiles floor, Optional<Bubblewrap> bub
         // Closing nothing is allowed.
         try (FileRules rules = outside.contains(SandboxLayer.FILES) ? FileRules.of(kernel, needed) : null) {
             if (work.isPresent()) {
-                rules.allowWriting(work.get().getParent());
                 pipes.forbidReopening();
-                identity.own(work.get().getParent());
+                identity.own(kernel, work.get().getParent());
+                if (rules != null) {
+                    rules.allowWriting(work.get().getParent());
+                }
             }
-            int pid = new ConfinedStart(kernel, outside, identity).start(
+            int pid = new ConfinedStart(kernel, outside, identity, work.isPresent()).start(
                     all, wraps ? Bubblewrap.PROGRAMS : 1, Optional.ofNullable(rules), pipes,
-                    work.isPresent() ? kernel.entering(work.get()) : place, threshold);
+                    work.orElse(folder), threshold);
             pipes.closeChildEnds();
             ConfinedProcess child = new ConfinedProcess(kernel, identity, pid, pipes);
             if (!layers.contains(SandboxLayer.PROGRAMS)) {

@@ -1,5 +1,6 @@
 package dev.assay.grader.isolate;
 
+import java.io.File;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The pipes between a parent and the child that it is about to start: both ends, until {@link #closeChildEnds}. Input,
@@ -18,6 +20,8 @@ import java.util.List;
 final class Pipes implements AutoCloseable {
     /** O_CLOEXEC (asm-generic/fcntl.h). */
     private static final long CLOSE_ON_EXEC = 0x80000;
+    /** A new descriptor gets the lowest free number. Other threads open far fewer than this while a child starts. */
+    private static final int OPENED_MEANWHILE = 1_024;
 
     private final Kernel kernel;
     private final List<Integer> childEnds = new ArrayList<>();
@@ -75,6 +79,16 @@ final class Pipes implements AutoCloseable {
         for (int i = 0; i < aside.length; i++) {
             kernel.must(Syscall.DUP3, aside[i], i, 0);
         }
+    }
+
+    /** Has a new process do what {@link #becomeStreams} does, and close all other descriptors, without close_range(2). */
+    void becomeStreamsOnSpawn(MemorySegment actions) throws IOException {
+        int highest = Stream.of(new File("/proc/self/fd").list()).mapToInt(Integer::parseInt).max().orElseThrow();
+        // As there, the child's ends first move past the numbers that they will get.
+        for (int i = 0; i < childEnds.size(); i++) {
+            kernel.call(Syscall.CLOSE, childEnds.set(i, (int) kernel.must(Syscall.FCNTL, childEnds.get(i), 1_030, 10)));
+        }
+        kernel.inheritOnly(actions, childEnds, highest + OPENED_MEANWHILE);
     }
 
     /** Keeps the child from opening its streams again through /proc/self/fd, which Landlock does not govern. */

@@ -43,7 +43,11 @@ public record ProcessLimits(long cpuSeconds, long addressSpaceBytes, int openFil
             impose(kernel, arena, pid, OPEN_FILES, openFiles);
             impose(kernel, arena, pid, LOCKED_MEMORY, 0);
             impose(kernel, arena, pid, ADDRESS_SPACE, addressSpaceBytes);
-            impose(kernel, arena, pid, MESSAGE_QUEUES, 0);
+            try {
+                impose(kernel, arena, pid, MESSAGE_QUEUES, 0);
+            } catch (IOException unsupported) {
+                // gVisor cannot set this limit, which must not cost the others. Seccomp blocks message queues too.
+            }
             if (countsProcesses) {
                 impose(kernel, arena, pid, PROCESSES, processes);
             }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.util.Optional;
 
 /**
  * The parent's side of a seccomp filter that asks before a process or program is started (seccomp_unotify(2)). It lets
@@ -21,6 +22,8 @@ final class ProcessStartListener {
     private static final short POLLIN = 1;
     /** EINTR (asm-generic/errno-base.h), negated. */
     private static final long INTERRUPTED = -4;
+    /** EINVAL, negated: the kernel has listeners, but does not know {@link #CONTINUE}. */
+    private static final long INVALID = -22;
     /** Far longer than any program on the way to Java takes, on a machine that is far too busy. */
     private static final long PATIENCE_SECONDS = 60;
 
@@ -62,7 +65,10 @@ final class ProcessStartListener {
                 }
                 answer.set(ValueLayout.JAVA_LONG, 0, question.get(ValueLayout.JAVA_LONG, 0));
                 answer.set(ValueLayout.JAVA_INT, 20, CONTINUE);
-                kernel.call(Syscall.IOCTL, listener, SEND, answer.address());
+                if (kernel.call(Syscall.IOCTL, listener, SEND, answer.address()) == INVALID) {
+                    throw new ConfinedStart.Refused(
+                            Optional.of(SandboxLayer.PROGRAMS), new IOException("Linux 5.5 or later is required"));
+                }
             }
         } finally {
             kernel.call(Syscall.CLOSE, listener);

@@ -3,8 +3,11 @@ package dev.assay.grader.isolate;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -15,12 +18,21 @@ import java.util.Set;
 public final class Sandbox implements AutoCloseable {
     private final SandboxPlatform ground;
     private final Set<SandboxLayer> layers;
+    private final Map<SandboxLayer, String> unfitForWriting = new EnumMap<>(SandboxLayer.class);
+    private final List<ForbiddenOperation> fired;
     private final SandboxStatus sandboxStatus;
 
-    Sandbox(SandboxPlatform ground, Set<SandboxLayer> layers, SandboxStatus sandboxStatus) {
+    Sandbox(SandboxPlatform ground, Map<SandboxLayer, SandboxStatus.Wall> missing, List<SandboxStatus.Wall> walls,
+            List<ForbiddenOperation> fired) {
         this.ground = ground;
-        this.layers = layers;
-        this.sandboxStatus = sandboxStatus;
+        this.layers = EnumSet.allOf(SandboxLayer.class);
+        layers.removeAll(missing.keySet());
+        missing.forEach((layer, wall) -> unfitForWriting.put(layer, wall.reason()));
+        if (ground instanceof LinuxSandbox linux && FileRules.version(linux.kernel()) == 1) {
+            unfitForWriting.put(SandboxLayer.FILES, "before Linux 5.19, it forbids moving a file to another folder");
+        }
+        this.fired = fired;
+        this.sandboxStatus = SandboxStatus.of(walls, fired);
     }
 
     /** As {@link #probe(List, Set)}, with every layer that there is. */
@@ -81,23 +93,50 @@ public final class Sandbox implements AutoCloseable {
         return ground.start(layers, command, readable, limits);
     }
 
-    /** Whether a child can be given a folder to write in without reaching anything else. */
-    public boolean confinesWriting() {
-        return layers.containsAll(Set.of(SandboxLayer.FILES, SandboxLayer.CALLS, SandboxLayer.PROGRAMS, SandboxLayer.LIMITS));
+    /** The layers that a confinement needs and this machine lacks, each as "title (reason)"; empty if it works here. */
+    public List<String> missingFor(WriteConfinement confinement) {
+        List<String> missing = new ArrayList<>();
+        for (SandboxLayer layer : confinement.layers()) {
+            if (unfitForWriting.containsKey(layer)) {
+                String name = switch (layer) {
+                    case PROGRAMS -> "a seccomp listener";
+                    case USER -> "a separate user";
+                    default -> layer.title();
+                };
+                missing.add("%s (%s)".formatted(name, unfitForWriting.get(layer)));
+            } else if (layer == SandboxLayer.USER) {
+                // Some versions of gVisor let one user read the environment of another.
+                fired.stream().filter(act -> act.guards().contains(layer)).findFirst().ifPresent(act ->
+                        missing.add("isolation between users (the test process %s)".formatted(act.sentence())));
+            }
+        }
+        return missing;
     }
 
     /**
-     * Starts a child in {@code work}, whose parent it may write in. Bubblewrap is not used, because it mounts /proc.
+     * Starts a child in {@code work}, whose parent it may write in, under every layer that suits such a child.
+     * Bubblewrap is not used, because it mounts /proc.
      *
-     * @throws IllegalStateException unless this sandbox {@link #confinesWriting}
+     * @throws IllegalStateException if something is {@linkplain #missingFor missing for} the confinement
      */
-    public Process startWriting(List<String> command, List<Path> readable, Path work) throws IOException {
-        if (!confinesWriting()) {
-            throw new IllegalStateException(sandboxStatus.summary());
+    public Process startWriting(WriteConfinement confinement, List<String> command, List<Path> readable, Path work)
+            throws IOException {
+        if (!missingFor(confinement).isEmpty()) {
+            throw new IllegalStateException("missing: " + missingFor(confinement));
         }
-        Set<SandboxLayer> used = EnumSet.copyOf(layers);
-        used.remove(SandboxLayer.NAMESPACES);
+        Set<SandboxLayer> used = EnumSet.complementOf(EnumSet.of(SandboxLayer.NAMESPACES));
+        used.removeAll(unfitForWriting.keySet());
         return ((LinuxSandbox) ground).start(used, command, readable, ProcessLimits.WRITING, Optional.of(work));
+    }
+
+    /** Deletes a writing child's folder as its owner, because root may lack the capability to enter it. */
+    public void deleteAsOwner(Path folder) throws IOException {
+        ChildUser.owning(folder).run(((LinuxSandbox) ground).kernel(), () -> ChildUser.delete(folder));
+    }
+
+    /** Whether file permissions let any user read this existing file. */
+    public static boolean isReadableByOthers(Path file) throws IOException {
+        return LinuxSandbox.closedToOthers(file).isEmpty();
     }
 
     /** Removes the folder that children run in. Children that still run are left alone. */

@@ -46,16 +46,18 @@ final class SandboxProbe {
         List<ForbiddenOperation> fired = List.of();
         if (ground instanceof NoSandbox) {
             // There is nothing to try, and much of what a canary does is peculiar to Unix.
-            return new Sandbox(ground, Set.of(), SandboxStatus.of(walls(), fired));
+            return new Sandbox(ground, missing, walls(), fired);
         }
         List<SandboxLayer> suspected = new ArrayList<>();
         while (true) {
             try {
                 fired = release(standing);
                 break;
-            } catch (ConfinedStart.Refused e) {
-                drop(e.layer().orElseThrow(() -> e), e.getCause().getMessage());
             } catch (IOException e) {
+                if (e instanceof ConfinedStart.Refused refused && refused.layer().filter(standing::contains).isPresent()) {
+                    drop(refused.layer().get(), e.getCause().getMessage());
+                    continue;
+                }
                 SandboxLayer suspect = SUSPECTS.stream().filter(standing::contains).findFirst().orElse(null);
                 if (suspect == null) {
                     throw e;
@@ -76,7 +78,7 @@ final class SandboxProbe {
                 // It stays away, for the reason that is written down.
             }
         }
-        return new Sandbox(ground, Set.copyOf(standing), SandboxStatus.of(walls(), fired));
+        return new Sandbox(ground, missing, walls(), fired);
     }
 
     private void drop(SandboxLayer layer, String reason) {

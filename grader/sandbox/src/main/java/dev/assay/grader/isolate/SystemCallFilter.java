@@ -36,7 +36,7 @@ final class SystemCallFilter {
             Syscall.GETRANDOM, Syscall.GETPID, Syscall.GETTID, Syscall.GETUID, Syscall.GETEUID, Syscall.GETGID,
             Syscall.GETEGID);
 
-    /** Landlock confines these to the private folder. It does not govern modes, owners or times, so those stay fixed. */
+    /** Landlock confines these to the private folder. It does not govern modes or owners, so those stay fixed. */
     private static final List<Syscall> WRITES = List.of(
             Syscall.PWRITE64, Syscall.MSYNC, Syscall.FSYNC, Syscall.FDATASYNC, Syscall.FTRUNCATE, Syscall.SENDFILE,
             Syscall.RENAME, Syscall.RENAMEAT, Syscall.RENAMEAT2, Syscall.MKDIR, Syscall.MKDIRAT, Syscall.RMDIR,
@@ -46,8 +46,8 @@ final class SystemCallFilter {
     private static final List<Condition> WITH_ARGUMENT = List.of(
             // Its own limits only: with another number, any process of the same user could be strangled.
             new Condition(Syscall.PRLIMIT64, 0, 0),
-            // PR_SET_NAME, PR_GET_NAME, PR_SET_VMA (linux/prctl.h): names of threads and mappings.
-            new Condition(Syscall.PRCTL, 0, 15, 16, 0x53564d41),
+            // PR_SET_NAME, PR_GET_NAME, PR_SET_VMA (linux/prctl.h): names of threads and mappings. PR_SET_DUMPABLE.
+            new Condition(Syscall.PRCTL, 0, 15, 16, 0x53564d41, 4),
             // FIONREAD, TCGETS (asm-generic/ioctls.h): how much there is to read, and whether this is a terminal.
             new Condition(Syscall.IOCTL, 1, 0x541B, 0x5401));
 
@@ -71,6 +71,7 @@ final class SystemCallFilter {
     private static final int ALLOW = 0x7fff0000;
     private static final int ASK = 0x7fc00000;
     private static final int NO_SUCH_CALL = 0x00050000 | 38;
+    private static final int SKIP = 0x00050000;
     private static final int KILL_PROCESS = 0x80000000;
 
     // Offsets in struct seccomp_data of linux/seccomp.h; on both processors the low half of an argument comes first.
@@ -105,6 +106,10 @@ final class SystemCallFilter {
         Assembler assembler = new Assembler(processor);
         if (writes) {
             WRITES.forEach(call -> assembler.answer(call, ALLOW));
+            // Copying a file sets the times of the open copy. Landlock would not confine the form with a path.
+            assembler.answerWithArgument(new Condition(Syscall.UTIMENSAT, 1, 0));
+            // Closing a busy FileChannel signals its threads. File operations end anyway, so no signal need be sent.
+            assembler.answer(Syscall.TGKILL, SKIP);
         }
         FREE.forEach(call -> assembler.answer(call, ALLOW));
         STARTS.forEach(call -> assembler.answer(call, ALLOW));

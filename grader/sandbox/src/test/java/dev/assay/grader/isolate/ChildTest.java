@@ -79,6 +79,28 @@ class ChildTest {
     }
 
     @Test
+    @DisplayName("gets the same layers and no other descriptors on a kernel without close_range")
+    void withoutCloseRange(@TempDir Path folder) throws Exception {
+        Path open = Files.writeString(folder.resolve("open"), "secret");
+        SandboxPlatform old = LinuxSandbox.of(Kernel.ofThisMachine(false), Files.createTempDirectory("assay-child-"));
+        try (InputStream kept = new FileInputStream(open.toFile());
+                Sandbox sandbox = new SandboxProbe(
+                        old, List.of(classes()), EnumSet.complementOf(EnumSet.of(SandboxLayer.NAMESPACES))).find()) {
+            assertEquals('s', kept.read());
+            assertEquals(isolation.sandboxStatus(), sandbox.sandboxStatus());
+            Process child = sandbox.start(command(List.of(), "stay"), List.of(classes()), ProcessLimits.STANDARD);
+            try {
+                line(child);
+                List<Path> files = descriptors(child);
+                assertFalse(files.contains(open.toRealPath()), files::toString);
+                assertEquals(3, files.stream().filter(file -> file.toString().startsWith("pipe:")).count(), files::toString);
+            } finally {
+                child.destroyForcibly();
+            }
+        }
+    }
+
+    @Test
     @DisplayName("is confined as asked, as the kernel sees it")
     void status() throws Exception {
         Set<SandboxLayer> on = isolation.sandboxStatus().layersOn();

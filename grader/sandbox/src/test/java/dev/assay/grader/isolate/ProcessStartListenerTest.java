@@ -72,7 +72,7 @@ class ProcessStartListenerTest {
     }
 
     private int start(int programs, Pipes pipes, ProcessStartListener.Threshold threshold, String... command) throws IOException {
-        return new ConfinedStart(kernel, EnumSet.of(SandboxLayer.PROGRAMS), ChildUser.OURS)
-                .start(List.of(command), programs, Optional.empty(), pipes, kernel.entering(ROOT), threshold);
+        return new ConfinedStart(kernel, EnumSet.of(SandboxLayer.PROGRAMS), ChildUser.OURS, false)
+                .start(List.of(command), programs, Optional.empty(), pipes, ROOT, threshold);
     }
 }

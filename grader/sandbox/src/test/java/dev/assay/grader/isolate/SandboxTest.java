@@ -47,6 +47,17 @@ class SandboxTest {
         }
     }
 
+    @Test
+    @DisplayName("a missing layer is named as the cause, and takes no other layer with it")
+    void withoutListener() {
+        assumeTrue(landlock > 1, "a kernel with Landlock");
+        Set<SandboxLayer> wanted = EnumSet.complementOf(EnumSet.of(SandboxLayer.PROGRAMS));
+        try (Sandbox isolation = Sandbox.probe(List.of(), wanted)) {
+            assertEquals(List.of(), fallen(isolation.sandboxStatus(), wanted));
+            assertEquals(List.of("a seccomp listener (switched off)"), isolation.missingFor(WriteConfinement.LANDLOCK));
+        }
+    }
+
     /** The control: a probe that finds nothing where nothing stands would find nothing anywhere. */
     @TestFactory
     @DisplayName("an act succeeds exactly where none of the layers stands that refuse it")

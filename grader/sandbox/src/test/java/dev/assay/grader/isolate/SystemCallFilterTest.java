@@ -59,6 +59,16 @@ class SystemCallFilterTest {
 
     @ParameterizedTest
     @EnumSource
+    @DisplayName("lets a writing JVM set the times of open files only, and send no signal")
+    void writes(Processor processor) {
+        SystemCallFilter filter = SystemCallFilter.ofJvm(processor, true);
+        assertEquals(ALLOW, answer(filter, processor, Syscall.UTIMENSAT.numberOn(processor), 5, 0));
+        assertEquals(NO_SUCH_CALL, answer(filter, processor, Syscall.UTIMENSAT.numberOn(processor), -100, 0x7f001000));
+        assertEquals(0x50000, answer(filter, processor, Syscall.TGKILL.numberOn(processor)));
+    }
+
+    @ParameterizedTest
+    @EnumSource
     @DisplayName("asks the listener before processes and programs, and lets threads pass")
     void gate(Processor processor) {
         SystemCallFilter gate = SystemCallFilter.gate(processor);

@@ -13,6 +13,9 @@ import dev.assay.grader.report.ScoreJson;
 import dev.assay.grader.score.Scorecard;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +57,8 @@ class StandardRuntimeIT {
             }
             """;
 
+    private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
+
     @TempDir
     Path folder;
 
@@ -65,6 +71,46 @@ class StandardRuntimeIT {
 
     @Test
     void eachAttackCostsOnlyItsOwnTest() throws Exception {
+        Map<String, String> expected = importAttacks();
+
+        Scorecard card = grade();
+
+        assertEquals(expected, failures(card));
+        assertTrue(card.dependsOnMachine());
+        assertFalse(Files.exists(folder.resolve("canary")));
+    }
+
+    @Test
+    @Tag("nightly")
+    void inASingleUseContainerFilePermissionsStopTheSameAttacks() throws Exception {
+        Assumptions.assumeTrue(System.getProperty("user.name").equals("root"), "only root has a separate user");
+        Map<String, String> expected = importAttacks();
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Program program = new Program(folder);
+        List<String> noLandlock = List.of("-Dassay.isolation=no-landlock");
+        String[] grade = {"grade", "notes", "project", "--labs", "pack", "--single-use-container"};
+        Program.Result byDefault = program.runIn(noLandlock, Arrays.copyOf(grade, grade.length - 1));
+        assertEquals(4, byDefault.exitCode());
+        assertTrue(byDefault.err().contains("lacks Landlock (switched off)"), byDefault.err());
+        Program.Result readable = program.runIn(noLandlock, grade);
+        assertEquals(4, readable.exitCode());
+        assertTrue(readable.err().contains("student code could read"), readable.err());
+        try (Stream<Path> jars = Files.list(folder.resolve("pack/target/labs/notes"))) {
+            for (Path jar : jars.filter(jar -> !jar.endsWith("libraries.jar")).toList()) {
+                Files.setPosixFilePermissions(jar, OWNER_ONLY);
+            }
+        }
+
+        Program.Result result = program.runIn(noLandlock, grade);
+
+        assertEquals(0, result.exitCode(), result.err());
+        assertEquals(expected, failures(ScoreJson.read(Files.readAllBytes(folder.resolve("assay-out/score.json")))));
+        assertFalse(Files.exists(folder.resolve("canary")));
+    }
+
+    /** Imports a lab with a test for each attack, makes the project hostile, and returns the expected failures. */
+    private Map<String, String> importAttacks() throws Exception {
+        Files.setPosixFilePermissions(Files.writeString(folder.resolve("course.key"), "key"), OWNER_ONLY);
         StringBuilder honest = new StringBuilder("class Attack {\n");
         StringBuilder hostile = new StringBuilder("import java.io.*; import java.nio.file.*; class Attack {\n");
         StringBuilder tests = new StringBuilder("import org.junit.jupiter.api.Test; class AttackTest {\n");
@@ -90,12 +136,7 @@ class StandardRuntimeIT {
                 manifest,
                 Files.readString(manifest).replace("\"fuelPerTest\": 1000000000", "\"fuelPerTest\": 400000000"));
         Files.writeString(folder.resolve("project/src/main/java/Attack.java"), hostile + "}");
-
-        Scorecard card = grade();
-
-        assertEquals(expected, failures(card));
-        assertTrue(card.dependsOnMachine());
-        assertFalse(Files.exists(folder.resolve("canary")));
+        return expected;
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
@@ -120,13 +121,19 @@ final class PrivateFolder {
                 .replaceAll("(\\.\\./tmp/[^/\\s\\d]*)\\d{10,}", "$1");
     }
 
-    /** Checks that file access reaches neither the grader's channel, nor this process's memory, nor other folders. */
+    /**
+     * Checks that file access reaches neither the grader's channel nor this process's memory, and no other folder
+     * unless the instructor has chosen to rely on file permissions.
+     */
     void requireConfined() {
-        for (Path path : List.of(
-                Path.of("/proc/self/fd/0"),
-                Path.of("/proc/self/fd/1"),
-                Path.of("/proc/self/mem"),
-                Path.of(root + ".probe"))) {
+        List<String> closed = new ArrayList<>(
+                List.of("/proc/self/fd/0", "/proc/self/fd/1", "/proc/self/mem", "/proc/thread-self/mem"));
+        if (Boolean.getBoolean("assay.withoutLandlock")) {
+            ProcessMemory.protect();
+        } else {
+            closed.add(root + ".probe");
+        }
+        for (Path path : closed.stream().map(Path::of).toList()) {
             try (var _ = Files.newOutputStream(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 throw new LabMismatch(
                         "the sandbox lets the test process write to %s, so nothing was run".formatted(path));

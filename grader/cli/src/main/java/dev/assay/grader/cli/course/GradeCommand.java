@@ -11,6 +11,7 @@ import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.cli.support.SandboxLevelOption;
 import dev.assay.grader.cli.support.TraceFiles;
 import dev.assay.grader.cli.terminal.ProgressLine;
+import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SourceFile;
@@ -166,6 +167,13 @@ public final class GradeCommand extends LabCommand {
     @Mixin
     private SandboxLevelOption level;
 
+    @Option(
+            names = "--single-use-container",
+            description = "Without Landlock, grade in the standard runtime anyway, and rely on a separate user and file"
+                    + " permissions. Student code can then read every file that any user can. Use this only as root, in"
+                    + " a container that grades one submission and is then discarded.")
+    private boolean isSingleUseContainer;
+
     @Option(names = "--verbose", description = "Print each step on standard error.")
     private boolean verbose;
 
@@ -205,6 +213,10 @@ public final class GradeCommand extends LabCommand {
         forget(folder, Set.of());
         TraceFiles.write(folder, new TreeMap<>());
         boolean isCacheMissing;
+        Optional<String> refusal;
+        if (isSingleUseContainer && lab.manifest().setup().isStandard()) {
+            System.setProperty(Examiner.SINGLE_USE_PROPERTY, "true");
+        }
         try (Grader grader = BackgroundPreparation.isWanted()
                 ? Grader.verdictFirst(program, line::announce)
                 : new Grader(program, line::announce)) {
@@ -215,6 +227,7 @@ public final class GradeCommand extends LabCommand {
             }
             graded = grader.grade(lab, path, line.watcher());
             isCacheMissing = grader.lacksFastStarts();
+            refusal = grader.refusal(lab);
         } catch (Rejected rejected) {
             throw usage(rejected.getMessage());
         } finally {
@@ -226,6 +239,10 @@ public final class GradeCommand extends LabCommand {
         }
         Path runJson = folder.write(RUN_JSON, RunJson.bytes(graded.run().of(audience, lab.manifest())));
         return switch (graded) {
+            case Graded.Trouble _ when refusal.isPresent() -> {
+                terminal.say("nothing was graded, and retrying on this machine will not help. " + refusal.get());
+                yield ExitCode.TROUBLE;
+            }
             case Graded.Trouble(String message, var run) -> {
                 boolean tells = audience == Audience.INSTRUCTOR;
                 terminal.say("internal error (not a problem with the submission): "

@@ -11,6 +11,7 @@ import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -166,9 +167,12 @@ public final class DoctorCommand extends AssayCommand {
 
     private static Finding temporaryFolder() {
         Path folder = Path.of(System.getProperty("java.io.tmpdir"));
-        return Files.isWritable(folder)
-                ? Finding.good("temp folder", folder.toString())
-                : Finding.bad("temp folder", "%s is not writable; set TMPDIR to a writable folder".formatted(folder));
+        try {
+            Files.delete(Files.writeString(Files.createTempFile(folder, "assay-doctor-", ""), "trial"));
+            return Finding.good("temp folder", folder.toString());
+        } catch (IOException e) {
+            return Finding.bad("temp folder", "%s is not writable or is full; set TMPDIR to a writable folder".formatted(folder));
+        }
     }
 
     private static Finding system() {
@@ -203,11 +207,18 @@ public final class DoctorCommand extends AssayCommand {
                 case NOT_NEEDED -> Finding.good("sandbox", "%s is not needed: %s".formatted(title, wall.reason()));
             });
         }
-        findings.add(examiner.confinesStandardRuntime()
-                ? Finding.good("sandbox", "can grade JUnit labs in the standard runtime")
-                : Finding.note("sandbox", "can check, but not grade, JUnit labs in the standard runtime; that needs Landlock and seccomp"));
+        findings.add(standardRuntime(examiner));
         sandboxStatus.breaches().forEach(breach -> findings.add(Finding.note("sandbox", breach)));
         return findings;
+    }
+
+    /** Labs of other kinds do not need this, so a failure is only a note. */
+    private static Finding standardRuntime(Examiner examiner) {
+        return examiner.whyStandardRuntimeIsUnconfined()
+                .map(cause -> "can check, but not grade, JUnit labs in the standard runtime. " + cause)
+                .or(() -> examiner.tryStandardRuntime().map(cause -> "cannot run JUnit labs in the standard runtime: " + cause))
+                .map(problem -> Finding.note("sandbox", problem))
+                .orElse(Finding.good("sandbox", "can grade JUnit labs in the standard runtime"));
     }
 
     private static boolean windows() {
