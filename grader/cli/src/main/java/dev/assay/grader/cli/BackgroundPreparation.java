@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 
 /**
  * Builds missing start-up caches after a command has printed its result, by default in a process that outlives the
- * command.
+ * command. In CI, where no process may outlive a command and the machine is usually discarded, it builds them only on
+ * request.
  */
 public final class BackgroundPreparation {
     private static final String SETTING = "ASSAY_CACHES";
@@ -45,6 +46,9 @@ public final class BackgroundPreparation {
      */
     public static void afterCommand(
             Installation program, Lab lab, boolean isLabCacheMissing, String path, Consumer<String> announce) {
+        if (System.getenv("CI") != null && !WAIT.equals(System.getenv(SETTING))) {
+            return;
+        }
         String labId = lab.manifest().id();
         String sample = sample(program, labId).orElse(path);
         if (!isLabCacheMissing && !OwnStart.isMissing(program, labId, sample)) {

@@ -40,6 +40,8 @@ class FirstUseIT {
         Path home = folder.resolve("grader/cli/target/assay");
 
         shell("./assay start key-value-server");
+        shell("CI=true ./assay grade key-value-server solutions/key-value-server/reference --out ci");
+        assertFalse(Files.exists(home.resolve("cache/prepare.log")), "in CI, no process outlives a command");
         String first = shell(GRADE);
         // This grade runs while the first one's background process is at work.
         String second = shell(GRADE + " --out second");
@@ -80,7 +82,7 @@ class FirstUseIT {
                 .redirectErrorStream(true);
         shell.environment().put("CHECKOUT", Checkout.root().toString());
         shell.environment().put("ASSAY_JAVA_HOME", System.getProperty("java.home"));
-        shell.environment().keySet().removeAll(Set.of("ASSAY_CACHES", "MAVEN_PROJECTBASEDIR"));
+        shell.environment().keySet().removeAll(Set.of("ASSAY_CACHES", "CI", "MAVEN_PROJECTBASEDIR"));
         Process process = shell.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, process.waitFor(), output);

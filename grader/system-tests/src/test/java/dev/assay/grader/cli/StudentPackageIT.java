@@ -69,6 +69,7 @@ class StudentPackageIT {
         command.addAll(List.of(words));
         ProcessBuilder shell = new ProcessBuilder(command).directory(project.toFile()).redirectErrorStream(true);
         shell.environment().put("ASSAY_JAVA_HOME", System.getProperty("java.home"));
+        shell.environment().remove("CI");
         shell.environment().put("HOME", folder.toString());
         shell.environment().put("XDG_CACHE_HOME", caches.toString());
         shell.environment().put("JDK_JAVA_OPTIONS", javaOptions);
