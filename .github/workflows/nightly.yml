@@ -1,5 +1,5 @@
 # Does any schedule fail a correct solution? Other seeds every night, ten times as many as a grading runs; sixty root
-# seeds for each reference; all mutants; and the whole kill matrix.
+# seeds for each reference; all mutants; and the whole kill matrix. Does every container give the same score?
 name: nightly
 
 on:
@@ -35,6 +35,23 @@ jobs:
       - run: ./assay verify --mutants --only reference
       - run: ./assay verify --matrix
       - run: git diff --exit-code solutions
+
+  containers:
+    if: github.event_name == 'workflow_dispatch' || vars.NIGHTLY == 'true' || github.event.repository.visibility == 'public'
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: sudo apt-get update && sudo apt-get install -y podman runc runsc debootstrap debian-archive-keyring jq unzip
+      - run: ./assay --version
+      - run: sudo env "ASSAY_JAVA_HOME=$JAVA_HOME" .ci/containers
 
   stress:
     if: github.event_name == 'workflow_dispatch' || vars.NIGHTLY == 'true' || github.event.repository.visibility == 'public'

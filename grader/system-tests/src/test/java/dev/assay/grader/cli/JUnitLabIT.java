@@ -253,7 +253,7 @@ class JUnitLabIT {
 
     @Test
     void theBundleForClassroom50FitsAndGrades() throws Exception {
-        new Classroom50Bundle(bank.installation()).write(bank.lab(), folder);
+        Classroom50Bundle.write(new Classroom50Bundle(bank.installation()).of(bank.lab()), folder);
         Program.Result result =
                 runFrom(folder.resolve("assay"), "grade", "bank", bank.project().toString(), "--public");
         assertEquals(0, result.exitCode(), result.out() + result.err());

@@ -87,7 +87,7 @@ class PlatformsIT {
     }
 
     private void publish(String platform, Path out) throws Exception {
-        Program.Result result = new Program(folder).run("publish", platform, LAB, "--out", out.toString());
+        Program.Result result = new Program(folder).run("publish", platform, LAB, "--out", out.toString(), "--no-self-test");
         assertEquals(0, result.exitCode(), result.err());
     }
 

@@ -5,12 +5,16 @@ import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.LabNames;
 import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
+import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.platform.Classroom50Bundle;
+import dev.assay.grader.publish.platform.PackageSelfTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -40,6 +44,9 @@ final class Classroom50Command extends LabCommand {
             description = "Output folder. Each lab gets a subfolder named after its id.")
     private Path out;
 
+    @Mixin
+    private SelfTestOption selfTest;
+
     @Override
     public Integer call() throws IOException {
         OutputFolder.asked(spec, out);
@@ -47,7 +54,10 @@ final class Classroom50Command extends LabCommand {
         LabFolders labFolders = program.labFolders();
         for (String id : LabNames.meant(labFolders, labIds)) {
             Path folder = out.resolve(id);
-            new Classroom50Bundle(program).write(announced(labFolders.lab(id)), folder);
+            Lab lab = announced(labFolders.lab(id));
+            Bundle bundle = new Classroom50Bundle(program).of(lab);
+            selfTest.run(new PackageSelfTest(program, bundle).withPublicTestsOnly(), List.of(lab), terminal);
+            Classroom50Bundle.write(bundle, folder);
             terminal.out().println(folder);
         }
         return ExitCode.HOLDS;

@@ -7,9 +7,12 @@ import dev.assay.grader.cli.support.LabNames;
 import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
+import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.platform.GradescopePackage;
 import dev.assay.grader.publish.platform.JavaRuntime;
+import dev.assay.grader.publish.platform.PackageSelfTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +37,7 @@ import picocli.CommandLine.Parameters;
         exitCodeList = {
             "0:The autograders were written.",
             "2:The lab does not exist, an option is invalid, or --jdk is not a JDK 25 for Linux.",
-            "4:An autograder could not be written."
+            "4:An autograder could not be written, or failed its self-test."
         },
         footer = {
             "  assay publish gradescope raft-election --out autograders",
@@ -79,6 +82,15 @@ final class GradescopeCommand extends LabCommand {
                     + " Further submissions are graded and count, but show only their public tests.")
     private Integer dailyLimit;
 
+    @Option(
+            names = "--single-use-container",
+            description = "If Gradescope's kernel has no Landlock, grade labs in the standard runtime anyway, and rely on"
+                    + " a separate user and file permissions. The manual's page on security says what is lost.")
+    private boolean isSingleUseContainer;
+
+    @Mixin
+    private SelfTestOption selfTest;
+
     @Override
     public Integer call() throws IOException {
         List<String> gradeOptions = new ArrayList<>(feedback.gradeOptions());
@@ -114,9 +126,11 @@ final class GradescopeCommand extends LabCommand {
         for (String id : LabNames.meant(labFolders, labIds)) {
             Path zip = out.resolve("gradescope-%s.zip".formatted(id));
             try {
-                new GradescopePackage(program, java)
-                        .of(announced(labFolders.lab(id)), gradeOptions, Optional.ofNullable(overrides))
-                        .writeZip(zip, "");
+                Lab lab = announced(labFolders.lab(id));
+                Bundle bundle = new GradescopePackage(program, java, isSingleUseContainer)
+                        .of(lab, gradeOptions, Optional.ofNullable(overrides));
+                selfTest.run(new PackageSelfTest(program, bundle).with(java), List.of(lab), terminal);
+                bundle.writeZip(zip, "");
             } catch (InvalidLab invalid) {
                 throw usage(invalid.getMessage());
             }

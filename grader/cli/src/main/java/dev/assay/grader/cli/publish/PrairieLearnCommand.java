@@ -8,6 +8,8 @@ import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
+import dev.assay.grader.publish.Bundle;
+import dev.assay.grader.publish.platform.PackageSelfTest;
 import dev.assay.grader.publish.platform.PrairieLearnCourse;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,13 +49,18 @@ final class PrairieLearnCommand extends LabCommand {
     @Mixin
     private FeedbackOption feedback;
 
+    @Mixin
+    private SelfTestOption selfTest;
+
     @Override
     public Integer call() throws IOException {
         OutputFolder.asked(spec, out);
         Installation program = program();
         LabFolders labFolders = program.labFolders();
         List<Lab> labs = LabNames.meant(labFolders, labIds).stream().map(labFolders::lab).map(this::announced).toList();
-        new PrairieLearnCourse(program).write(labs, out, feedback.gradeOptions());
+        Bundle bundle = new PrairieLearnCourse(program).of(labs, feedback.gradeOptions());
+        selfTest.run(new PackageSelfTest(program, bundle, PrairieLearnCourse.SHARED), labs, terminal);
+        PrairieLearnCourse.write(bundle, out);
         terminal.out().println(out.resolve("serverFilesCourse").resolve("assay"));
         labs.forEach(lab -> terminal.out().println(out.resolve("questions").resolve("assay-" + lab.manifest().id())));
         return ExitCode.HOLDS;

@@ -32,16 +32,19 @@ public final class Classroom50Bundle {
     /**
      * Writes the assignment's folder, over what was published there before.
      *
-     * @throws UserFacingException if it is more than Classroom 50 takes
      * @throws IOException if it cannot be written
      */
-    public void write(Lab lab, Path folder) throws IOException {
-        Bundle bundle = of(lab);
+    public static void write(Bundle bundle, Path folder) throws IOException {
         BuiltProgram.forget(folder.resolve(BuiltProgram.FOLDER));
         bundle.writeFolder(folder);
     }
 
-    private Bundle of(Lab lab) throws IOException {
+    /**
+     * The files of the assignment's folder.
+     *
+     * @throws UserFacingException if they are more than Classroom 50 takes
+     */
+    public Bundle of(Lab lab) throws IOException {
         Bundle program = new Bundle();
         new BuiltProgram(installation).addForFoldersTo(program, BuiltProgram.FOLDER, lab).addPublic(lab);
         Bundle bundle = withOwnJarsUncompressed(program);

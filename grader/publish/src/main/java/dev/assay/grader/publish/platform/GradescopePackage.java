@@ -20,9 +20,14 @@ public final class GradescopePackage {
 
     private final Installation installation;
     private final JavaRuntime java;
+    private final boolean isSingleUseContainer;
 
-    /** @param installation the built program, with its checkout */
-    public GradescopePackage(Installation installation, JavaRuntime java) {
+    /**
+     * @param installation the built program, with its checkout
+     * @param isSingleUseContainer whether the standard runtime may rely on file permissions where there is no Landlock
+     */
+    public GradescopePackage(Installation installation, JavaRuntime java, boolean isSingleUseContainer) {
+        this.isSingleUseContainer = isSingleUseContainer;
         this.installation = installation;
         this.java = java;
     }
@@ -54,7 +59,8 @@ public final class GradescopePackage {
         }
         bundle.add("unfinished.json", PackageTemplate.text("gradescope-unfinished.json"));
         for (String script : new String[] {"setup.sh", "run_autograder"}) {
-            String text = PackageTemplate.text("gradescope-" + script, lab.manifest());
+            String text = PackageTemplate.text("gradescope-" + script, lab.manifest())
+                    .replace("@single.use@", Boolean.toString(isSingleUseContainer && lab.manifest().setup().isStandard()));
             bundle.addProgram(script, PackageTemplate.script(text, gradeOptions));
         }
         return bundle;

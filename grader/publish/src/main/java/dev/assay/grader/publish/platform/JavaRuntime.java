@@ -16,10 +16,10 @@ import java.util.stream.Stream;
  * JDK 25 for Linux. The metered library and the caches for starts are made from it there, as from any JDK.
  */
 public final class JavaRuntime {
-    /** What the grader, the compiler's process and the child load. */
+    /** What the grader, the compiler's process and the child load. Without its data, a locale silently acts as English. */
     private static final List<String> MODULES = List.of(
             "java.base", "java.compiler", "java.logging", "java.management", "jdk.compiler", "jdk.management",
-            "jdk.unsupported", "jdk.zipfs");
+            "jdk.unsupported", "jdk.zipfs", "jdk.localedata", "jdk.charsets");
 
     /** The assertion libraries name classes of these modules, and submissions may use {@code java.awt.Point}. */
     private static final List<String> FOR_JUNIT_LABS = List.of("java.desktop", "java.sql", "java.instrument", "java.naming");

@@ -15,7 +15,8 @@ import java.util.UUID;
  * folder. Java comes with the container's image, which PrairieLearn fetches by its name.
  */
 public final class PrairieLearnCourse {
-    private static final String SHARED = "serverFilesCourse/assay/";
+    /** Where the program is in the course's folder. */
+    public static final String SHARED = "serverFilesCourse/assay/";
 
     private final Installation installation;
 
@@ -26,23 +27,17 @@ public final class PrairieLearnCourse {
     /**
      * Writes questions and grader into the course's folder, over those of an earlier time; what else is there stays.
      */
-    public void write(List<Lab> labs, Path course) throws IOException {
-        write(labs, course, List.of());
-    }
-
-    /**
-     * The same with further options for {@code assay grade}.
-     *
-     * @param gradeOptions plain words, which the shell takes as they are
-     */
-    public void write(List<Lab> labs, Path course, List<String> gradeOptions) throws IOException {
-        Bundle bundle = of(labs, gradeOptions);
+    public static void write(Bundle bundle, Path course) throws IOException {
         BuiltProgram.forget(course.resolve(SHARED));
         bundle.writeFolder(course);
     }
 
-    /** Hidden tests are among the files; students never see these folders. */
-    private Bundle of(List<Lab> labs, List<String> gradeOptions) throws IOException {
+    /**
+     * The questions and their grader. Hidden tests are among the files; students never see these folders.
+     *
+     * @param gradeOptions further options for {@code assay grade}: plain words, which the shell takes as they are
+     */
+    public Bundle of(List<Lab> labs, List<String> gradeOptions) throws IOException {
         Bundle bundle = new Bundle();
         ProgramFiles program = new BuiltProgram(installation).addTo(bundle, SHARED, labs);
         bundle.add(SHARED + "unfinished.json", PackageTemplate.text("prairielearn-unfinished.json"));

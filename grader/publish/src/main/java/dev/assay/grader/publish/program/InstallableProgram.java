@@ -63,6 +63,7 @@ public final class InstallableProgram {
         }
         bundle.add("README.md", resource("README.md").replace("@version@", installation.versionOf("assay-kit")));
         bundle.add("Containerfile", resource("Containerfile"));
+        bundle.add(".dockerignore", resource("dockerignore"));
         bundle.add("LICENSE", Files.readString(checkout.resolve("LICENSE")));
         for (String file : List.of("assay", "assay.cmd", "LICENSE", "README.md")) {
             bundle.add(SHARE + file, Files.readAllBytes(checkout.resolve(file)));

@@ -10,9 +10,16 @@ trap 'rm -rf "$scratch"' EXIT
 # Student code runs as a user of its own, who has to reach Java and the jars, and nothing else of ours.
 chmod -R go+rX "$source/assay"
 if [ -f "$source/assay/course.key" ]; then chmod 600 "$source/assay/course.key"; fi
+set --
+if @single.use@; then
+    # Without Landlock, only file permissions protect the hidden tests and the program.
+    chmod -R go-w "$source"
+    find "$source/assay/labs" -type f ! -name libraries.jar -exec chmod go-rwx {} +
+    set -- --single-use-container
+fi
 
 # Without this archive Java starts slower, and no worse.
 "$source/assay/jdk/bin/java" -Xshare:dump > "$scratch/shared.log" 2>&1 || cat "$scratch/shared.log"
-ASSAY_CACHES=wait "$source/assay/assay" grade @lab.id@ "$source/skeleton" --formats gradescope --out "$scratch"
+ASSAY_CACHES=wait "$source/assay/assay" grade @lab.id@ "$source/skeleton" --formats gradescope --out "$scratch" "$@"
 test -s "$scratch/gradescope-results.json"
 echo "@lab.id@: this image can grade."
