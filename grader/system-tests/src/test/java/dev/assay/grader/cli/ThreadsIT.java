@@ -179,6 +179,7 @@ class ThreadsIT {
                 "(ReentrantLock)",
                 "Thread-0 waits for lock",
                 "Thread-1 took it in lockOrder");
+        assertContains(field("lostSignal", "message"), "in both (Programs.java:", "called from ProgramsTest.java:");
         assertEquals("DATA_RACE", field("secret", "rule"));
         assertFalse(
                 RESULTS.get("secret").toString().matches(".*(Thread-|Programs\\.n).*"),

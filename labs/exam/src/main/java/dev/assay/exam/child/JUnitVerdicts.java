@@ -6,6 +6,7 @@ import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.Names;
 import dev.assay.simulator.fuel.junit.RunningTest;
+import dev.assay.simulator.threads.TestLines;
 import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -166,13 +167,10 @@ final class JUnitVerdicts {
                 .isPresent();
     }
 
-    /** The innermost line of a test's source on the stack, as a line of its own; empty if there is none. */
+    /** The lines of the tests' sources on the stack, as a line of its own; empty if there are none. */
     private static String inTest(Throwable thrown) {
-        return Arrays.stream(thrown.getStackTrace())
-                .filter(frame -> Names.isTestFile(frame.getFileName()) && frame.getLineNumber() > 0)
-                .findFirst()
-                .map(frame -> "\n(test line: %s:%d)"
-                        .formatted(frame.getFileName().replaceFirst(".*/", ""), frame.getLineNumber()))
+        return TestLines.of(thrown.getStackTrace())
+                .map("\n(test line: %s)"::formatted)
                 .orElse("");
     }
 

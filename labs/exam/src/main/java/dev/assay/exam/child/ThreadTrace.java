@@ -14,7 +14,9 @@ import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -23,6 +25,9 @@ final class ThreadTrace implements Consumer<ThreadStep> {
     private static final int MAX_SHOWN = 40;
     private static final int MAX_LINES = 8;
     private static final int MAX_EVENTS = 10_000_000;
+
+    /** By id. A failure is often caused by a preemption long before it. */
+    private final NavigableMap<Integer, List<ThreadStep>> disturbed = new TreeMap<>();
 
     private final Deque<List<ThreadStep>> latest = new ArrayDeque<>();
     private final StringBuilder marks = new StringBuilder();
@@ -49,27 +54,43 @@ final class ThreadTrace implements Consumer<ThreadStep> {
             marks.append(count++ < Traced.MARKED_STEPS ? RunFingerprints.mark(digest) : "");
         }
         latest.getLast().add(step);
+        if (step.isDisturbance()) {
+            disturbed.put(count - 1, latest.getLast());
+            if (disturbed.size() > 2 * MAX_SHOWN) {
+                disturbed.pollFirstEntry();
+            }
+        }
         if (latest.size() > Traced.MAX_FOLDED) {
             latest.removeFirst();
         }
     }
 
-    /** Draws the last events and folds earlier ones. Empty if nothing was recorded, or too much. */
+    /** Draws the last events and the latest earlier disturbances, and folds the rest. Empty if nothing was recorded, or too much. */
     Optional<Traced> frame(Finished result, ReplayOrder replay) {
         for (int shown = Math.min(MAX_SHOWN, count); shown > 0 && count < MAX_EVENTS; shown /= 2) {
             Map<Integer, Traced.Lane> lanes = new TreeMap<>();
             List<Traced.Event> events = new ArrayList<>();
             List<Traced.Folded> folded = new ArrayList<>();
-            int id = count - latest.size();
+            Map<Integer, List<ThreadStep>> known = new TreeMap<>();
+            disturbed.headMap(count - shown, false).reversed().entrySet().stream()
+                    .limit(shown / 2)
+                    .forEach(one -> known.put(one.getKey(), one.getValue()));
+            Set<Integer> causes = Set.copyOf(known.keySet());
+            int next = count - latest.size();
             for (List<ThreadStep> steps : latest) {
+                known.put(next++, steps);
+            }
+            for (Map.Entry<Integer, List<ThreadStep>> event : known.entrySet()) {
+                int id = event.getKey();
+                List<ThreadStep> steps = event.getValue();
                 ThreadStep first = steps.getFirst();
                 List<String> lines = steps.stream().map(ThreadTrace::line).toList();
-                if (id < count - shown) {
-                    folded.add(new Traced.Folded(id++, first.name() + " " + String.join(", ", lines)));
+                if (id < count - shown && !causes.contains(id)) {
+                    folded.add(new Traced.Folded(id, first.name() + " " + String.join(", ", lines)));
                 } else {
                     lanes.put(first.thread(), new Traced.Lane(first.thread(), first.name(), Traced.LaneKind.NODE));
                     events.add(new Traced.Event(
-                            id++,
+                            id,
                             first.nanos(),
                             first.thread(),
                             Traced.EventKind.TIMER,
@@ -91,7 +112,7 @@ final class ThreadTrace implements Consumer<ThreadStep> {
                     List.copyOf(lanes.values()),
                     List.of(),
                     events,
-                    count - shown,
+                    count - events.size(),
                     replay,
                     count,
                     marks + ":" + HexFormat.of().toHexDigits(digest));

@@ -56,8 +56,13 @@ final class Deadlocks {
     }
 
     private static String line(ScheduledThread thread) {
-        String line = "  " + thread.clock.name + " " + waitOf(thread) + " "
-                + Site.parse(thread.site).text();
+        Site site = Site.parse(thread.site);
+        String place = thread.testLines
+                .map(lines -> site.isTest()
+                        ? "in " + site.method() + " (" + lines + ")"
+                        : site.text() + ", called from " + lines)
+                .orElse(site.text());
+        String line = "  " + thread.clock.name + " " + waitOf(thread) + " " + place;
         Monitor lock = thread.wanted;
         return lock == null || lock.owner == null
                 ? line

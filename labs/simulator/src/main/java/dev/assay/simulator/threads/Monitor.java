@@ -105,7 +105,7 @@ final class Monitor {
         boolean isNotified = false;
         if (isOfSubmission && nanos == Scheduler.FOREVER && run.choices.wakesSpuriously(self)) {
             run.wokeSpuriously = true;
-            run.record("returns from wait without notify (a spurious wake-up)");
+            run.record("returns from wait without notify (a spurious wake-up)", true);
         } else {
             waiters.add(self);
             run.block(ScheduledThread.Wait.NOTIFY, nanos);

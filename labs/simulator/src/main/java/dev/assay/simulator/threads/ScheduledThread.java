@@ -5,6 +5,7 @@ import dev.assay.simulator.races.Site;
 import dev.assay.simulator.races.ThreadClock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The scheduler's record of a started thread. Student code can subclass {@link SimulatedThread}, but cannot reach this. */
 final class ScheduledThread {
@@ -44,6 +45,9 @@ final class ScheduledThread {
 
     /** Its latest place in the submission or a test. */
     String site = Site.LIBRARY;
+
+    /** Where in the test it last waited; known only for the test's own thread in a recorded run. */
+    Optional<String> testLines = Optional.empty();
 
     /** Whether the call at that place has yet to reach a scheduling point. */
     boolean isNewCall;

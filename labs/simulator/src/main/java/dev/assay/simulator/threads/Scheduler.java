@@ -171,6 +171,10 @@ public final class Scheduler {
     }
 
     void record(String action) {
+        record(action, false);
+    }
+
+    void record(String action, boolean isDisturbance) {
         if (isRecording()) {
             recorder.orElseThrow()
                     .accept(new ThreadStep(
@@ -178,7 +182,8 @@ public final class Scheduler {
                             current.clock.name,
                             VirtualClock.elapsedNanos(),
                             action,
-                            Site.parse(current.site)));
+                            Site.parse(current.site),
+                            isDisturbance));
         }
     }
 
@@ -237,7 +242,7 @@ public final class Scheduler {
             wakeDue();
             ScheduledThread next = choices.atPoint(current, runnable, isMinor);
             if (next != current) {
-                record(isMinor ? "is preempted before its call has finished" : "is preempted");
+                record(isMinor ? "is preempted before its call has finished" : "is preempted", true);
             }
             switchTo(next);
         }
@@ -298,6 +303,8 @@ public final class Scheduler {
         current.wait = reason;
         if (isRecording()) {
             record(Deadlocks.waitOf(current));
+            // Too slow for every run. The message of a failure comes from its recorded run.
+            current.testLines = current == main ? TestLines.of(new Throwable().getStackTrace()) : Optional.empty();
         }
         runnable.remove(current);
         current.deadlineNanos = deadline;
