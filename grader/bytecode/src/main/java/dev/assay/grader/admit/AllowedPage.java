@@ -1,11 +1,18 @@
 package dev.assay.grader.admit;
 
+import dev.assay.grader.lab.JUnitRuntime;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** What students read: what there is of the JDK, topic by topic, and what is missing on purpose. */
 public final class AllowedPage {
+    private static final String BUDGETS = """
+            Assay counts instructions, not seconds. Each test allows many times the instructions and memory that a good solution
+            needs. Calls may nest 25,000 deep. If your code exceeds a budget, the test fails and reports the line.
+            """;
+
     private AllowedPage() {}
 
     /** The page, in Markdown, as the two tables of this package state it. */
@@ -20,6 +27,8 @@ public final class AllowedPage {
                 Write ordinary Java. Your code runs in a deterministic simulation, so it may not use the real clock, threads or files.
                 The report lists each forbidden use with its file, line, reason and replacement. Only the tests that reach a forbidden use
                 fail. However, no test can run if a class has a forbidden supertype or a native method.
+
+                A lab with threads, such as Concurrent gateway, or with plain JUnit tests has other rules. Run `./assay allowed` in its project.
 
                 ## Differences from a normal JVM
                 - **Each simulated process has its own static fields**, as if it ran on its own machine, and loses them in a crash. This
@@ -41,44 +50,83 @@ public final class AllowedPage {
         return page.append("\nThis is version %d of the allow-list.\n".formatted(allowed.version())).toString();
     }
 
-    /** The page for JUnit labs. A topic of their allow-list replaces the standard topic of the same title. */
+    /** The manual's page for JUnit labs: the default runtime, and then what the other two add. */
     public static String markdownForJUnitLabs() {
-        Map<String, String> topics = new LinkedHashMap<>();
-        for (AllowList list : List.of(AllowList.standard(), AllowList.forJUnitLabs())) {
-            list.topics().forEach(topic -> topics.put(topic.title(), String.join(" ", topic.words())));
+        return markdown(JUnitRuntime.DETERMINISTIC) + """
+
+                ## In the other runtimes
+                The rules above are those of the default runtime. A lab with simulated threads also allows the row **Threads**.
+                The standard runtime allows all three rows, and has real time and randomness. In a student project, this page
+                and `./assay allowed` show only the rules of that lab.
+
+                """ + table(topics(List.of(threads(), standardRuntime())));
+    }
+
+    /** The page for one JUnit lab. A topic of a later allow-list replaces the earlier topic of the same title. */
+    public static String markdown(JUnitRuntime runtime) {
+        List<AllowList> lists = new ArrayList<>(List.of(AllowList.standard(), AllowList.forJUnitLabs()));
+        lists.addAll(switch (runtime) {
+            case DETERMINISTIC -> List.of();
+            case THREADS -> List.of(threads());
+            case STANDARD -> List.of(threads(), standardRuntime());
+        });
+        Map<String, String> topics = topics(lists);
+        if (runtime != JUnitRuntime.DETERMINISTIC) {
+            topics.replace("Concurrency", "Locks, conditions, `wait` and `notify`, `volatile`, atomics and concurrent collections.");
+            topics.replace("Functions and streams", "Every functional interface, stream, collector and gatherer.");
         }
-        StringBuilder page = new StringBuilder(
-                """
+        if (runtime == JUnitRuntime.STANDARD) {
+            topics.replace("Randomness", "`Random`, `Math.random()` and `UUID.randomUUID()`.");
+            topics.replace("Dates and times", "`java.time`, `Date`, `Calendar`, `SimpleDateFormat`, the system clock and `Thread.sleep`.");
+            topics.replace("Regular expressions", "`Pattern` and `Matcher`.");
+        }
+        String forbidden = switch (runtime) {
+            case DETERMINISTIC -> "threads, files, ";
+            case THREADS -> "files, ";
+            case STANDARD -> "";
+        };
+        String limits = switch (runtime) {
+            case DETERMINISTIC -> BUDGETS;
+            case THREADS -> BUDGETS + """
+
+                    Your threads are simulated: Assay runs one at a time, and repeats each test under many schedules. A deadlock
+                    fails the test. So does a data race, unless your lab says otherwise.
+                    """;
+            case STANDARD -> """
+                    Your code runs on an ordinary JVM with real time and randomness. Each test gets about 10 seconds of CPU time,
+                    512 MB of memory and a folder of 256 MB.
+                    """;
+        };
+        return """
                 # What you may use in a JUnit lab
-                Write ordinary Java. So that every run gives the same result, your code may not use threads, files, the network,
+                Write ordinary Java. Your code may not use %sthe network,
                 windows, reflection, `System.exit` or libraries that the lab does not supply. The report lists each forbidden use with its file, line, reason
                 and replacement. Only the tests that reach a forbidden use fail. However, no test can run if a class that the tests
                 need has a forbidden supertype, such as `JFrame`, or uses a class that has one.
 
-                Assay counts instructions, not seconds. Each test allows many times the instructions and memory that a good solution
-                needs. Calls may nest 25,000 deep. If your code exceeds a budget, the test fails and reports the line.
+                """.formatted(forbidden) + limits + "\n" + table(topics);
+    }
 
-                | Topic | What you may use |
-                |---|---|
-                """);
-        topics.forEach((title, words) -> page.append(row(title, words)));
-        page.append("""
+    private static AllowList threads() {
+        return new AllowList(AdmissionTexts.lines("allow-list-threads.txt"));
+    }
 
-                ## In a lab with simulated threads
-                You may also use what the row **Threads** below lists. A data race fails the test, unless your lab says otherwise.
+    private static AllowList standardRuntime() {
+        return new AllowList(AdmissionTexts.lines("allow-list-standard.txt"));
+    }
 
-                ## In the standard runtime
-                If your report names the standard runtime, your code runs on an ordinary JVM with real time and randomness. Each test
-                gets about 10 seconds of CPU time, 512 MB of memory and a folder of 256 MB. You may also use:
-
-                | Topic | What you may use |
-                |---|---|
-                """);
-        for (String additions : List.of("allow-list-threads.txt", "allow-list-standard.txt")) {
-            new AllowList(AdmissionTexts.lines(additions)).topics()
-                    .forEach(topic -> page.append(row(topic.title(), String.join(" ", topic.words()))));
+    private static Map<String, String> topics(List<AllowList> lists) {
+        Map<String, String> topics = new LinkedHashMap<>();
+        for (AllowList list : lists) {
+            list.topics().forEach(topic -> topics.put(topic.title(), String.join(" ", topic.words())));
         }
-        return page.toString();
+        return topics;
+    }
+
+    private static String table(Map<String, String> topics) {
+        StringBuilder table = new StringBuilder("| Topic | What you may use |\n|---|---|\n");
+        topics.forEach((title, words) -> table.append(row(title, words)));
+        return table.toString();
     }
 
     private static String row(String title, String words) {

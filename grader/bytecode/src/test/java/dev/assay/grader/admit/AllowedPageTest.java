@@ -1,8 +1,10 @@
 package dev.assay.grader.admit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.lab.JUnitRuntime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +30,17 @@ class AllowedPageTest {
                 AllowedPage.markdownForJUnitLabs(),
                 Files.readString(PAGE.resolveSibling("what-you-may-use-junit.md")).replace("\r\n", "\n"),
                 "regenerate it: ./assay allowed --junit > docs/reference/what-you-may-use-junit.md");
+    }
+
+    @Test
+    void the_page_of_a_lab_forbids_only_what_its_runtime_forbids() {
+        String threads = AllowedPage.markdown(JUnitRuntime.THREADS);
+        assertTrue(threads.contains("may not use files,") && threads.contains("| **Threads** |"), threads);
+        assertFalse(threads.matches("(?s).*(only one thread|has no effect|\\*\\*Files).*"), threads);
+        String standard = AllowedPage.markdown(JUnitRuntime.STANDARD);
+        assertTrue(standard.contains("may not use the network") && standard.contains("| **Files** |"), standard);
+        assertFalse(standard.matches("(?s).*(only one thread|clock is virtual|instruction|same values).*"), standard);
+        assertFalse(AllowedPage.markdown(JUnitRuntime.DETERMINISTIC).contains("**Threads**"));
     }
 
     @Test

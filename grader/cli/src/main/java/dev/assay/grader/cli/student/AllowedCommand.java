@@ -3,7 +3,9 @@ package dev.assay.grader.cli.student;
 import dev.assay.grader.admit.AllowedPage;
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.LabFolders;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -19,18 +21,26 @@ import picocli.CommandLine.Option;
 public final class AllowedCommand extends AssayCommand {
     @Option(
             names = "--junit",
-            description = "List what is allowed in labs that were imported from JUnit projects. This is the default in"
-                    + " the student project of such a lab.")
+            description = "List what is allowed in labs that were imported from JUnit projects. In the student project"
+                    + " of such a lab, the default is the list for that lab.")
     private boolean junit;
 
     @Override
     public Integer call() {
-        terminal.out().print(junit || hasOnlyJUnitLabs() ? AllowedPage.markdownForJUnitLabs() : AllowedPage.markdown());
+        terminal.out().print(junit
+                ? AllowedPage.markdownForJUnitLabs()
+                : runtimeOfOnlyLab().map(AllowedPage::markdown).orElseGet(AllowedPage::markdown));
         return ExitCode.HOLDS;
     }
 
-    private boolean hasOnlyJUnitLabs() {
+    /** Present in the student project of a JUnit lab. */
+    private Optional<JUnitRuntime> runtimeOfOnlyLab() {
         LabFolders labs = installation.get().labFolders();
-        return labs.ids().size() == 1 && labs.validLabs().stream().anyMatch(lab -> lab.manifest().isJUnit());
+        return labs.ids().size() != 1
+                ? Optional.empty()
+                : labs.validLabs().stream()
+                        .filter(lab -> lab.manifest().isJUnit())
+                        .map(lab -> lab.manifest().setup().runtime())
+                        .findFirst();
     }
 }

@@ -1,6 +1,7 @@
 package dev.assay.grader.publish.student;
 
 import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.grader.admit.AllowedPage;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
@@ -56,8 +57,8 @@ public final class StudentPackage {
     private static final String OPEN_TESTS = "`./assay check` runs the graded tests and shows a practice score."
             + " A course grades with other random schedules, and may add tests that you do not have.";
 
-    private static final List<String> JUNIT_GUIDES =
-            List.of(UPDATING, "docs/reference/submissions.md", "docs/reference/what-you-may-use-junit.md");
+    private static final String JUNIT_ALLOWED = "docs/reference/what-you-may-use-junit.md";
+    private static final List<String> JUNIT_GUIDES = List.of(UPDATING, "docs/reference/submissions.md");
     private static final String SOME_HIDDEN = "Your score comes from the tests here and from hidden tests.";
     private static final String NONE_HIDDEN = "Your score comes from the tests here.";
 
@@ -170,7 +171,9 @@ public final class StudentPackage {
             bundle.add(JUnitSources.LIBRARIES + "/" + JUnitSources.libraryPath(library), Files.readAllBytes(library));
         }
         bundle.add(WRITING_TESTS, resource("junit-writing-tests.md.template"));
-        addLinked(bundle, pages(JUNIT_GUIDES, bundle));
+        Map<String, String> guides = pages(JUNIT_GUIDES, bundle);
+        guides.put(JUNIT_ALLOWED, AllowedPage.markdown(lab.manifest().setup().runtime()));
+        addLinked(bundle, guides);
         tests.jar().resources().forEach((path, bytes) -> {
             String place = ("src/test/resources/" + path).replaceFirst(".*" + ExaminationOrder.WORKING_FILE, "");
             if (!bundle.items().containsKey(place)) {
