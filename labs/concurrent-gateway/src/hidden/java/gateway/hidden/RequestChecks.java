@@ -34,14 +34,18 @@ final class RequestChecks {
     void statusesAndCounts() throws Exception {
         Gateway gateway = gateway(2, 2, 4);
         Callable<Integer> request = () -> gateway.handle("u", "p", 500).status();
-        assertEquals(2, Collections.frequency(Call.together(request, request, request, request), 200));
-        assertEquals(new Response(429, ""), gateway.handle("u", "q", 500));
-        assertEquals(new Response(502, ""), gateway.handle("w", "bad", 500));
+        assertEquals(
+                2,
+                Collections.frequency(Call.together(request, request, request, request), 200),
+                "A client with 2 tokens made 4 requests at once. Responses with status 200");
+        assertEquals(new Response(429, ""), gateway.handle("u", "q", 500), "The response to a client without tokens");
+        assertEquals(new Response(502, ""), gateway.handle("w", "bad", 500), "The response when the load fails");
         gateway.close();
-        assertEquals(0, origin.loads("q"));
+        assertEquals(0, origin.loads("q"), "Loads for a request that got status 429");
         assertEquals(
                 List.of(2L, 3L, 1L, 0L),
-                List.of(gateway.count(200), gateway.count(429), gateway.count(502), gateway.count(504)));
+                List.of(gateway.count(200), gateway.count(429), gateway.count(502), gateway.count(504)),
+                "count(200), count(429), count(502) and count(504) after 6 responses");
     }
 
     @Test
@@ -74,7 +78,10 @@ final class RequestChecks {
         assertEquals(new Response(200, "slow1"), gateway.handle("u", "slow", 5_000));
         gateway.close();
         assertEquals(0, origin.loads("p"));
-        assertEquals(List.of(1L, 1L, 2L), List.of(gateway.count(200), gateway.count(503), gateway.count(504)));
+        assertEquals(
+                List.of(1L, 1L, 2L),
+                List.of(gateway.count(200), gateway.count(503), gateway.count(504)),
+                "count(200), count(503) and count(504) after 4 responses and an interrupted request");
     }
 
     @Test
