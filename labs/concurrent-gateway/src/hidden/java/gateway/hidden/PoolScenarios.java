@@ -7,6 +7,7 @@ import gateway.WorkerPool;
 import gateway.hidden.Scenario.Completed;
 import gateway.hidden.Scenario.Operation;
 import gateway.open.Workers;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
@@ -34,12 +35,10 @@ final class PoolScenarios {
             // The workers are then asleep when the first task arrives.
             pause(1);
         }
-        // Most scenarios begin with a full queue.
-        for (int left = random.nextInt(3) > 0 ? threads + capacity : 1; left > 0; left--) {
-            scenario.call(execute(newTask(1)));
-        }
-        for (int thread = 0; thread < 3; thread++) {
-            scenario.addThread(3, thread == 0 ? 2 : 1, this::operation);
+        if (random.nextInt(5) < 2) {
+            planBlockedProducers();
+        } else {
+            planAnyCalls();
         }
         if (random.nextInt(3) == 0) {
             scenario.runAndInterrupt(execute(newTask(0)), () -> true);
@@ -53,6 +52,41 @@ final class PoolScenarios {
         }
         scenario.checkCalls();
         history.check();
+    }
+
+    /** Most of these scenarios begin with a full queue. */
+    private void planAnyCalls() throws Exception {
+        for (int left = random.nextInt(3) > 0 ? threads + capacity : 1; left > 0; left--) {
+            scenario.call(execute(newTask(1)));
+        }
+        for (int thread = 0; thread < 3; thread++) {
+            scenario.addThread(3, thread == 0 ? 2 : 1, this::operation);
+        }
+    }
+
+    /** Two producers already wait when the queue is drained, canceled or closed. */
+    private void planBlockedProducers() throws Exception {
+        int busySlots = closesEarly ? 1 : 2;
+        List<Work> queued = new ArrayList<>();
+        for (int i = 0; i < threads; i++) {
+            scenario.call(execute(newTask(busySlots)));
+        }
+        for (int i = 0; i < capacity; i++) {
+            queued.add(newTask(0));
+            scenario.call(execute(queued.getLast()));
+        }
+        for (int producer = 0; producer < 2; producer++) {
+            scenario.addThreadAt(0, 1, () -> execute(newTask(random.nextInt(2))));
+        }
+        scenario.addThreadAt(
+                1,
+                3,
+                () -> queued.isEmpty() || random.nextInt(4) == 0
+                        ? operation()
+                        : cancel(queued.remove(random.nextInt(queued.size()))));
+        if (closesEarly) {
+            scenario.addThreadAt(1, 1, () -> PoolHistory.close(history, pool::close, workers));
+        }
     }
 
     private Operation operation() {

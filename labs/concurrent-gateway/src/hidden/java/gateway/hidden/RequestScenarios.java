@@ -122,9 +122,7 @@ final class RequestScenarios {
         if (run.isPresent()) {
             scenario.require(isAccepted, call, "a refused request must not be loaded");
             scenario.require(
-                    run.get().start() <= call.end() + TOLERANCE_NANOS,
-                    call,
-                    "its load began after it had returned");
+                    run.get().start() <= call.end() + TOLERANCE_NANOS, call, "its load began after it had returned");
             PoolHistory.addRun(pool, load, run.get(), Math.min(run.get().start(), call.end()));
         } else if (isAccepted) {
             pool.add(call::toString, call.start(), call.end(), model -> model.cancel(load.name(), true));

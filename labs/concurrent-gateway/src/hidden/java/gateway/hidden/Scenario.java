@@ -115,6 +115,15 @@ final class Scenario {
         scripts.add(script);
     }
 
+    /** Plans a thread that makes this many calls in a row from the given slot. */
+    void addThreadAt(int slot, int length, Supplier<Operation> operations) {
+        List<Planned> script = new ArrayList<>();
+        for (int i = 0; i < length; i++) {
+            script.add(new Planned(slot, operations.get()));
+        }
+        scripts.add(script);
+    }
+
     /** Runs the planned threads to their end. */
     void run() throws Exception {
         for (Call<List<Completed>> thread : start()) {
