@@ -24,11 +24,9 @@ public final class AllowedPage {
         StringBuilder page = new StringBuilder(
                 """
                 # What you may use
-                Write ordinary Java. Your code runs in a deterministic simulation, so it may not use the real clock, threads or files.
+                Write ordinary Java. In a simulation lab, your code may not use the real clock, threads or files. For other labs, run `./assay allowed`.
                 The report lists each forbidden use with its file, line, reason and replacement. Only the tests that reach a forbidden use
                 fail. However, no test can run if a class has a forbidden supertype or a native method.
-
-                A lab with threads, such as Concurrent gateway, or with plain JUnit tests has other rules. Run `./assay allowed` in its project.
 
                 ## Differences from a normal JVM
                 - **Each simulated process has its own static fields**, as if it ran on its own machine, and loses them in a crash. This
