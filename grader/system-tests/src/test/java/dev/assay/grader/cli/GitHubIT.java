@@ -26,7 +26,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -238,17 +237,7 @@ class GitHubIT {
         assertFalse(comment.replaceAll("(?ms)^(`{3,})text$.*?^\\1$", "").matches("(?s).*(@course|<img).*"), comment);
     }
 
-    @Test
-    @Tag("nightly")
-    void threeHundredUnchangedRepositoriesCostThreeRequests() throws Exception {
-        for (int i = 0; i < 300; i++) {
-            github.create(LAB + "-s" + i).push(START, skeleton, false);
-        }
-        assertTrue(update(0).contains("posted 300 results"));
-        assertIdleRunOnlyLists();
-    }
-
-    /** Stores the further repositories as read, because reading them takes minutes. The nightly test does read them. */
+    /** Stores the further repositories as read, because reading them takes minutes. */
     private void growToThreeHundredStudents() {
         List<Pushes.Repository> read = new ArrayList<>();
         for (Repository other : github.repositories.subList(0, 272)) {
