@@ -1,0 +1,80 @@
+package dev.assay.grader.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code assay publish handouts --course}, with the built-in labs. */
+@DisplayName("A course site")
+class CourseSiteIT {
+    @TempDir
+    private Path folder;
+
+    private Program.Result publish(String labs, String now) throws Exception {
+        Path course = Files.writeString(folder.resolve("course.json"), """
+                { "schema": "assay/course/v1", "title": "Systems", "timeZone": "Europe/Berlin",
+                  "courseKey": "private.key", "students": { "private-student": { "excused": ["chat"] } },
+                  "labs": { %s } }
+                """.formatted(labs));
+        String site = folder.resolve("site").toString();
+        return new Program(Files.createTempDirectory(folder, "run"))
+                .run("publish", "handouts", "--course", course.toString(), "--now", now, "--out", site);
+    }
+
+    @Test
+    @DisplayName("offers a lab from its release, and removes it when the release is postponed")
+    void release() throws Exception {
+        Files.writeString(folder.resolve("weights.json"), """
+                { "schema": "assay/overrides/v1", "lab": "rate-limiter", "parts": { "A": 90 } }
+                """);
+        String lab = """
+                "rate-limiter": { "release": "%s", "due": "2026-10-30 23:59", "overrides": "weights.json" }""";
+        Program.Result released = publish(lab.formatted("2026-10-01"), "2026-10-01 00:00");
+        assertEquals(0, released.exitCode(), released.err());
+        assertTrue(Files.readString(folder.resolve("site/rate-limiter.html")).contains("<td>60</td>"));
+        try (ZipFile zip =
+                new ZipFile(folder.resolve("site/downloads/rate-limiter.zip").toFile())) {
+            List<String> names = zip.stream().map(ZipEntry::getName).toList();
+            assertTrue(names.contains("rate-limiter/assay"));
+            assertFalse(names.stream().anyMatch(name -> name.contains("hidden")));
+        }
+        requireNowhere("private-student", "private.key");
+
+        Program.Result postponed = publish(lab.formatted("2026-10-02"), "2026-10-01 23:59");
+        assertEquals(0, postponed.exitCode(), postponed.err());
+        assertTrue(Files.readString(folder.resolve("site/index.html")).contains("Opens Fri 2 Oct 2026, 00:00"));
+        requireNowhere("ratelimiter", "rate-limiter.", "GCRA", "30 Oct", "20261030");
+    }
+
+    @Test
+    @DisplayName("is refused if a project contains the solution to a lab that is released later")
+    void solutionOfAFutureLab() throws Exception {
+        Program.Result result = publish("""
+                "raft-log": {}, "raft-election": { "release": "2026-11-01" }""", "2026-10-01 00:00");
+        assertEquals(2, result.exitCode(), result.err());
+        assertTrue(result.err().contains("raft-log contains the solution to raft-election"), result.err());
+        assertFalse(Files.exists(folder.resolve("site")));
+    }
+
+    private void requireNowhere(String... texts) throws Exception {
+        try (Stream<Path> files = Files.walk(folder.resolve("site"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                String content = file + new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
+                for (String text : texts) {
+                    assertFalse(content.contains(text), file + " has " + text);
+                }
+            }
+        }
+    }
+}
