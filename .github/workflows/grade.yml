@@ -1,6 +1,7 @@
-# Grades all student repositories once, in the instructors' private copy of Assay, and posts nothing. The artifact has
-# grades.csv, the students' feedback and the grade database. The last push before the deadline counts.
-# To give each push a score instead, see docs/how-to/github.md.
+# The grade of record. Runs in the instructors' private repository, fetches what students have handed in, and leaves the
+# results there as an artifact. Hidden tests and the course key never get to a student's repository, and nothing that a
+# student has written gets into the log or into a command.
+# To give each push a score, with the time at which GitHub received it, see docs/how-to/github.md.
 #
 # Secrets: SUBMISSIONS_TOKEN, a fine-grained token that can read the contents of the students' repositories, and COURSE_KEY,
 # from which hidden seeds derive; without it the standard seeds are used.
@@ -25,6 +26,10 @@ on:
         description: The last moment that counts, like 2026-10-01T23:59:59Z; empty for now
         type: string
         required: false
+      packs:
+        description: The folders of lab packs in this repository, separated by colons; empty for a built-in lab
+        type: string
+        required: false
 
 permissions:
   contents: read
@@ -38,6 +43,7 @@ jobs:
     timeout-minutes: 350
     env:
       LAB: ${{ inputs.lab }}
+      ASSAY_LABS: ${{ inputs.packs }}
     steps:
       - uses: actions/checkout@v7
         with:
@@ -47,29 +53,20 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - name: Write the course file and the key
+      - name: Fetch the submissions
         env:
-          COURSE_KEY: ${{ secrets.COURSE_KEY }}
+          GH_TOKEN: ${{ secrets.SUBMISSIONS_TOKEN }}
           ORGANIZATION: ${{ inputs.organization }}
           PREFIX: ${{ inputs.prefix || inputs.lab }}
           DEADLINE: ${{ inputs.deadline }}
-        run: |
-          mkdir results
-          umask 077
-          [ -z "$COURSE_KEY" ] || printf '%s\n' "$COURSE_KEY" > "$RUNNER_TEMP/course.key"
-          jq -n '{schema: "assay/course/v1", attempts: "last", late: {mostDays: 0},
-              courseKey: (if env.COURSE_KEY == "" then null else env.RUNNER_TEMP + "/course.key" end),
-              labs: {(env.LAB): {due: (if env.DEADLINE == "" then null else env.DEADLINE end),
-                  repositoryPrefix: env.PREFIX, github: {organization: env.ORGANIZATION}}}}' > results/course.json
-      - name: Build Assay
-        run: ./assay labs
-      - name: Grade
+        run: .github/fetch-submissions "$ORGANIZATION" "$PREFIX" "$RUNNER_TEMP/submissions" "$DEADLINE"
+      - name: Put the course key into a file
         env:
-          GH_TOKEN: ${{ secrets.SUBMISSIONS_TOKEN }}
-        run: ./assay class update --course results --github --no-post --require-level 2
-      - name: Export the grades
-        if: always()
-        run: ./assay class export --course results --out results/grades.csv
+          COURSE_KEY: ${{ secrets.COURSE_KEY }}
+        run: umask 077; [ -z "$COURSE_KEY" ] || printf '%s\n' "$COURSE_KEY" > "$RUNNER_TEMP/course.key"
+      # Student code runs in here, so no secret is in its environment.
+      - name: Grade them
+        run: .github/grade-submissions "$LAB" "$RUNNER_TEMP/submissions" results "$RUNNER_TEMP/course.key"
       - uses: actions/upload-artifact@v7
         if: always()
         with:
