@@ -61,7 +61,7 @@ final class DefaultsCheck {
         List<Integer> scores = new ArrayList<>();
         for (int i = 0; i < programs.size(); i++) {
             String subject = "a solution whose unwritten methods do nothing and return 0, false or "
-                    + (Defaults.values()[i] == Defaults.NULL ? "null" : "an empty value");
+                    + (List.of(Defaults.values()).get(i) == Defaults.NULL ? "null" : "an empty value");
             switch (examiner.examine(examiner.prepare(programs.get(i)), request)) {
                 case SolutionResult.Unfit unfit -> messages.add(subject + " was not graded: it " + unfit.why());
                 case SolutionResult.Unknown unknown -> messages.add(subject + " was not graded: " + unknown.why());

@@ -56,7 +56,7 @@ final class SingleUseContainer {
         return result instanceof ExaminationResult.Outcomes all
                 ? new ExaminationResult.Outcomes(
                         all.outcomes().stream()
-                                .sorted(Comparator.comparing(outcome -> order.indexOf(outcome.testId())))
+                                .sorted(Comparator.comparingInt(outcome -> order.indexOf(outcome.testId())))
                                 .toList(),
                         all.printed(),
                         all.printedDroppedChars(),

@@ -114,7 +114,7 @@ public final class PackageSelfTest {
                     "The reference solution %s in the package, but %s on this machine.%s"
                             .formatted(describe(packaged), describe(local), firstMessage(packaged)));
         }
-        return ("warning: the reference solution of %s %s, in the package as on this machine. Run `assay verify %s`.")
+        return "warning: the reference solution of %s %s, in the package as on this machine. Run `assay verify %s`."
                 .formatted(id, describe(packaged), id);
     }
 
