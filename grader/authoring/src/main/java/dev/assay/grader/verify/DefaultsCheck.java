@@ -25,11 +25,14 @@ import java.util.stream.Collectors;
 
 /** Grades each {@link DefaultsSolution} of a lab, to find the tests that give points for doing nothing. */
 final class DefaultsCheck {
+    private static final String DOES_NOTHING = "a solution whose unwritten methods do nothing and return 0, false or ";
+
     private DefaultsCheck() {}
 
     /**
      * Grades them.
      *
+     * @param skeletonScore in hundredths; a JUnit lab has no floor, so its starter code is checked here if it earns any
      * @param request adds the reference solution and the seed to a request
      * @param findings gets a message for each solution that earns more than the lab allows, or that cannot be graded
      * @return the highest score; empty if the skeleton or the reference does not compile, which other checks report
@@ -38,6 +41,7 @@ final class DefaultsCheck {
             LabManifest lab,
             Solutions solutions,
             SolutionExaminer examiner,
+            int skeletonScore,
             UnaryOperator<ExaminationRequest> request,
             List<String> findings) {
         Optional<Compiled> skeleton = solutions.all().stream()
@@ -50,18 +54,24 @@ final class DefaultsCheck {
         }
         List<Compiled.Classes> programs;
         try {
-            programs = programs(stubs, reference, examiner.classPath());
+            programs = new ArrayList<>(programs(stubs, reference, examiner.classPath()));
         } catch (IllegalArgumentException e) {
             // The class file API throws this if it cannot find a class that the skeleton uses.
             findings.add("a solution that does nothing could not be derived from the skeleton: " + e.getMessage());
             return Optional.empty();
         }
+        List<String> subjects = new ArrayList<>(
+                List.of(DOES_NOTHING + "null", DOES_NOTHING + "an empty value").subList(0, programs.size()));
+        int defaultsCount = programs.size();
+        if (lab.isJUnit() && skeletonScore > 0 && !isSame(programs.getFirst(), stubs)) {
+            programs.add(stubs);
+            subjects.add("the unchanged starter code");
+        }
         List<String> messages = new ArrayList<>();
         Set<List<LabManifest.Test>> reported = new HashSet<>();
         List<Integer> scores = new ArrayList<>();
         for (int i = 0; i < programs.size(); i++) {
-            String subject = "a solution whose unwritten methods do nothing and return 0, false or "
-                    + (List.of(Defaults.values()).get(i) == Defaults.NULL ? "null" : "an empty value");
+            String subject = subjects.get(i);
             switch (examiner.examine(examiner.prepare(programs.get(i)), request)) {
                 case SolutionResult.Unfit unfit -> messages.add(subject + " was not graded: it " + unfit.why());
                 case SolutionResult.Unknown unknown -> messages.add(subject + " was not graded: " + unknown.why());
@@ -82,7 +92,9 @@ final class DefaultsCheck {
                     if (score > lab.skeletonFloor() && !isExempt && reported.add(passed)) {
                         messages.add(earned(subject, score, passed));
                     }
-                    scores.add(score);
+                    if (i < defaultsCount) {
+                        scores.add(score);
+                    }
                 }
             }
         }

@@ -135,7 +135,9 @@ public final class Verifier {
                 && (options.only().isEmpty() || options.only().contains(Role.DEFAULTS.word()))) {
             // Packs that passed with an earlier release must still pass, so only Assay's own labs can fail this check.
             boolean isRequired = installation.packOf(manifest.id()).isEmpty() && lab.overrides().isEmpty();
-            DefaultsCheck.run(manifest, solutions, examiner,
+            int skeletonScore = results.stream().filter(result -> result.role() == Role.SKELETON)
+                    .flatMap(result -> result.score().stream()).mapToInt(Integer::intValue).sum();
+            DefaultsCheck.run(manifest, solutions, examiner, skeletonScore,
                             all -> all.withReference(reference).withSeed(options.rootSeeds().getFirst(), 1),
                             isRequired ? findings.problems : findings.warnings)
                     .ifPresent(results::add);
