@@ -161,7 +161,8 @@ public final class Scorer {
 
     /**
      * A failure that involves no stub, if there is one; of those, one that the student can run; of those, the first whose
-     * rule is closest to the cause. A test that stopped at a stub is never chosen.
+     * rule is closest to the cause. Failures that ran through a stub keep the lab's order, which is the order of the work.
+     * A test that stopped at a stub is never chosen.
      */
     private Optional<String> closestToCause(ExaminationResult.Outcomes outcomes, UnwrittenCode unwritten) {
         return lab.tests().stream()
@@ -172,7 +173,8 @@ public final class Scorer {
                 .min(Comparator.comparing((Outcome outcome) -> unwritten.reachedBy(outcome).isPresent())
                         .thenComparing(outcome -> lab.test(outcome.testId()).orElseThrow().isHidden())
                         .thenComparing(outcome -> isStress(outcome) && outcome.trace().isEmpty())
-                        .thenComparingInt(outcome -> lab.guidance().distance(outcome.rule())))
+                        .thenComparingInt(outcome ->
+                                unwritten.reachedBy(outcome).isPresent() ? 0 : lab.guidance().distance(outcome.rule())))
                 .map(Outcome::testId);
     }
 

@@ -45,7 +45,7 @@ public record NotStarted(List<UnwrittenMethod> methods, List<TestScore> tests) {
 
     /** The sentence that introduces the list. */
     public String summary() {
-        return "%s code that you have not written yet:"
+        return "%s code that you have not written yet. These methods are left:"
                 .formatted(tests.size() == 1 ? "1 test needs" : tests.size() + " tests need");
     }
 

@@ -64,7 +64,7 @@ class NotStartedTest {
         String report = TerminalCard.render(halfFinished(), TerminalCard.Style.DEFAULT);
         assertTrue(report.contains("""
                 Not started
-                3 tests need code that you have not written yet:
+                3 tests need code that you have not written yet. These methods are left:
                     Rules.match
                     Gate.respond
                 """), report);

@@ -103,6 +103,25 @@ class HalfFinishedIT {
         startsWithBug(labId, bug, reset);
     }
 
+    @Test
+    @DisplayName("a skeleton whose stubs do not throw starts with the lab's first test")
+    void silentStubs() throws Exception {
+        List<SourceFile> files = new ArrayList<>();
+        for (SourceFile file : Overlay.flawed(Checkout.root(), "raft-election", "NoPersistOnGrant")
+                .submission()
+                .files()) {
+            files.add(reset("raft-election", file, "RaftServer"));
+        }
+        Scorecard card =
+                graded(GRADER, PROGRAM.labFolders().lab("raft-election"), SubmittedSources.of(files, List.of()));
+        assertEquals(
+                List.of("P1"),
+                card.tests().stream()
+                        .filter(TestScore::startHere)
+                        .map(TestScore::id)
+                        .toList());
+    }
+
     private static Scorecard startsWithBug(String labId, String bug, String reset) throws Exception {
         SubmittedSources buggy = Overlay.flawed(Checkout.root(), labId, bug).submission();
         List<SourceFile> files = new ArrayList<>();
