@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The handout of an imported lab. It follows the project's description until the instructor edits it in the pack. */
-record ImportedHandout(Path pack, String id, String title, List<String> notes) {
+record ImportedHandout(Path project, Path pack, String id, String title, List<String> notes) {
     /** Has the digest of the handout that the last import generated. */
     private static final String RECORD = "imported-handout.sha256";
 
@@ -34,7 +34,7 @@ record ImportedHandout(Path pack, String id, String title, List<String> notes) {
         boolean hasTitle =
                 description.filter(found -> found.origin().equals("README.md")).isPresent()
                         && TITLE.matcher(body).lookingAt();
-        String text = hasTitle ? body + "\n" : titled;
+        String text = new HandoutPictures(project, pack, id, notes).copiedFrom(hasTitle ? body + "\n" : titled);
 
         Path record = pack.resolve("labs").resolve(id).resolve(RECORD);
         String generated = Files.exists(record) ? Files.readString(record).strip() : "";

@@ -265,7 +265,7 @@ public final class ProjectImport {
                         sources.starter().isEmpty()
                                 ? "the marks in the solution"
                                 : "labs/%s/src/starter".formatted(id)));
-        new ImportedHandout(pack, id, manifest.title(), notes)
+        new ImportedHandout(project.root(), pack, id, manifest.title(), notes)
                 .write(
                         project.description(),
                         "Implement " + Notes.list(sources.testedClasses()) + " so that the tests pass.")

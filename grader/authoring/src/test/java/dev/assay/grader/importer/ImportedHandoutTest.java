@@ -17,11 +17,14 @@ class ImportedHandoutTest {
     @TempDir
     private Path pack;
 
+    @TempDir
+    private Path project;
+
     private final List<String> notes = new ArrayList<>();
 
     private String imported(String readme) throws IOException {
         Files.createDirectories(pack.resolve("labs/notes"));
-        new ImportedHandout(pack, "notes", "Notes", notes)
+        new ImportedHandout(project, pack, "notes", "Notes", notes)
                 .write(Optional.of(new ProjectFiles.Description("README.md", readme)), "");
         return Files.readString(pack.resolve("handouts/notes.md"));
     }
@@ -32,6 +35,23 @@ class ImportedHandoutTest {
         assertEquals("# My notes\nFixed.\n", imported("# My notes\nFixed."));
         assertEquals("Notes\n===\nAgain.\n", imported("Notes\n===\nAgain."));
         assertEquals(List.of(), notes);
+    }
+
+    @Test
+    void copiesOnlyPicturesInsideTheProject() throws IOException {
+        Files.writeString(Files.createDirectory(project.resolve("img")).resolve("a tree.png"), "tree");
+        Files.writeString(project.resolve("Solution.java"), "secret");
+        String outside = project.relativize(Files.writeString(pack.resolve("other.png"), ""))
+                .toString()
+                .replace('\\', '/');
+        String rest =
+                "`![b](img/a%20tree.png)` ![c](https://example.org/c.png) ![d](Solution.java) ![e](" + outside + ")";
+
+        String handout = imported("![a](./img/a%20tree.png) " + rest);
+
+        assertEquals("# Notes\n\n![a](figures/notes/img/a_tree.png) " + rest + "\n", handout);
+        assertEquals("tree", Files.readString(pack.resolve("handouts/figures/notes/img/a_tree.png")));
+        assertEquals(2, notes.size(), notes.toString());
     }
 
     @Test

@@ -67,6 +67,59 @@ class CourseSiteIT {
         assertFalse(Files.exists(folder.resolve("site")));
     }
 
+    @Test
+    @DisplayName("takes an imported README with pictures, badges and HTML, and the import reports unearned points")
+    void importedLab() throws Exception {
+        JUnitProject.write(folder.resolve("project"), JUnitProject.files("""
+                //// README.md
+                # Stock
+                ![build](https://example.org/badge.svg) ![A shelf](img/shelf.svg)
+                Edit [the class](src/main/java/Stock.java), <b>carefully</b>.
+                //// img/shelf.svg
+                <svg xmlns="http://www.w3.org/2000/svg"/>
+                //// src/main/java/Stock.java
+                public class Stock { public int take() { return 1 / (size() - 2); } public int size() { return 2; } }
+                //// src/test/java/StockTest.java
+                import static org.junit.jupiter.api.Assertions.*;
+                class StockTest {
+                    @org.junit.jupiter.api.Test void a() { assertThrows(RuntimeException.class, () -> new Stock().take()); }
+                    @org.junit.jupiter.api.Test void b() { assertEquals(2, new Stock().size()); }
+                }
+                """));
+        Program program = new Program(folder);
+        Program.Result imported =
+                program.runIn(List.of("-Dassay.aot=off"), "new-lab", "stock", "--from", "project", "--dir", "pack");
+        assertTrue(
+                imported.out().contains("the unchanged starter code earns 50 points in A1"),
+                imported.out() + imported.err());
+        Files.writeString(folder.resolve("course.json"), """
+                { "schema": "assay/course/v1", "title": "Java", "labs": { "stock": {} } }
+                """);
+
+        Program.Result site = program.runIn(
+                List.of("-Dassay.aot=off"),
+                "publish",
+                "handouts",
+                "--course",
+                "course.json",
+                "--labs",
+                "pack",
+                "--out",
+                "site");
+
+        assertEquals(0, site.exitCode(), site.out() + site.err());
+        assertTrue(site.err().contains("shown as plain text: handouts/stock.md:3"), site.err());
+        String page = Files.readString(folder.resolve("site/stock.html"));
+        assertTrue(page.contains("Edit the class, &lt;b&gt;carefully"), page);
+        assertFalse(page.contains("example.org"), page);
+        String picture = "handouts/figures/stock/img/shelf.svg";
+        assertTrue(page.contains(picture) && Files.exists(folder.resolve("site").resolve(picture)), page);
+        try (ZipFile zip =
+                new ZipFile(folder.resolve("site/downloads/stock.zip").toFile())) {
+            assertTrue(zip.stream().anyMatch(entry -> entry.getName().equals("stock/" + picture)));
+        }
+    }
+
     private void requireNowhere(String... texts) throws Exception {
         try (Stream<Path> files = Files.walk(folder.resolve("site"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {

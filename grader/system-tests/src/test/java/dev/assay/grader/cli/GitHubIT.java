@@ -241,7 +241,8 @@ class GitHubIT {
     private void growToThreeHundredStudents() {
         List<Pushes.Repository> read = new ArrayList<>();
         for (Repository other : github.repositories.subList(0, 272)) {
-            other.name = LAB + "-" + other.name;
+            String name = other.name;
+            other.name = LAB + "-" + name;
             read.add(new Pushes.Repository(other.id, "github:" + other.id, "main never", ""));
         }
         try (ClassStore store = ClassStore.open(grading.resolve("class.db").toString())) {

@@ -102,6 +102,7 @@ final class PublishHandoutsCommand extends LabCommand {
             terminal.say("nothing was written; fix the problems listed above first");
             return ExitCode.DOES_NOT_HOLD;
         }
+        site.warnings().forEach(warning -> terminal.say("shown as plain text: " + warning));
         String note = courseFile == null
                 ? "skipped %s, because handouts/%s.md does not exist"
                 : "the page of %s has no handout, because handouts/%s.md does not exist";

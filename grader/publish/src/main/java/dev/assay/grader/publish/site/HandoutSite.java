@@ -21,15 +21,17 @@ import org.jsoup.nodes.Element;
  *
  * @param files the site's files; not to be published while there are problems
  * @param problems what has to be mended in the sources first, a sentence each, with file and line; empty if all is well
+ * @param warnings what an imported handout has that its page shows only as text, with file and line
  * @param withoutHandout ids of labs that have no handout; they are left out unless the site is for a course
  */
-public record HandoutSite(Bundle files, List<String> problems, List<String> withoutHandout) {
+public record HandoutSite(Bundle files, List<String> problems, List<String> warnings, List<String> withoutHandout) {
     /** Guides beside the labs' handouts, in the order in which the site names them. */
     private static final List<String> GUIDES = List.of("docs/how-to/reading-a-failure.md", "docs/reference/what-you-may-use.md");
 
     /** Copies the lists. */
     public HandoutSite {
         problems = List.copyOf(problems);
+        warnings = List.copyOf(warnings);
         withoutHandout = List.copyOf(withoutHandout);
     }
 
@@ -97,9 +99,11 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> with
         SiteMap map = new SiteMap(tree, texts, api, files);
         Layout layout = new Layout(course.map(Course::title));
         Map<String, Page> labPages = new LinkedHashMap<>();
+        // A JUnit lab's handout was a README, in which badges, HTML and links to the project's files are normal.
+        List<String> warnings = new ArrayList<>();
         for (LabManifest lab : shown) {
             Page page = handouts.containsKey(lab.id())
-                    ? handouts.get(lab.id()).page("Lab", map, problems)
+                    ? handouts.get(lab.id()).page("Lab", map, lab.isJUnit() ? warnings : problems)
                     : new Page(lab.id() + ".html", "Lab", lab.title(), new Element("div"));
             labPages.put(lab.id(), lab.isJUnit() ? page : page.with("contract", ApiReference.fileOf(lab.contract())));
         }
@@ -128,7 +132,7 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> with
         layout.addAssets(files);
         files.add("assets/search-index.js", SearchIndex.script(pages));
         List<String> missing = labs.stream().map(LabManifest::id).filter(id -> !handouts.containsKey(id)).toList();
-        return new HandoutSite(files, problems, missing);
+        return new HandoutSite(files, problems, warnings, missing);
     }
 
     private static String handout(LabManifest lab) {

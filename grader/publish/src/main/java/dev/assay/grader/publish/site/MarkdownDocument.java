@@ -145,14 +145,19 @@ final class MarkdownDocument {
             visitChildren(link);
             switch (map.follow(path, link.getDestination())) {
                 case SiteMap.Way.To(String href) -> link.setDestination(href);
-                case SiteMap.Way.Unpublished() -> {
-                    while (link.getFirstChild() != null) {
-                        link.insertBefore(link.getFirstChild());
-                    }
-                    link.unlink();
+                case SiteMap.Way.Unpublished() -> keepOnlyText(link);
+                case SiteMap.Way.Broken(String why) -> {
+                    problem(link, why);
+                    keepOnlyText(link);
                 }
-                case SiteMap.Way.Broken(String why) -> problem(link, why);
             }
+        }
+
+        private static void keepOnlyText(Node node) {
+            while (node.getFirstChild() != null) {
+                node.insertBefore(node.getFirstChild());
+            }
+            node.unlink();
         }
 
         @Override
@@ -163,7 +168,10 @@ final class MarkdownDocument {
             switch (map.show(path, image.getDestination())) {
                 case SiteMap.Way.To(String href) -> image.setDestination(href);
                 case SiteMap.Way.Unpublished() -> throw new AssertionError("a picture is published, or is refused");
-                case SiteMap.Way.Broken(String why) -> problem(image, why);
+                case SiteMap.Way.Broken(String why) -> {
+                    problem(image, why);
+                    keepOnlyText(image);
+                }
             }
         }
 

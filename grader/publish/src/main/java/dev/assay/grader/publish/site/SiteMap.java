@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,7 +19,7 @@ import java.util.stream.Collectors;
 /** Where links lead that were written for the repository, now that some of it is a site. */
 final class SiteMap {
     private static final Set<String> OUTSIDE = Set.of("https", "http", "mailto");
-    private static final Set<String> PICTURES = Set.of("svg", "png", "jpg", "webp");
+    private static final Set<String> PICTURES = Set.of("svg", "png", "jpg", "jpeg", "gif", "webp");
 
     private final SourceTree tree;
     private final Map<String, MarkdownDocument> texts;
@@ -87,8 +88,9 @@ final class SiteMap {
 
     /** Takes a picture along. */
     Way show(String from, String destination) {
-        if (!PICTURES.contains(destination.substring(destination.lastIndexOf('.') + 1)) || destination.contains(":")) {
-            return new Way.Broken("an image must be a .svg, .png, .jpg or .webp file in the repository; "
+        if (!PICTURES.contains(destination.substring(destination.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT))
+                || destination.contains(":")) {
+            return new Way.Broken("an image must be a .svg, .png, .jpg, .gif or .webp file in the repository; "
                     + "\"%s\" is not".formatted(destination));
         }
         String path = inCheckout(from, destination);

@@ -123,7 +123,7 @@ class HandoutSiteTest {
                                 + "\"javascript:alert(1)\" does neither",
                         "handouts/clocks.md:6: an image needs alternative text: ![description](...)",
                         "handouts/clocks.md:6: there is no image handouts/picture.svg in the repository",
-                        "handouts/clocks.md:7: an image must be a .svg, .png, .jpg or .webp file in the "
+                        "handouts/clocks.md:7: an image must be a .svg, .png, .jpg, .gif or .webp file in the "
                                 + "repository; \"https://example.org/counter.png\" is not",
                         "handouts/clocks.md:9: HTML is not supported; use Markdown, and put code in "
                                 + "`backticks`: <script>alert(1)</script>"),
