@@ -15,6 +15,7 @@ import dev.assay.grader.publish.PublishedFolder;
 import dev.assay.grader.publish.github.GitHubRepositories;
 import dev.assay.grader.publish.student.StudentPackage;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -129,6 +130,11 @@ final class GitHubCommand extends LabCommand {
                 .or(() -> original.flatMap(CourseFile::courseKey));
         if (key.isPresent()) {
             CourseKey.read(key.get());
+            if (!Files.readString(key.get(), StandardCharsets.ISO_8859_1).matches("[\\t\\r\\n -~]*")) {
+                throw usage(("%s is not ASCII text, so a GitHub secret may not keep it unchanged. Create a key with"
+                                + " `openssl rand -hex 32`.")
+                        .formatted(key.get()));
+            }
             settings.useKey();
         }
         original.ifPresent(course -> course.labs()

@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.assay.grader.course.github.LabRepositories;
 import dev.assay.grader.course.gradebook.CourseFile;
+import dev.assay.grader.course.gradebook.GitHubSettings;
 import dev.assay.grader.course.gradebook.Policy;
 import dev.assay.grader.lab.TextFile;
 import dev.assay.grader.publish.Bundle;
@@ -85,7 +86,8 @@ final class GradingCourseFile {
     /** Makes a lab's submissions come from GitHub, except from its template and the grading repository. */
     void addLab(String labId, Optional<String> organization, Optional<Integer> dailyLimit) throws Policy.Unfit {
         JsonObject github = object(lab(labId), "github");
-        organization.ifPresent(name -> github.addProperty("organization", name));
+        Optional<String> ofOtherLabs = github.has("organization") ? Optional.empty() : onlyOrganization();
+        organization.or(() -> ofOtherLabs).ifPresent(name -> github.addProperty("organization", name));
         dailyLimit.ifPresent(limit -> github.addProperty("dailyLimit", limit));
         if (!github.has("ignore")) {
             JsonArray names = new JsonArray();
@@ -93,6 +95,15 @@ final class GradingCourseFile {
             names.add(LabRepositories.prefix(parsed(), labId) + "grading");
             github.add("ignore", names);
         }
+    }
+
+    /** Empty unless all labs that name an organization name the same. */
+    private Optional<String> onlyOrganization() throws Policy.Unfit {
+        List<String> named = parsed().labs().values().stream()
+                .flatMap(lab -> lab.github().flatMap(GitHubSettings::organization).stream())
+                .distinct()
+                .toList();
+        return named.size() == 1 ? Optional.of(named.getFirst()) : Optional.empty();
     }
 
     CourseFile parsed() throws Policy.Unfit {
