@@ -240,6 +240,25 @@ public final class Ledger {
         return unread;
     }
 
+    /** The renames that moved a repository to other people, by the ids of its earlier and its present owners. */
+    public Map<String, List<Pushes.Rename>> renamedRepositories(String labId) {
+        Map<String, List<Pushes.Rename>> renames = new HashMap<>();
+        for (Pushes.Rename rename : new Pushes(database).renames(labId)) {
+            Set<String> earlier = recipientIds(labId, rename.earlierAccount());
+            Set<String> affected = recipientIds(labId, rename.account());
+            if (!affected.equals(earlier)) {
+                affected.addAll(earlier);
+                affected.forEach(id ->
+                        renames.computeIfAbsent(id, _ -> new ArrayList<>()).add(rename));
+            }
+        }
+        return renames;
+    }
+
+    private Set<String> recipientIds(String labId, String account) {
+        return recipients(labId, account).stream().map(Person::id).collect(Collectors.toCollection(HashSet::new));
+    }
+
     /** The people for whom the submissions of an account count in a lab. */
     public List<Person> recipients(String labId, String account) {
         return labs.containsKey(labId)

@@ -17,7 +17,7 @@ public final class Pushes {
      * A student's repository.
      *
      * @param id GitHub's number for it, which survives a rename
-     * @param account the key of the account that its first name stood for
+     * @param account the key of the account that its name stands for, or last stood for
      * @param readVersion what GitHub's listing said when it was last read completely; empty if it never was
      * @param failure why some of its pushes are not stored; empty if all are
      */
@@ -48,6 +48,17 @@ public final class Pushes {
                 labId);
     }
 
+    /** A repository that has pushes from the time when its name stood for another account. */
+    public record Rename(String earlierAccount, String account) {}
+
+    /** The renames among a lab's repositories. */
+    public List<Rename> renames(String labId) {
+        return database.query("""
+                select distinct p.account, r.account from github_push p
+                join github_repository r on r.lab = p.lab and r.id = p.repository
+                where p.lab = ? and p.account <> r.account order by 1, 2""", row -> new Rename(row.getString(1), row.getString(2)), labId);
+    }
+
     /** A lab's pushes, oldest first. */
     public List<Push> all(String labId) {
         return database.query(
@@ -71,7 +82,8 @@ public final class Pushes {
         repositories.forEach(one ->
                 own.add(StoreDatabase.Batch.of("""
                 insert into github_repository values (?, ?, ?, ?, ?)
-                on conflict (lab, id) do update set read_version = excluded.read_version, failure = excluded.failure""", labId, one.id(), one.account(), one.readVersion(), one.failure())));
+                on conflict (lab, id) do update
+                set account = excluded.account, read_version = excluded.read_version, failure = excluded.failure""", labId, one.id(), one.account(), one.readVersion(), one.failure())));
         pushes.forEach(one -> own.add(StoreDatabase.Batch.of(
                 "insert into github_push values (?, ?, ?, ?, ?, ?, ?, '') on conflict do nothing",
                 labId,

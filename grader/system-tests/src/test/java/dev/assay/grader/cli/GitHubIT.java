@@ -14,7 +14,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -171,6 +173,19 @@ class GitHubIT {
         students.get(12).push(ON_TIME, solution, false);
         students.get(12).push(DAY_LATE, skeleton, true);
         students.get(12).git(new byte[0], "gc", "--quiet", "--prune=now");
+        // GitHub's records of a recent push, and of one before it, appear only after this round.
+        students.get(13).push(ON_TIME, solution, false);
+        students.get(13)
+                .push(
+                        Instant.now()
+                                .minus(Duration.ofDays(1))
+                                .truncatedTo(ChronoUnit.SECONDS)
+                                .toString(),
+                        with(solution, "README.md", "Late."),
+                        false);
+        List<Map<String, Object>> delayed =
+                List.copyOf(students.get(13).activity.subList(1, 3));
+        students.get(13).activity.removeAll(delayed);
         Map<String, String> usedUp = Map.of(
                 "X-RateLimit-Remaining",
                 "0",
@@ -184,11 +199,25 @@ class GitHubIT {
         assertTrue(log.contains("rate limit is reached"), log);
         assertTrue(github.requests.getLast().contains("-s06/commits/"), "no request follows the rate limit");
         Map<String, String> grades = grades();
+        assertTrue(log.contains("a repository was renamed"), log);
+        assertEquals("", grades.get("s11-renamed"));
         Map.of(
                         "s01", "0", "s03", "100", "s05", "90", "s06", "100", "s07", "0", "s08", "100", "s09", "0",
-                        "s10", "100", "s11", "0", "s12", "")
+                        "s10", "", "s11", "0", "s12", "")
                 .forEach((student, grade) -> assertEquals(grade, grades.get(student), student));
+        Program.Result linked = assay.run(
+                "class",
+                "link",
+                "github:s11-renamed",
+                "github:s10",
+                "--reason",
+                "A typo.",
+                "--course",
+                grading.toString());
+        assertEquals(0, linked.exitCode(), linked.err());
+        assertEquals("100", grades().get("s10"));
         shell(0, "./database push");
+        students.get(13).activity.addAll(delayed);
     }
 
     /** A second run overlaps, the first is killed after a post, and everything since the last save is lost. */
@@ -221,6 +250,7 @@ class GitHubIT {
         assertTrue(log.contains("a push has not been read"), log);
         github.repositories.remove(students.get(12));
         update(0, "--accept", problem, "--reason", "The commit is gone.");
+        assertEquals(3, descriptions(13).size(), "a push whose record was delayed is graded too");
         assertEquals(List.of(FULL), descriptions(0));
         assertEquals(1, students.get(0).comments.size());
         assertEquals(List.of("0 of 100 points"), descriptions(2));
@@ -243,7 +273,7 @@ class GitHubIT {
         for (Repository other : github.repositories.subList(0, 272)) {
             String name = other.name;
             other.name = LAB + "-" + name;
-            read.add(new Pushes.Repository(other.id, "github:" + other.id, "main never", ""));
+            read.add(new Pushes.Repository(other.id, "github:" + name, "main never", ""));
         }
         try (ClassStore store = ClassStore.open(grading.resolve("class.db").toString())) {
             store.pushes().add(LAB, read, List.of(), List.of());

@@ -1,13 +1,10 @@
 package dev.assay.grader.course.github;
 
 import dev.assay.grader.io.JsonValue;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -89,18 +86,17 @@ public final class GitHub {
     }
 
     /** The pushes and merges to the default branch, oldest first, including those that a force push has undone. */
-    List<Activity> activity(Repository repository) throws GitHubException {
-        String ref = URLEncoder.encode("refs/heads/" + repository.branch(), StandardCharsets.UTF_8);
-        List<Activity> all = api.list(
+    List<Activity> activity(Repository repository, Optional<String> head) throws GitHubException {
+        List<BranchHistory.Move> all = api.list(
                 path(repository, "/activity"),
-                "&direction=asc&ref=" + ref,
-                json -> new Activity(json.get("after").string(COMMIT, "a commit"), time(json.get("timestamp"))),
+                "&direction=asc",
+                json -> new BranchHistory.Move(
+                        json.get("ref").string(),
+                        json.get("before").string(COMMIT, "a commit"),
+                        json.get("after").string(COMMIT, "a commit"),
+                        time(json.get("timestamp"))),
                 new ArrayList<>());
-        return all.stream()
-                .filter(one -> !one.commit().matches("0+")) // The branch was deleted.
-                .distinct()
-                .sorted(Comparator.comparing(Activity::time))
-                .toList();
+        return BranchHistory.of(all, "refs/heads/" + repository.branch(), head);
     }
 
     /** A commit's statuses, newest first. */

@@ -49,6 +49,18 @@ public record PushCollector(
     /** GitHub's times are in whole seconds, so a second push within this time might not change the listing. */
     private static final Duration SETTLING_TIME = Duration.ofSeconds(1);
 
+    /** How long a push waits for GitHub's record before it is graded without one. */
+    private static final Duration RECORD_DELAY = Duration.ofMinutes(10);
+
+    /** How long after a push Assay keeps looking for GitHub's record of it. */
+    private static final Duration RECORD_WAIT = Duration.ofDays(14);
+
+    /** The same for a repository's only commit, which usually came from the template and may never get a record. */
+    private static final Duration FIRST_RECORD_WAIT = Duration.ofHours(1);
+
+    /** @param isComplete false if GitHub's record of the latest push may still appear, with others before it */
+    private record History(List<Activity> pushes, boolean isComplete) {}
+
     private record Changed(GitHub.Repository remote, Pushes.Repository stored) {}
 
     private record Read(Pushes.Repository repository, List<Push> pushes, List<Reading.Row> attempts) {}
@@ -91,7 +103,11 @@ public record PushCollector(
         store.pushes().repositories(lab.labId()).forEach(one -> stored.put(one.id(), one));
         Map<Long, Changed> found = new TreeMap<>();
         for (GitHub.Repository remote : listing.repositories()) {
+            // After a rename, new pushes belong to the new name's account. LabChecks reports that to the instructor.
             Optional<Pushes.Repository> own = Optional.ofNullable(stored.get(remote.id()))
+                    .filter(old -> lab.account(remote)
+                            .map(old.account()::equalsIgnoreCase)
+                            .orElse(true))
                     .or(() -> lab.account(remote).map(account -> new Pushes.Repository(remote.id(), account, "", "")))
                     .filter(_ -> !lab.isIgnored(remote));
             if (own.isPresent() && remote.isTemplate() && !stored.containsKey(remote.id())) {
@@ -114,10 +130,13 @@ public record PushCollector(
         List<Reading.Row> attempts = new ArrayList<>();
         Pushes.Repository stored = changed.stored();
         String failure;
+        boolean isComplete = false;
         try (TemporaryFolder temporary = new TemporaryFolder()) {
             Map<Activity, String> digests = new HashMap<>();
             known.forEach(push -> digests.put(new Activity(push.commit(), push.pushedAt()), push.submission()));
-            List<Activity> history = history(changed.remote(), known);
+            History recorded = history(changed.remote(), known);
+            isComplete = recorded.isComplete();
+            List<Activity> history = recorded.pushes();
             List<Activity> fresh = history.stream()
                     .filter(one -> !digests.containsKey(one))
                     .limit(MAX_NEW_PUSHES)
@@ -148,19 +167,19 @@ public record PushCollector(
         } catch (IOException e) {
             throw new UncheckedIOException("cannot create a temporary folder", e);
         }
-        String version = failure.isEmpty() ? changed.remote().version() : "";
+        String version = failure.isEmpty() && isComplete ? changed.remote().version() : "";
         return new Read(new Pushes.Repository(stored.id(), stored.account(), version, failure), pushes, attempts);
     }
 
     /** All pushes, oldest first. The branch's current commit is among them even if GitHub has no record of its push. */
-    private List<Activity> history(GitHub.Repository remote, List<Push> known) throws GitHubException {
+    private History history(GitHub.Repository remote, List<Push> known) throws GitHubException {
         if (remote.pushedAt().isPresent()) {
             Duration left =
                     Duration.between(Instant.now(), remote.pushedAt().get().plus(SETTLING_TIME));
             Subprocess.pause(Math.min(left.toMillis(), SETTLING_TIME.toMillis()));
         }
         Optional<String> head = github.head(remote);
-        List<Activity> history = new ArrayList<>(github.activity(remote));
+        List<Activity> history = new ArrayList<>(github.activity(remote, head));
         if (head.isPresent() && history.stream().noneMatch(one -> one.commit().equals(head.get()))) {
             Optional<Instant> time = known.stream()
                     .filter(push -> push.commit().equals(head.get()))
@@ -168,9 +187,17 @@ public record PushCollector(
                     .findFirst();
             // Read after the commit, so it is never earlier than that commit's push.
             time = time.isPresent() ? time : github.lastPush(remote);
-            history.add(new Activity(head.get(), time.orElseThrow(() -> new GitHubException("its push has no time"))));
+            Instant pushedAt = time.orElseThrow(() -> new GitHubException("its push has no time"));
+            boolean isFirst = history.isEmpty()
+                    && known.stream().allMatch(push -> push.commit().equals(head.get()));
+            if (history.isEmpty() || pushedAt.plus(RECORD_DELAY).isBefore(Instant.now())) {
+                history.add(new Activity(head.get(), pushedAt));
+            }
+            return new History(
+                    history,
+                    pushedAt.plus(isFirst ? FIRST_RECORD_WAIT : RECORD_WAIT).isBefore(Instant.now()));
         }
-        return history;
+        return new History(history, true);
     }
 
     /** Stores the sources of pushes, and returns their digests by commit. A commit that fails is left out. */

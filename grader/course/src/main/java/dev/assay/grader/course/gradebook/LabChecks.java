@@ -86,7 +86,11 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
         }
         boolean hasRoster = runs.stream().anyMatch(run -> run.is(Source.Role.ROSTER));
         Map<String, List<Pushes.Repository>> unread = ledger.unreadRepositories(labId);
+        Map<String, List<Pushes.Rename>> renamed = ledger.renamedRepositories(labId);
         for (Mark mark : marks) {
+            renamed.getOrDefault(mark.student().id(), List.of())
+                    .forEach(one ->
+                            add(ProblemType.RENAMED_REPOSITORY, mark, one.earlierAccount() + " to " + one.account()));
             unread.getOrDefault(mark.student().id(), List.of())
                     .forEach(repository -> add(ProblemType.UNREAD_PUSHES, mark, repository.failure()));
             checkCompleteness(mark);

@@ -26,6 +26,11 @@ public enum ProblemType {
             Reach.ATTEMPTS,
             "a push has not been read; run `assay class update --github` again, or accept the problem if the commit or"
                     + " its repository was deleted"),
+    RENAMED_REPOSITORY(
+            Kind.CONFLICTING,
+            Reach.ATTEMPTS,
+            "a repository was renamed, so its earlier pushes count for one account and its later ones for another; if"
+                    + " both are one student's, run `assay class link`, or else accept the problem"),
     UNREAD_GROUPS(
             Kind.STALE, Reach.LAB_ATTEMPTS, "the groups cannot be read; fix the file, or its path in the course file"),
     UNREAD_RUBRIC(
