@@ -60,7 +60,10 @@ class PublishedIT {
     }
 
     private static Path publish(String what, Path out, String... labs) throws Exception {
-        String[] words = Stream.concat(Stream.of("publish", what, "--out", out.toString()), Stream.of(labs))
+        // PackageSelfTestIT covers the self-test, which would grade every lab twice here.
+        Stream<String> options = what.equals("classroom50") ? Stream.of("--no-self-test") : Stream.empty();
+        String[] words = Stream.of(Stream.of("publish", what, "--out", out.toString()), options, Stream.of(labs))
+                .flatMap(part -> part)
                 .toArray(String[]::new);
         Program.Result result = new Program(out.getParent()).run(words);
         assertEquals(0, result.exitCode(), result.out() + result.err());
