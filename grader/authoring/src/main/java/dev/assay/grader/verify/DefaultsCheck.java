@@ -54,7 +54,8 @@ final class DefaultsCheck {
         }
         List<Compiled.Classes> programs;
         try {
-            programs = new ArrayList<>(programs(stubs, reference, examiner.classPath()));
+            programs = new ArrayList<>(programs(
+                    stubs, reference, examiner.classPath(), lab.isJUnit() && skeletonScore < LabManifest.MAX_POINTS));
         } catch (IllegalArgumentException e) {
             // The class file API throws this if it cannot find a class that the skeleton uses.
             findings.add("a solution that does nothing could not be derived from the skeleton: " + e.getMessage());
@@ -105,7 +106,7 @@ final class DefaultsCheck {
 
     private static String earned(String subject, int score, List<LabManifest.Test> passed) {
         return ("%s earns %s points in %s. Make each of these tests also require a result that takes work, or list"
-                        + " such a test in its `needs`")
+                        + " such an earlier test in its `needs`")
                 .formatted(
                         subject,
                         VerifyReport.points(score),
@@ -114,7 +115,7 @@ final class DefaultsCheck {
 
     /** One program for each kind of defaults, in their order; only the first if no stub returns an object. */
     private static List<Compiled.Classes> programs(
-            Compiled.Classes stubs, Compiled.Classes reference, List<Path> jars) {
+            Compiled.Classes stubs, Compiled.Classes reference, List<Path> jars, boolean addsMissing) {
         try {
             List<URL> urls = new ArrayList<>();
             for (Path jar : jars) {
@@ -122,8 +123,10 @@ final class DefaultsCheck {
             }
             try (URLClassLoader classPath =
                     new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
-                Compiled.Classes nulls = new DefaultsSolution(stubs, reference, classPath, Defaults.NULL).classes();
-                Compiled.Classes empty = new DefaultsSolution(stubs, reference, classPath, Defaults.EMPTY).classes();
+                Compiled.Classes nulls =
+                        new DefaultsSolution(stubs, reference, classPath, Defaults.NULL).classes(addsMissing);
+                Compiled.Classes empty =
+                        new DefaultsSolution(stubs, reference, classPath, Defaults.EMPTY).classes(addsMissing);
                 return isSame(nulls, empty) ? List.of(nulls) : List.of(nulls, empty);
             }
         } catch (IOException e) {

@@ -1,6 +1,7 @@
 package dev.assay.grader.verify;
 
 import static java.lang.constant.ConstantDescs.CD_String;
+import static java.lang.constant.ConstantDescs.CLASS_INIT_NAME;
 import static java.lang.constant.ConstantDescs.INIT_NAME;
 import static java.lang.constant.ConstantDescs.MTD_void;
 
@@ -38,7 +39,7 @@ final class DefaultsSolution {
     /** What a stub returns in place of an object. Numbers are always 0, and booleans are false. */
     enum Defaults {
         NULL,
-        /** An empty string, array, collection or optional, an enum's first constant, or a record of such values. */
+        /** An empty string, array, collection, stream or optional, an enum's first constant, or a record of such values. */
         EMPTY
     }
 
@@ -69,8 +70,13 @@ final class DefaultsSolution {
         this.defaults = defaults;
     }
 
-    /** The skeleton's classes with their stubs replaced. A class without stubs keeps its bytes. */
-    Compiled.Classes classes() {
+    /**
+     * The skeleton's classes with their stubs replaced. A class without stubs keeps its bytes.
+     *
+     * @param addsMissing whether students also have to declare classes or methods, as in some imported labs. A class
+     *     that lacks any is then the reference's, with methods that only return defaults.
+     */
+    Compiled.Classes classes(boolean addsMissing) {
         ClassFile files = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(
                 ClassHierarchyResolver.ofResourceParsing(this::open).cached()));
         SortedMap<String, byte[]> changed = new TreeMap<>(skeleton.bytes());
@@ -89,7 +95,56 @@ final class DefaultsSolution {
                         }
                     });
         });
-        return skeleton.only(changed);
+        Map<String, String> sources = new TreeMap<>(skeleton.sources());
+        reference.bytes().forEach((name, bytes) -> {
+            if (addsMissing && isIncomplete(name, files.parse(bytes))) {
+                changed.put(name, withoutWork(files, files.parse(bytes)));
+                sources.putIfAbsent(name, reference.sources().getOrDefault(name, ""));
+            }
+        });
+        return new Compiled.Classes(changed, sources, skeleton.warnings(), skeleton.given());
+    }
+
+    private boolean isIncomplete(String name, ClassModel wanted) {
+        byte[] present = skeleton.bytes().get(name);
+        return present == null || !declared(ClassFile.of().parse(present)).containsAll(declared(wanted));
+    }
+
+    private static List<String> declared(ClassModel type) {
+        return type.methods().stream()
+                .filter(DefaultsSolution::isCallable)
+                .map(method ->
+                        method.methodName().stringValue() + method.methodType().stringValue())
+                .toList();
+    }
+
+    /** Whether a test can call it by its name. */
+    private static boolean isCallable(MethodModel method) {
+        return !method.flags().has(AccessFlag.PRIVATE)
+                && !method.flags().has(AccessFlag.SYNTHETIC)
+                && !method.methodName().equalsString(CLASS_INIT_NAME);
+    }
+
+    /** Constructors remain, and so do enums and records, whose methods are mostly the compiler's. */
+    private byte[] withoutWork(ClassFile files, ClassModel type) {
+        boolean isValue = type.flags().has(AccessFlag.ENUM)
+                || type.findAttribute(Attributes.record()).isPresent();
+        return files.transformClass(type, (builder, element) -> {
+            if (!isValue
+                    && element instanceof MethodModel method
+                    && method.code().isPresent()
+                    && isCallable(method)
+                    && !method.methodName().equalsString(INIT_NAME)) {
+                ClassDesc result = method.methodTypeSymbol().returnType();
+                builder.withMethodBody(
+                        method.methodName(), method.methodType(), method.flags().flagsMask(), code -> {
+                            push(code, result, defaults == Defaults.NULL ? 0 : MAX_DEPTH);
+                            code.return_(TypeKind.from(result));
+                        });
+            } else {
+                builder.with(element);
+            }
+        });
     }
 
     private static List<CodeElement> instructions(MethodModel method) {
@@ -142,6 +197,8 @@ final class DefaultsSolution {
             code.new_(collection).dup().invokespecial(collection, INIT_NAME, MTD_void);
         } else if (name(type).startsWith("java.util.Optional")) {
             code.invokestatic(type, "empty", MethodTypeDesc.of(type));
+        } else if (name(type).matches("java\\.util\\.stream\\.(Int|Long|Double)?Stream")) {
+            code.invokestatic(type, "empty", MethodTypeDesc.of(type), true);
         } else {
             // A class that is not public may be out of the stub's reach.
             model(type)
@@ -183,7 +240,7 @@ final class DefaultsSolution {
 
     /** The class file, or null if there is none. */
     private InputStream open(ClassDesc type) {
-        byte[] own = skeleton.bytes().get(name(type));
+        byte[] own = skeleton.bytes().getOrDefault(name(type), reference.bytes().get(name(type)));
         return own != null
                 ? new ByteArrayInputStream(own)
                 : classPath.getResourceAsStream(name(type).replace('.', '/') + ".class");

@@ -89,15 +89,34 @@ class DefaultsSolutionTest {
         assertEquals(new Skeleton().get(), run(Defaults.EMPTY, true));
     }
 
+    @Test
+    void aClassThatTheStarterLacksHasTheReferencesMethodsWithoutTheirWork() throws Exception {
+        String name = Skeleton.class.getName();
+        byte[] bytes = new DefaultsSolution(
+                        classes(Map.of()),
+                        classes(Map.of(name, read(name))),
+                        Skeleton.class.getClassLoader(),
+                        Defaults.EMPTY)
+                .classes(true)
+                .bytes()
+                .get(name);
+        assertEquals(List.of(), get(bytes));
+    }
+
     private static Object run(Defaults defaults, boolean isAlsoReference) throws Exception {
         String name = Skeleton.class.getName();
         ClassLoader parent = Skeleton.class.getClassLoader();
         Compiled.Classes skeleton = classes(Map.of(name, read(name)));
         byte[] bytes = new DefaultsSolution(skeleton, isAlsoReference ? skeleton : classes(Map.of()), parent, defaults)
-                .classes()
+                .classes(false)
                 .bytes()
                 .get(name);
-        Class<?> changed = new ClassLoader(parent) {
+        return get(bytes);
+    }
+
+    private static Object get(byte[] bytes) throws Exception {
+        String name = Skeleton.class.getName();
+        Class<?> changed = new ClassLoader(Skeleton.class.getClassLoader()) {
             Class<?> define() {
                 return defineClass(name, bytes, 0, bytes.length);
             }
