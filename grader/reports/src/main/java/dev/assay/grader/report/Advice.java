@@ -48,7 +48,9 @@ public final class Advice {
         }
         Optional<NotStarted> unwritten = NotStarted.of(card);
         if (unwritten.isPresent()) {
-            return "Start with %s. Then write %s.".formatted(id(start), Sentences.line(unwritten.get().next().name()));
+            return "Start with %s. Then write %s.".formatted(id(start), 
+                    // The bug may keep tests from reaching the first method, so it counts even if none stopped there.
+                    Sentences.line(unwritten.get().methods().getFirst().name()));
         }
         if (Failures.of(card).size() > 1) {
             return "Start with %s.".formatted(id(start));

@@ -158,6 +158,9 @@ public final class UpdateCommand extends AssayCommand {
             print("");
             print("The course's versions of the kept files are in " + shown.resolve("new"));
         }
+        if (Files.exists(saved.resolve("changes.diff"))) {
+            print("The course's changes to the kept files are in " + shown.resolve("changes.diff"));
+        }
         if (Files.exists(saved.resolve("old"))) {
             print("Copies of the replaced and removed files are in " + shown.resolve("old"));
         }

@@ -70,10 +70,13 @@ final class CoursePages {
     /** A table of parts has a column headed "points", and a part's id at the start of each row. */
     private static void reweight(Element table, LabManifest lab) {
         Element heading = table.selectFirst("th:matches((?i)^points$)");
-        if (heading == null) {
+        List<Element> rows = table.select("tbody > tr");
+        List<String> ids = lab.parts().stream().map(LabManifest.Part::id).toList();
+        if (heading == null
+                || !rows.stream().allMatch(row -> ids.contains(row.child(0).text()))) {
             return;
         }
-        for (Element row : table.select("tbody > tr")) {
+        for (Element row : rows) {
             lab.parts().stream()
                     .filter(part -> part.id().equals(row.child(0).text()))
                     .forEach(part -> row.child(heading.elementSiblingIndex()).text(points(part.points())));
