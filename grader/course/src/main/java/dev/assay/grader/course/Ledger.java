@@ -227,6 +227,11 @@ public final class Ledger {
                 : Set.of();
     }
 
+    /** A lab's pushes on GitHub, oldest first. */
+    public List<Pushes.Push> pushes(String labId) {
+        return new Pushes(database).all(labId);
+    }
+
     /** The repositories with pushes that could not be read, by the ids of the students whom they would count for. */
     public Map<String, List<Pushes.Repository>> unreadRepositories(String labId) {
         Map<String, List<Pushes.Repository>> unread = new HashMap<>();

@@ -27,6 +27,7 @@ public final class Pushes {
      * A push to a repository's default branch.
      *
      * @param pushedAt by GitHub's clock
+     * @param isRecorded false if GitHub had no record of it, so that its time is that of the last push to any branch
      * @param sequence orders the pushes of one second
      * @param submission the digest of its sources
      * @param posted the description of the last status that was posted for it; empty if none was
@@ -36,6 +37,7 @@ public final class Pushes {
             String account,
             String commit,
             Instant pushedAt,
+            boolean isRecorded,
             int sequence,
             String submission,
             String posted) {}
@@ -63,13 +65,14 @@ public final class Pushes {
     public List<Push> all(String labId) {
         return database.query(
                 """
-                select repository, account, commit_id, pushed_at, sequence, submission, posted from github_push
+                select repository, account, commit_id, pushed_at, sequence, submission, posted, is_recorded from github_push
                 where lab = ? order by pushed_at, repository, sequence""",
                 row -> new Push(
                         row.getLong(1),
                         row.getString(2),
                         row.getString(3),
                         Instant.ofEpochMilli(row.getLong(4)),
+                        row.getInt(8) == 1,
                         row.getInt(5),
                         row.getString(6),
                         row.getString(7)),
@@ -85,14 +88,15 @@ public final class Pushes {
                 on conflict (lab, id) do update
                 set account = excluded.account, read_version = excluded.read_version, failure = excluded.failure""", labId, one.id(), one.account(), one.readVersion(), one.failure())));
         pushes.forEach(one -> own.add(StoreDatabase.Batch.of(
-                "insert into github_push values (?, ?, ?, ?, ?, ?, ?, '') on conflict do nothing",
+                "insert into github_push values (?, ?, ?, ?, ?, ?, ?, '', ?) on conflict do nothing",
                 labId,
                 one.repository(),
                 one.account(),
                 one.commit(),
                 one.pushedAt().toEpochMilli(),
                 one.sequence(),
-                one.submission())));
+                one.submission(),
+                one.isRecorded() ? 1 : 0)));
         List<Fact> accounts = repositories.stream()
                 .flatMap(one -> Fact.of(Student.of(one.account())).stream())
                 .toList();

@@ -197,6 +197,7 @@ create table if not exists github_push (
     sequence integer not null,
     submission text not null,
     posted text not null,
+    is_recorded integer not null,
     primary key (lab, repository, commit_id, pushed_at));
 
 -- One row for each committed append, so that a retry adds nothing twice.

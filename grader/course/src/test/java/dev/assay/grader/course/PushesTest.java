@@ -36,7 +36,7 @@ class PushesTest {
             }
             try (ClassStore store = ClassStore.open(course.place)) {
                 Pushes pushes = store.pushes();
-                Pushes.Push push = new Pushes.Push(ID, "github:ada", "c0ffee", TIME, 0, "digest", "");
+                Pushes.Push push = new Pushes.Push(ID, "github:ada", "c0ffee", TIME, true, 0, "digest", "");
                 Pushes.Repository read = new Pushes.Repository(ID, "github:ada", "main", "");
                 pushes.add("kv", List.of(new Pushes.Repository(ID, "github:ada", "", "failed")), List.of(), List.of());
                 assertEquals(1, store.ledger().unreadRepositories("kv").size());

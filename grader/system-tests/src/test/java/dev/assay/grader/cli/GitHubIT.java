@@ -186,6 +186,9 @@ class GitHubIT {
         List<Map<String, Object>> delayed =
                 List.copyOf(students.get(13).activity.subList(1, 3));
         students.get(13).activity.removeAll(delayed);
+        github.create(LAB + "-s14-second").push(ON_TIME, skeleton, false);
+        students.get(15).name = "archive-s15";
+        students.get(15).push(ON_TIME, solution, false);
         Map<String, String> usedUp = Map.of(
                 "X-RateLimit-Remaining",
                 "0",
@@ -200,21 +203,20 @@ class GitHubIT {
         assertTrue(github.requests.getLast().contains("-s06/commits/"), "no request follows the rate limit");
         Map<String, String> grades = grades();
         assertTrue(log.contains("a repository was renamed"), log);
-        assertEquals("", grades.get("s11-renamed"));
+        assertTrue(log.contains("archive-s15 is not named like a repository of this lab"), log);
+        assertTrue(log.contains("GitHub had no record of its push"), log);
+        List.of("s11-renamed", "s13", "s15").forEach(student -> assertEquals("", grades.get(student), student));
+        students.get(15).name = LAB + "-s15";
+        resolve("link", "github:s14-second", "github:s14");
+        assertEquals("", grades().get("s14"), "the last attempt comes from a second repository");
+        resolve("drop", "github:s14");
+        resolve("retime", "github:s13", "--lab", LAB, "--to", "2026-10-09 21:00");
+        assertEquals("100", grades().get("s13"));
         Map.of(
                         "s01", "0", "s03", "100", "s05", "90", "s06", "100", "s07", "0", "s08", "100", "s09", "0",
                         "s10", "", "s11", "0", "s12", "")
                 .forEach((student, grade) -> assertEquals(grade, grades.get(student), student));
-        Program.Result linked = assay.run(
-                "class",
-                "link",
-                "github:s11-renamed",
-                "github:s10",
-                "--reason",
-                "A typo.",
-                "--course",
-                grading.toString());
-        assertEquals(0, linked.exitCode(), linked.err());
+        resolve("link", "github:s11-renamed", "github:s10");
         assertEquals("100", grades().get("s10"));
         shell(0, "./database push");
         students.get(13).activity.addAll(delayed);
@@ -298,6 +300,14 @@ class GitHubIT {
                         student.name);
             }
         }
+    }
+
+    private void resolve(String... words) throws Exception {
+        List<String> all = new ArrayList<>(List.of("class"));
+        all.addAll(List.of(words));
+        all.addAll(List.of("--reason", "Checked.", "--course", grading.toString()));
+        Program.Result result = assay.run(all.toArray(String[]::new));
+        assertEquals(0, result.exitCode(), result.err());
     }
 
     private List<String> descriptions(int student) {

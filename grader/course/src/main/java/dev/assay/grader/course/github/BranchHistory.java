@@ -17,11 +17,19 @@ final class BranchHistory {
     record Move(String ref, String before, String after, Instant time) {}
 
     /**
-     * The pushes, oldest first. A branch continues another one if it starts at the commit at which the other has ended.
+     * What GitHub has recorded about a branch.
+     *
+     * @param pushes oldest first
+     * @param hasGap whether a push starts at a commit whose own push has no record
+     */
+    record Records(List<Activity> pushes, boolean hasGap) {}
+
+    /**
+     * A branch continues another one if it starts at the commit at which the other has ended.
      *
      * @param head the branch's current commit; empty if it has none
      */
-    static List<Activity> of(List<Move> moves, String ref, Optional<String> head) {
+    static Records of(List<Move> moves, String ref, Optional<String> head) {
         Map<String, List<Move>> byRef = new TreeMap<>();
         moves.stream()
                 .filter(move -> exists(move.after()))
@@ -33,10 +41,16 @@ final class BranchHistory {
             history.addAll(0, byRef.getOrDefault(next.get(), List.of()));
             byRef.remove(next.get());
         }
-        return history.stream()
+        List<Activity> pushes = history.stream()
                 .map(move -> new Activity(move.after(), move.time()))
                 .distinct()
                 .toList();
+        boolean hasGap = history.stream()
+                .skip(1)
+                .map(Move::before)
+                .anyMatch(commit -> exists(commit)
+                        && pushes.stream().noneMatch(push -> push.commit().equals(commit)));
+        return new Records(pushes, hasGap);
     }
 
     private static Optional<String> predecessor(

@@ -86,7 +86,7 @@ public final class GitHub {
     }
 
     /** The pushes and merges to the default branch, oldest first, including those that a force push has undone. */
-    List<Activity> activity(Repository repository, Optional<String> head) throws GitHubException {
+    BranchHistory.Records activity(Repository repository, Optional<String> head) throws GitHubException {
         List<BranchHistory.Move> all = api.list(
                 path(repository, "/activity"),
                 "&direction=asc",

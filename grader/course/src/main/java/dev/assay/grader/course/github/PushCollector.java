@@ -58,8 +58,13 @@ public record PushCollector(
     /** The same for a repository's only commit, which usually came from the template and may never get a record. */
     private static final Duration FIRST_RECORD_WAIT = Duration.ofHours(1);
 
-    /** @param isComplete false if GitHub's record of the latest push may still appear, with others before it */
-    private record History(List<Activity> pushes, boolean isComplete) {}
+    /**
+     * The pushes to a repository.
+     *
+     * @param recorded those that GitHub has a record of
+     * @param isComplete false if a missing record may still appear
+     */
+    private record History(List<Activity> pushes, List<Activity> recorded, boolean isComplete) {}
 
     private record Changed(GitHub.Repository remote, Pushes.Repository stored) {}
 
@@ -121,7 +126,8 @@ public record PushCollector(
                     .formatted(lab.organization(), lab.prefix()));
         }
         return found.values().stream()
-                .filter(one -> !one.stored().readVersion().equals(one.remote().version()))
+                .filter(one -> lab.account(one.remote()).isEmpty()
+                        || !one.stored().readVersion().equals(one.remote().version()))
                 .toList();
     }
 
@@ -129,14 +135,19 @@ public record PushCollector(
         List<Push> pushes = new ArrayList<>();
         List<Reading.Row> attempts = new ArrayList<>();
         Pushes.Repository stored = changed.stored();
+        if (lab.account(changed.remote()).isEmpty()) {
+            String why = "%s is not named like a repository of this lab"
+                    .formatted(changed.remote().name());
+            return new Read(new Pushes.Repository(stored.id(), stored.account(), "", why), pushes, attempts);
+        }
         String failure;
         boolean isComplete = false;
         try (TemporaryFolder temporary = new TemporaryFolder()) {
             Map<Activity, String> digests = new HashMap<>();
             known.forEach(push -> digests.put(new Activity(push.commit(), push.pushedAt()), push.submission()));
-            History recorded = history(changed.remote(), known);
-            isComplete = recorded.isComplete();
-            List<Activity> history = recorded.pushes();
+            History found = history(changed.remote(), known);
+            isComplete = found.isComplete();
+            List<Activity> history = found.pushes();
             List<Activity> fresh = history.stream()
                     .filter(one -> !digests.containsKey(one))
                     .limit(MAX_NEW_PUSHES)
@@ -147,7 +158,15 @@ public record PushCollector(
                 Activity one = history.get(sequence);
                 String digest = fetched.get(one.commit());
                 if (digest != null && digests.putIfAbsent(one, digest) == null) {
-                    pushes.add(new Push(stored.id(), stored.account(), one.commit(), one.time(), sequence, digest, ""));
+                    pushes.add(new Push(
+                            stored.id(),
+                            stored.account(),
+                            one.commit(),
+                            one.time(),
+                            found.recorded().contains(one),
+                            sequence,
+                            digest,
+                            ""));
                     // A late edit of the README must not make the work late.
                     if (!digest.equals(previous)) {
                         String origin = changed.remote().name() + "@" + Submission.abbreviate(one.commit());
@@ -179,7 +198,8 @@ public record PushCollector(
             Subprocess.pause(Math.min(left.toMillis(), SETTLING_TIME.toMillis()));
         }
         Optional<String> head = github.head(remote);
-        List<Activity> history = new ArrayList<>(github.activity(remote, head));
+        BranchHistory.Records records = github.activity(remote, head);
+        List<Activity> history = new ArrayList<>(records.pushes());
         if (head.isPresent() && history.stream().noneMatch(one -> one.commit().equals(head.get()))) {
             Optional<Instant> time = known.stream()
                     .filter(push -> push.commit().equals(head.get()))
@@ -195,9 +215,13 @@ public record PushCollector(
             }
             return new History(
                     history,
+                    records.pushes(),
                     pushedAt.plus(isFirst ? FIRST_RECORD_WAIT : RECORD_WAIT).isBefore(Instant.now()));
         }
-        return new History(history, true);
+        return new History(
+                history,
+                history,
+                !records.hasGap() || history.getLast().time().plus(RECORD_WAIT).isBefore(Instant.now()));
     }
 
     /** Stores the sources of pushes, and returns their digests by commit. A commit that fails is left out. */

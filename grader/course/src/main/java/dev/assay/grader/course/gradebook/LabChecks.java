@@ -9,7 +9,6 @@ import dev.assay.grader.course.GradingSettings;
 import dev.assay.grader.course.Ledger;
 import dev.assay.grader.course.PlatformStatus;
 import dev.assay.grader.course.Provenance;
-import dev.assay.grader.course.Pushes;
 import dev.assay.grader.course.Reading;
 import dev.assay.grader.course.Revision;
 import dev.assay.grader.course.Run;
@@ -85,18 +84,13 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
             problems.add(ProblemType.NOTHING_GRADABLE, labId, all.size() + " submissions");
         }
         boolean hasRoster = runs.stream().anyMatch(run -> run.is(Source.Role.ROSTER));
-        Map<String, List<Pushes.Repository>> unread = ledger.unreadRepositories(labId);
-        Map<String, List<Pushes.Rename>> renamed = ledger.renamedRepositories(labId);
+        PushChecks pushes = new PushChecks(ledger, policy, labId, problems);
         for (Mark mark : marks) {
-            renamed.getOrDefault(mark.student().id(), List.of())
-                    .forEach(one ->
-                            add(ProblemType.RENAMED_REPOSITORY, mark, one.earlierAccount() + " to " + one.account()));
-            unread.getOrDefault(mark.student().id(), List.of())
-                    .forEach(repository -> add(ProblemType.UNREAD_PUSHES, mark, repository.failure()));
             checkCompleteness(mark);
             checkActions(mark);
             checkCorrections(mark, corrections.getOrDefault(mark.student().id(), List.of()));
             Optional<Submission> counted = mark.attempt().flatMap(mark.basis().standing()::submissionOf);
+            pushes.check(mark, counted);
             counted.ifPresent(one -> checkOrigin(mark, one, hasRoster));
             if (mark.basis().deadline().isPresent()) {
                 checkZones(mark);

@@ -25,12 +25,22 @@ public enum ProblemType {
             Kind.INCOMPLETE,
             Reach.ATTEMPTS,
             "a push has not been read; run `assay class update --github` again, or accept the problem if the commit or"
-                    + " its repository was deleted"),
+                    + " its repository was deleted or no longer belongs to the lab"),
     RENAMED_REPOSITORY(
             Kind.CONFLICTING,
             Reach.ATTEMPTS,
             "a repository was renamed, so its earlier pushes count for one account and its later ones for another; if"
                     + " both are one student's, run `assay class link`, or else accept the problem"),
+    UNRECORDED_PUSH(
+            Kind.IMPLAUSIBLE,
+            Reach.ATTEMPTS,
+            "the counted attempt looks late, but GitHub had no record of its push; check the repository's Activity page,"
+                    + " and run `assay class retime` or accept the problem"),
+    SEVERAL_REPOSITORIES(
+            Kind.CONFLICTING,
+            Reach.ATTEMPTS,
+            "the student has attempts in several repositories, and the last one counts; if it is the wrong one, have the"
+                    + " student push again or set the grade in the course file, or else accept the problem"),
     UNREAD_GROUPS(
             Kind.STALE, Reach.LAB_ATTEMPTS, "the groups cannot be read; fix the file, or its path in the course file"),
     UNREAD_RUBRIC(
