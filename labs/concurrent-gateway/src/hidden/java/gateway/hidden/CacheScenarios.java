@@ -20,7 +20,9 @@ final class CacheScenarios {
     /** Most bugs need several calls for one key, and those of eviction need several keys. */
     private final List<String> keys = random.nextInt(3) == 0 ? List.of("p", "q", "r") : List.of("p");
 
+    @SuppressWarnings("ThreadLocalUsage") // Each scenario has its own threads.
     private final ThreadLocal<Work> ownLoad = new ThreadLocal<>();
+
     private final LoadingCache<String, String> cache = new LoadingCache<>(capacity, this::load);
     private final Scenario scenario = new Scenario(random, () -> "a capacity of " + capacity);
     private final History<CacheModel> history = new History<>(scenario, new CacheModel(capacity, List.of(), List.of()));

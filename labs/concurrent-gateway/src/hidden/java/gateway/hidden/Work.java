@@ -15,6 +15,7 @@ final class Work implements Runnable {
     private volatile Span span;
 
     /** What failing work throws. */
+    @SuppressWarnings("OverrideThrowableToString") // Timelines show it without its class name.
     static final class Failure extends RuntimeException {
         private static final long serialVersionUID = 1;
 
