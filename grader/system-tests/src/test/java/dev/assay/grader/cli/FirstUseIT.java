@@ -35,7 +35,7 @@ class FirstUseIT {
     @DisplayName("a partial build gives the score of a full build, and the caches follow the grade")
     @Tag("nightly")
     void partialBuild() throws Exception {
-        shell("tar -C \"$CHECKOUT\" --exclude=target -cf - .mvn mvnw assay assay.cmd pom.xml LICENSE README.md"
+        shell("tar -C \"$CHECKOUT\" --exclude=target -cf - .mvn mvnw mvnw.cmd assay assay.cmd pom.xml LICENSE README.md"
                 + " docs grader handouts labs skeletons solutions | tar -xf -");
         Path home = folder.resolve("grader/cli/target/assay");
 
